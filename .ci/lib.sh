@@ -1,10 +1,12 @@
 # Shared by the commands in this folder: where caches live, which Python serves what, one line of progress a step.
-# Sourced with `set -euo pipefail` on; defines functions and exports nothing but the caches' place.
+# Sourced with `set -euo pipefail` on; defines functions and exports the cache directory.
 
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-CACHE=${QUORUM_KUBE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorum.kube}
+CACHE=$(realpath -ms "${QUORUM_KUBE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorum.kube}")
 export QUORUM_KUBE_CACHE=$CACHE
 mkdir -p "$CACHE"
+# Python packages are installed without bytecode, so Python must be allowed to write it on first use.
+unset PYTHONDONTWRITEBYTECODE
 
 say() { printf '%s  %s\n' "$(date +%H:%M:%S)" "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
@@ -18,9 +20,9 @@ need_packages() {
     say "installing ${missing[*]}"
     (
         flock 9
-        apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${missing[@]}"
-    ) >"$CACHE/apt.log" 2>&1 9>/run/quorum.kube.apt \
-        || die "apt-get could not install ${missing[*]}; its output is in $CACHE/apt.log"
+        # setsid, because an interrupted dpkg blocks every later installation on this machine.
+        apt-get update && DEBIAN_FRONTEND=noninteractive setsid --fork --wait apt-get -o DPkg::Lock::Timeout=300 install -y --no-install-recommends "${missing[@]}"
+    ) >&2 9>/run/quorum.kube.apt || die "apt-get cannot install ${missing[*]}"
 }
 
 # python_for 3.13 prints the path of that interpreter, or nothing: the real one, not a version manager's shim.
@@ -49,6 +51,9 @@ python_of_core() {
     done
 }
 
+# python_version_of_core 2.21 prints the version of that interpreter, such as 3.13.
+python_version_of_core() { basename "$(python_of_core "$1")" | sed 's/^python//'; }
+
 # first_core CORE… prints the first of these that a Python of this machine can run.
 first_core() {
     local core
@@ -61,27 +66,64 @@ first_core() {
 newest_core() { first_core 2.21 2.19; }
 oldest_core() { first_core 2.19 2.20 2.21; }
 
-# venv CORE prints the folder of a virtual environment made from tests/requirements/core-CORE.txt; made once for each content.
+# cached_venv NAME PYTHON INSTALLER prints the directory of a virtual environment with tests/requirements/NAME.txt.
+# It calls `INSTALLER PYTHON DIRECTORY REQUIREMENTS` on first use, and again when that file or the Python changes.
+cached_venv() {
+    local requirements=$CHECKOUT/tests/requirements/$1.txt key directory
+    key=$( (cat "$requirements"; "$2" -c 'import sys; print(sys.version, sys.executable)') | sha256sum | cut -c1-12)
+    directory=$CACHE/venv/$1-$key
+    mkdir -p "$CACHE/venv"
+    (
+        flock 8
+        [ ! -e "$directory/.complete" ] || exit 0
+        say "installing the Python packages of tests/requirements/$1.txt"
+        rm -rf "$directory"
+        "$3" "$2" "$directory" "$requirements" && touch "$directory/.complete"
+    ) 8>"$CACHE/venv/.lock-$1" >&2 || die "cannot install the Python packages of tests/requirements/$1.txt"
+    echo "$directory"
+}
+
+# The progress display is not installed yet, so this function prints its own progress.
+install_with_pip() (
+    set -o pipefail
+    "$1" -c 'import ensurepip, venv' 2>/dev/null || need_packages "$(basename "$1")-venv"
+    { "$1" -m venv "$2" && "$2/bin/python" -u -m pip install --no-compile --disable-pip-version-check -r "$3"; } | {
+        status="creating the virtual environment"
+        while read -r -t 8 line || { [ $? -gt 128 ] && say "$status"; }; do
+            if [[ $line =~ ^Downloading\ (.*/)?([^-]+)-.*\.whl\ (.*MB.) ]]; then
+                status="downloading ${BASH_REMATCH[2]} ${BASH_REMATCH[3]}"
+                say "$status"
+            elif [[ $line = Installing* ]]; then
+                status="unpacking the packages"
+                say "$status"
+            fi
+        done
+    }
+)
+
+# uv is ten times as fast as pip, but does not read pip's configuration.
+install_with_uv() (
+    tools=$(tools_venv) || exit
+    index=${UV_DEFAULT_INDEX:-${PIP_INDEX_URL:-$("$tools/bin/pip" config get global.index-url 2>/dev/null || true)}}
+    if [ -n "$index" ]; then export UV_DEFAULT_INDEX=$index; fi
+    export UV_CACHE_DIR=$CACHE/uv UV_SYSTEM_CERTS=true UV_HTTP_TIMEOUT=180
+    "$tools/bin/uv" venv --quiet --seed --python "$1" "$2" && "$tools/bin/uv" pip install --python "$2" -r "$3" 2>&1 | sed -u '/^ + /d' \
+        && [ "${PIPESTATUS[0]}" = 0 ]
+)
+
+# tools_venv prints the directory of the small environment that sets up everything else.
+tools_venv() {
+    local core
+    core=$(oldest_core) || exit
+    cached_venv tools "$(python_of_core "$core")" install_with_pip
+}
+
+# venv CORE prints the directory of the environment with that ansible-core.
 venv() {
-    local requirements=$CHECKOUT/tests/requirements/core-$1.txt python key folder
+    local python
     python=$(python_of_core "$1")
     [ -n "$python" ] || die "ansible-core $1 needs a Python that this machine does not have"
-    key=$( (cat "$requirements"; "$python" -c 'import sys; print(sys.version, sys.executable)') | sha256sum | cut -c1-12)
-    folder=$CACHE/venv/core-$1-$key
-    mkdir -p "$CACHE/venv"
-    "$python" -c 'import ensurepip, venv' 2>/dev/null || need_packages "$(basename "$python")-venv"
-    (
-        flock 9
-        if [ ! -e "$folder/.complete" ]; then
-            say "making the environment for ansible-core $1 (about a minute, once)"
-            rm -rf "$folder"
-            "$python" -m venv "$folder"
-            "$folder/bin/pip" install --quiet --disable-pip-version-check -r "$requirements" 2>&1 | { grep -v 'is ignored' || true; } >&2
-            touch "$folder/.complete"
-        fi
-    ) 9>"$CACHE/venv/.lock-$1"
-    [ -e "$folder/.complete" ] || die "the environment for ansible-core $1 could not be made"
-    echo "$folder"
+    cached_venv "core-$1" "$python" install_with_uv
 }
 
 # linked_tree prints a collections path in which quorum.kube is a link to the checkout (for ansible-playbook and linters).

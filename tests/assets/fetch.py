@@ -1,30 +1,43 @@
-"""Finds or makes the real programs and container images that the tests run, and prints the folders that hold them.
+"""Finds, downloads or builds the real programs and container images of the tests, and prints their directories.
 
-Each program is looked for in this order: the folders of KUBERNETES_ASSETS (separated by colons); the cache, one folder
-a version; the official builds, where they can be reached, checked against the SHA-256 sums that the projects publish
-beside them, and against a file of pins (lines of SUM and URL) where QUORUM_KUBE_PINS names one; last a build from the
-projects' Go modules, whose sums are pinned in modules.sum. What is there is never fetched again, a download goes on
-where it stopped, and of two runs at once that want the same the second waits for the first.
+Each program is looked for in this order:
 
-`images` are all container images that a cluster of this Kubernetes version starts with, as archives made from the same
-programs: no registry is asked. `cluster@1.36.3` and `images@1.36.3` are those of another Kubernetes.
+1. the directories of KUBERNETES_ASSETS, separated by colons
+2. the cache, one directory for each version
+3. the official downloads, verified with the SHA-256 sums that the projects publish beside them, and with a file of pins
+   (lines of SUM and URL) if QUORUM_KUBE_PINS names one
+4. packages of conda-forge (Kubernetes) and Debian (etcd, containerd, CNI plugins); the pins also apply to conda-forge
+5. a build from the Go modules, whose checksums are in modules.sum
+
+`images` are the container images that a cluster starts with, as archives made from the same programs.
+`cluster` is everything that a node needs. `cluster@1.36.3` and `images@1.36.3` select a Kubernetes version.
+
+A program without @VERSION has the version that is pinned in quorum_assets/projects.py, unless you set:
+
+  QUORUM_KUBE_VERSION=1.36.3  this version of Kubernetes
+  KUBERNETES_ASSETS=DIR       the versions of the binaries in DIR
+  QUORUM_KUBE_PREBUILT=yes    the newest supported versions that need no build
 """
 
 from __future__ import annotations
 
 import argparse
 import fcntl
+import functools
 import os
 import re
+import shutil
+import signal
 import sys
 from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from quorum_assets import images
+from quorum_assets import golang, images, local, versions
 from quorum_assets.console import AssetError, say
-from quorum_assets.projects import KUBERNETES, PROJECTS, Project
+from quorum_assets.projects import COREDNS, KUBERNETES, PROJECTS, Project
 
 DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kubectl")
 IMAGES = "images"
@@ -38,18 +51,19 @@ GROUPS = {
     )
 }
 
+default_version = functools.cache(versions.default_version)
+
 
 @dataclass(frozen=True)
 class Asset:
-    """A program of a version; `given` when the command line named the version."""
+    """One version of a program."""
 
     program: str
     project: Project
     version: str
-    given: bool
 
     def folder(self, cache: Path) -> Path:
-        return cache / f"{self.project.name}-{self.version}"
+        return cache / f"{IMAGES if self.program == IMAGES else self.project.name}-{self.version}"
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -62,40 +76,46 @@ def main(arguments: Sequence[str]) -> int:
         metavar="PROGRAM[@VERSION]",
         help=f"as in etcd@3.5.33; {IMAGES}; cluster: all that a node needs; default: {' '.join(DEFAULT_PROGRAMS)}",
     )
-    words = parser.parse_args(arguments).programs or list(DEFAULT_PROGRAMS)
-    parsed = {word: asset_of(word) for each in words for word in members(each)}
-    unknown = [word for word, asset in parsed.items() if asset is None]
+    parser.add_argument("--copy", action="store_true", help="copy programs of KUBERNETES_ASSETS into the cache")
+    options = parser.parse_args(arguments)
+    words = options.programs or DEFAULT_PROGRAMS
+    names = sorted((*OWNERS, *GROUPS))
+    unknown = [word for word in words if not re.fullmatch(rf"({'|'.join(names)})(@\d+\.\d+\.\d+)?", word)]
     if unknown:
-        parser.error(
-            f"no such program: {', '.join(unknown)} (expected some of {', '.join(sorted((*OWNERS, *GROUPS)))})"
-        )
+        parser.error(f"no such program: {', '.join(unknown)} (expected some of {', '.join(names)})")
     cache = cache_folder()
-    programs = [asset for asset in parsed.values() if asset and asset.program != IMAGES]
-    versions = [asset.version for asset in parsed.values() if asset and asset.program == IMAGES]
-    # At once, since a build leaves nothing that the next build of the same project could use.
-    of_images = [each for version in versions for each in programs_of_images(version)]
-    folders = fetched([*programs, *of_images], cache)[: len(programs)]
-    folders += [fetched_images(version, cache) for version in versions]
-    for folder in dict.fromkeys(folders):
-        print(folder)
+    cache.mkdir(parents=True, exist_ok=True)
+
+    in_place = {word: folder for word in words if not options.copy and (folder := local_folder(word))}
+    assets = {word: [asset_of(each, cache) for each in members(word)] for word in words if word not in in_place}
+    with golang.build_cache(cache):
+        fetch_all([asset for group in assets.values() for asset in group], cache)
+    folders = {word: [folder] for word, folder in in_place.items()}
+    folders |= {word: [asset.folder(cache) for asset in group] for word, group in assets.items()}
+    print(*dict.fromkeys(folder for word in words for folder in folders[word]), sep="\n")
     return 0
 
 
-def members(word: str) -> tuple[str, ...]:
-    """The words that a group stands for, a version of it being that of Kubernetes; others stand for themselves."""
-    name, mark, version = word.partition("@")
-    return tuple(f"{each}{mark}{version}" if OWNERS[each] is KUBERNETES else each for each in GROUPS.get(name, ())) or (
-        word,
-    )
-
-
-def asset_of(word: str) -> Asset | None:
-    """The program that the word names; None when there is none, or no such version."""
-    program, mark, version = word.partition("@")
-    project = OWNERS.get(program)
-    if project is None or (mark and not re.fullmatch(r"\d+\.\d+\.\d+", version)):
+def local_folder(word: str) -> Path | None:
+    """Return the directory of KUBERNETES_ASSETS that has this program, unless a version is requested."""
+    if word == IMAGES or word not in OWNERS or versions.requested_version(OWNERS[word]):
         return None
-    return Asset(program, project, f"v{version}" if mark else project.version, bool(mark))
+    binary = local.find(word)
+    return binary.parent if binary else None
+
+
+def members(word: str) -> list[str]:
+    """Return the programs of a group, or else the word itself. A group's @VERSION applies only to Kubernetes."""
+    name, mark, version = word.partition("@")
+    if name not in GROUPS:
+        return [word]
+    return [f"{each}{mark}{version}" if OWNERS[each] is KUBERNETES else each for each in GROUPS[name]]
+
+
+def asset_of(word: str, cache: Path) -> Asset:
+    """Return the program that PROGRAM[@VERSION] names."""
+    program, _mark, version = word.partition("@")
+    return Asset(program, OWNERS[program], f"v{version}" if version else default_version(OWNERS[program], cache))
 
 
 def cache_folder() -> Path:
@@ -103,77 +123,67 @@ def cache_folder() -> Path:
     return Path(os.environ.get("QUORUM_KUBE_CACHE") or home / "quorum.kube").absolute() / "programs"
 
 
-def fetched(assets: Sequence[Asset], cache: Path) -> list[Path]:
-    """The folders in which the programs are, in the order of the programs."""
-    found = found_programs(assets, cache)
-    missing = [asset for asset in assets if asset not in found]
-    for folder in dict.fromkeys(asset.folder(cache) for asset in missing):
-        with locked(cache, folder.name):
-            fetch([asset for asset in missing if asset.folder(cache) == folder], cache)
-    if missing:
-        found = found_programs(assets, cache)
-    return [found[asset] for asset in assets]
+def fetch_all(assets: Sequence[Asset], cache: Path) -> None:
+    """Put the missing programs into the cache, all projects in parallel, and then write the images."""
+    contents = {asset: programs_of_images(asset.version, cache) for asset in assets if asset.program == IMAGES}
+    missing: dict[Path, list[Asset]] = {}
+    for asset in dict.fromkeys(each for wanted in assets for each in contents.get(wanted, [wanted])):
+        local.sync(asset.folder(cache) / asset.program, asset.version)
+        if not is_cached(asset, cache):
+            missing.setdefault(asset.folder(cache), []).append(asset)
+    with ThreadPoolExecutor(len(missing) or 1) as pool:
+        futures = {pool.submit(fetch, group, cache): folder for folder, group in missing.items()}
+        for future in as_completed(futures):
+            if future.exception() and not all(each.done() for each in futures):
+                say(f"note: cannot get {futures[future].name}; the reason follows when the other programs are done")
+            future.result()
+    for asset, programs in contents.items():
+        paths = {each.program: each.folder(cache) / each.program for each in programs}
+        with locked(cache, asset.folder(cache).name):
+            images.make(paths, {each.project.name: each.version for each in programs}, asset.folder(cache), cache)
 
 
-def found_programs(assets: Sequence[Asset], cache: Path) -> dict[Asset, Path]:
-    """Program → folder, for those that are there and can be run; a version that was asked for comes from the cache."""
-    given = [Path(text).absolute() for text in os.environ.get("KUBERNETES_ASSETS", "").split(":") if text]
-    missing = [folder for folder in given if not folder.is_dir()]
-    if missing:
-        raise AssetError(f"KUBERNETES_ASSETS: {missing[0]} is no folder")
-    found = {}
-    for asset in assets:
-        for folder in (*([] if asset.given else given), asset.folder(cache)):
-            if os.access(folder / asset.program, os.X_OK):
-                found[asset] = folder
-                break
-    return found
+def is_cached(asset: Asset, cache: Path) -> bool:
+    return os.access(asset.folder(cache) / asset.program, os.X_OK)
 
 
 def fetch(assets: Sequence[Asset], cache: Path) -> None:
-    """All programs, of one project and one version, are in the cache afterwards."""
-    folder = assets[0].folder(cache)
-    wanted = dict.fromkeys(asset.program for asset in assets)
-    programs = [program for program in wanted if not os.access(folder / program, os.X_OK)]
-    if programs:
-        say(f"missing: {' '.join(programs)} of {folder.name}")
-        assets[0].project.fetch(assets[0].version, programs, folder, cache)
-
-
-def fetched_images(version: str, cache: Path) -> Path:
-    """The folder of the archives, made from the programs of the cache, which are there."""
-    folder = cache / f"{IMAGES}-{version}"
-    programs = {asset.program: asset.folder(cache) / asset.program for asset in programs_of_images(version)}
+    """Put programs of one project and one version into the cache."""
+    project, version, folder = assets[0].project, assets[0].version, assets[0].folder(cache)
+    folder.mkdir(exist_ok=True)
     with locked(cache, folder.name):
-        images.make(programs, images.versions_with(version), folder, cache)
-    return folder
+        for leftover in folder.glob(".package-*"):
+            shutil.rmtree(leftover)
+        missing = [asset.program for asset in assets if not is_cached(asset, cache)]
+        if missing:
+            project.fetch(version, missing, folder, cache)
 
 
-def programs_of_images(version: str) -> list[Asset]:
-    """What the images of this Kubernetes are made of."""
-    versions = images.versions_with(version)
-    return [Asset(program, OWNERS[program], versions[OWNERS[program].name], True) for program in images.PROGRAMS]
+def programs_of_images(kubernetes: str, cache: Path) -> list[Asset]:
+    """Return the programs in the images of this Kubernetes version."""
+    fixed = {KUBERNETES: kubernetes, COREDNS: images.coredns_version(kubernetes)}
+    return [
+        Asset(program, OWNERS[program], fixed.get(OWNERS[program]) or default_version(OWNERS[program], cache))
+        for program in images.PROGRAMS
+    ]
 
 
 @contextmanager
 def locked(cache: Path, name: str) -> Iterator[None]:
-    """Nobody else makes the folder of this name meanwhile."""
-    cache.mkdir(parents=True, exist_ok=True)
+    """Lock a directory of the cache against other runs."""
     with (cache / f".{name}.lock").open("a") as handle:
         try:
             fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            say(f"waiting: another run makes {name}")
+            say(f"waiting for another run that fetches {name}")
             fcntl.flock(handle, fcntl.LOCK_EX)
         yield
 
 
 if __name__ == "__main__":
+    # Ctrl-C must not wait for the threads. Every file is renamed into place, so the next run resumes.
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
     try:
         sys.exit(main(sys.argv[1:]))
     except AssetError as error:
-        print(f"fetch: {error}", file=sys.stderr)
-        sys.exit(1)
-    except KeyboardInterrupt:
-        print("fetch: interrupted; run it again to go on", file=sys.stderr)
-        sys.exit(130)
+        sys.exit(f"fetch: {error}")

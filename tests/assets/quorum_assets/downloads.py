@@ -14,9 +14,9 @@ import urllib.request
 from collections.abc import Mapping
 from pathlib import Path
 
-from quorum_assets.console import AssetError, say
+from quorum_assets.console import PROGRESS_SECONDS, AssetError, say
 
-PROBE_SECONDS = 4
+PROBE_SECONDS = 8
 ARCH = {"x86_64": "amd64", "aarch64": "arm64"}
 
 
@@ -26,6 +26,14 @@ def arch() -> str:
     if machine not in ARCH:
         raise AssetError(f"no programs for {machine} (expected {' or '.join(ARCH)})")
     return ARCH[machine]
+
+
+def can_download(url: str) -> bool:
+    """Return whether the server provides this text file."""
+    try:
+        return read_url(url) is not None
+    except AssetError:
+        return False
 
 
 def install(source: Path, target: Path) -> None:
@@ -82,14 +90,16 @@ def agreed(url: str, published: str) -> str:
 
 
 def read_url(url: str) -> str | None:
-    """The text behind the address; None when its server cannot be reached in a few seconds."""
+    """Return the text at the URL; None if its server is unreachable or blocked. A missing file is an error."""
     try:
         with urllib.request.urlopen(url, timeout=PROBE_SECONDS) as answer:
             return str(answer.read(1 << 20).decode())
-    except urllib.error.HTTPError as error:
-        raise AssetError(f"{url}: HTTP {error.code}") from None
     except OSError as error:
-        say(f"{url.split('/')[2]} cannot be reached ({getattr(error, 'reason', error)})")
+        if isinstance(error, urllib.error.HTTPError):
+            error.close()
+            if error.code == 404:
+                raise AssetError(f"{url}: HTTP 404") from None
+        say(f"{url.split('/')[2]} is unreachable ({getattr(error, 'reason', error)}), trying the next source")
         return None
 
 
@@ -112,17 +122,19 @@ def download(url: str, partial: Path, sha256: str) -> None:
 def _receive(url: str, partial: Path) -> None:
     have = partial.stat().st_size if partial.exists() else 0
     request = urllib.request.Request(url, headers={"Range": f"bytes={have}-"} if have else {})
+    request.add_header("User-Agent", "quorum.kube")
     try:
         answer = urllib.request.urlopen(request, timeout=60)
     except urllib.error.HTTPError as error:
+        error.close()
         if error.code == 416:  # nothing is missing
             return
         raise
     with answer, partial.open("ab" if answer.status == 206 else "wb") as output:
         total = int(answer.headers.get("Content-Length", 0)) + output.tell()
-        told = time.monotonic()
+        shown = 0.0
         while block := answer.read(1 << 20):
             output.write(block)
-            if time.monotonic() - told > 5:
-                say(f"{partial.name}: {output.tell() >> 20} of {total >> 20} MB")
-                told = time.monotonic()
+            if time.monotonic() - shown > PROGRESS_SECONDS:
+                say(f"downloading {url.rpartition('/')[2]}: {output.tell() >> 20} of {total >> 20} MB")
+                shown = time.monotonic()

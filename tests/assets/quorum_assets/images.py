@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -13,8 +14,8 @@ from pathlib import Path
 from quorum_assets.archives import Image, write_archive
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import install
-from quorum_assets.golang import find_go, linker_flags
-from quorum_assets.projects import COREDNS, COREDNS_OF, ETCD, KUBERNETES
+from quorum_assets.golang import UNOPTIMIZED, linker_flags, toolchain
+from quorum_assets.projects import COREDNS, COREDNS_OF, ETCD, KUBERNETES, minor
 
 REGISTRY = "registry.k8s.io"
 # What containerd starts by the role's default, and what kubeadm of an older release asks for besides.
@@ -30,15 +31,16 @@ OWN_PROGRAMS = ("pause", "web")
 
 # What kube-proxy starts, from this machine's packages.
 PROXY_TOOLS = {"nft": "nftables", "xtables-nft-multi": "iptables"}
+SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
+SHELL_LIBRARY = Path(__file__).resolve().parents[3] / ".ci" / "lib.sh"
 TABLES_LINKS = [f"ip{family}tables{verb}" for family in ("", "6") for verb in ("", "-restore", "-save")]
 
 
-def versions_with(kubernetes: str) -> dict[str, str]:
-    """Project → its version in the images of a Kubernetes."""
-    minor = kubernetes.rpartition(".")[0]
-    if minor not in COREDNS_OF:
-        raise AssetError(f"which images Kubernetes {kubernetes} starts is not known (expected {', '.join(COREDNS_OF)})")
-    return {KUBERNETES.name: kubernetes, ETCD.name: ETCD.version, COREDNS.name: COREDNS_OF[minor]}
+def coredns_version(kubernetes: str) -> str:
+    """Return the version of CoreDNS that kubeadm of this Kubernetes version deploys."""
+    if minor(kubernetes) not in COREDNS_OF:
+        raise AssetError(f"the lab cannot run Kubernetes {kubernetes} (expected one of {', '.join(COREDNS_OF)})")
+    return COREDNS_OF[minor(kubernetes)]
 
 
 def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path, cache: Path) -> None:
@@ -58,23 +60,24 @@ def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path
 def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict[str, Image]:
     """Name of the archive → image."""
     kubernetes, coredns = versions[KUBERNETES.name], versions[COREDNS.name]
-    images = {
-        name: Image(f"{REGISTRY}/{name}:{kubernetes}", [name], {f"usr/local/bin/{name}": programs[name]})
-        for name in CONTROL_PLANE
-    }
-    etcd = {f"usr/local/bin/{name}": programs[name] for name in ETCD.programs}
+
+    def image(name: str, entrypoint: str, *names: str, directory: str = "usr/local/bin/") -> Image:
+        files = {f"{directory}{each}": programs[each] for each in names}
+        return Image(name, [entrypoint], {**files, **_by_path(libraries(files.values()))})
+
+    images = {name: image(f"{REGISTRY}/{name}:{kubernetes}", name, name) for name in CONTROL_PLANE}
     images["kube-proxy"] = proxy_image(f"{REGISTRY}/kube-proxy:{kubernetes}", programs["kube-proxy"])
-    images["etcd"] = Image(f"{REGISTRY}/etcd:{versions[ETCD.name].removeprefix('v')}-0", ["etcd"], etcd)
-    images["coredns"] = Image(f"{REGISTRY}/coredns/coredns:{coredns}", ["/coredns"], {"coredns": programs["coredns"]})
+    images["etcd"] = image(f"{REGISTRY}/etcd:{versions[ETCD.name].removeprefix('v')}-0", "etcd", *ETCD.programs)
+    images["coredns"] = image(f"{REGISTRY}/coredns/coredns:{coredns}", "/coredns", "coredns", directory="")
     for file, version in pauses(kubernetes).items():
-        images[file] = Image(f"{REGISTRY}/pause:{version}", ["/pause"], {"pause": programs["pause"]})
-    images["web"] = Image(WEB, ["/web"], {"web": programs["web"]})
+        images[file] = image(f"{REGISTRY}/pause:{version}", "/pause", "pause", directory="")
+    images["web"] = image(WEB, "/web", "web", directory="")
     return images
 
 
 def pauses(kubernetes: str) -> dict[str, str]:
     """Name of the archive → version of pause, all the same program."""
-    older = PAUSE_OF.get(kubernetes.rpartition(".")[0])
+    older = PAUSE_OF.get(minor(kubernetes))
     return {"pause": PAUSE} | ({f"pause-{older}": older} if older else {})
 
 
@@ -86,13 +89,11 @@ def own_programs(cache: Path) -> dict[str, Path]:
             digest.update(source.read_bytes())
     folder = cache / f"container-{digest.hexdigest()[:12]}"
     folder.mkdir(parents=True, exist_ok=True)
-    go = find_go(cache).with_caches(cache.parent / "build" / folder.name)
     for name in OWN_PROGRAMS:
         if not (folder / name).exists():
-            unfinished = folder / f".{name}.new"
-            go.run(SOURCES, ["build", "-trimpath", *linker_flags({}), "-o", str(unfinished), f"./{name}"])
+            unfinished = folder / f".{name}.{os.getpid()}"
+            toolchain(cache).build(name, SOURCES, [UNOPTIMIZED, *linker_flags({}), f"./{name}"], unfinished)
             install(unfinished, folder / name)
-    shutil.rmtree(cache.parent / "build" / folder.name, ignore_errors=True)
     return {name: folder / name for name in OWN_PROGRAMS}
 
 
@@ -102,14 +103,16 @@ def proxy_image(name: str, kube_proxy: Path) -> Image:
     extensions = sorted(_extensions_folder(tools["xtables-nft-multi"]).glob("*.so"))
     files = {"usr/local/bin/kube-proxy": kube_proxy}
     files |= {f"usr/sbin/{name}": path for name, path in tools.items()}
-    files |= {str(path).lstrip("/"): path for path in extensions}
-    files |= {path.lstrip("/"): Path(path) for path in libraries([*tools.values(), *extensions])}
+    files |= _by_path([*map(str, extensions), *libraries([kube_proxy, *tools.values(), *extensions])])
     links = {f"usr/sbin/{name}": "xtables-nft-multi" for name in TABLES_LINKS}
     return Image(name, ["kube-proxy"], files, links)
 
 
 def _found(program: str, package: str) -> Path:
-    path = shutil.which(program, path="/usr/sbin:/usr/bin:/sbin:/bin")
+    """Return the path of a program of this machine. Install its package first if it is missing."""
+    if not shutil.which(program, path=SYSTEM_PATH):
+        subprocess.run(["bash", "-c", '. "$0"; need_packages "$1"', SHELL_LIBRARY, package], check=False)
+    path = shutil.which(program, path=SYSTEM_PATH)
     if path is None:
         raise AssetError(f"{program} is not here, and the image of kube-proxy needs it: install {package}")
     return Path(path)
@@ -117,16 +120,25 @@ def _found(program: str, package: str) -> Path:
 
 def _extensions_folder(tables: Path) -> Path:
     for root in ("/usr/lib", "/lib", "/usr/lib64"):
-        for folder in sorted(Path(root).glob("**/xtables")):
+        for folder in sorted([*Path(root).glob("xtables"), *Path(root).glob("*/xtables")]):
             if (folder / "libxt_comment.so").exists():
                 return folder
     raise AssetError(f"the extensions of {tables} were not found below /usr/lib (expected a folder xtables)")
 
 
+def _by_path(paths: Iterable[str]) -> dict[str, Path]:
+    """Return files that have the same path in the image as on this machine."""
+    return {path.lstrip("/"): Path(path) for path in paths}
+
+
 def libraries(programs: Iterable[Path]) -> list[str]:
     """The shared libraries that the loader would load for these, the loader itself among them, by the paths it uses."""
     said = subprocess.run(["ldd", *map(str, programs)], capture_output=True, text=True, check=False).stdout
-    return sorted(set(re.findall(r"(?:=> |^\t)(/\S+) \(0x", said, re.MULTILINE)))
+    found = set(re.findall(r"(?:=> |^\t)(/\S+) \(0x", said, re.MULTILINE))
+    # ldd prints this for a position-independent binary without libraries, as from conda-forge. It needs the loader.
+    if "statically linked" in said:
+        found.update(path for path in libraries([Path("/bin/bash")]) if "/ld-" in path)
+    return sorted(found)
 
 
 def fingerprint(image: Image) -> str:

@@ -2,24 +2,32 @@
 
 from __future__ import annotations
 
+import shutil
+import threading
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
+from quorum_assets.conda import CondaPackages
+from quorum_assets.debian import DebianPackages
 from quorum_assets.downloads import arch, download_archive, download_program
-from quorum_assets.golang import PINNED_MODULES, Go, build, linker_flags, scratch_module
+from quorum_assets.golang import PINNED_MODULES, UNOPTIMIZED, Go, build, linker_flags, scratch_module, toolchain
 
 KUBERNETES_URL = "https://dl.k8s.io/release/{version}/bin/linux/{arch}/{program}"
 ETCD_URL = "https://github.com/etcd-io/etcd/releases/download/{version}/{file}"
 CONTAINERD_URL = "https://github.com/containerd/containerd/releases/download/{version}/{file}"
 CNI_URL = "https://github.com/containernetworking/plugins/releases/download/{version}/{file}"
 COREDNS_URL = "https://github.com/coredns/coredns/releases/download/{version}/{file}"
+COREDNS_MAIN = Path(__file__).resolve().parents[1] / "coredns" / "main.go"
+
+# Two builds at once: one uses the processor that the other leaves idle while it links.
+BUILDS = threading.Semaphore(2)
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Project:
-    """Programs that are published together."""
+    """Programs that are published together. `version` is the pinned one, `oldest` the oldest that the lab uses."""
 
     name: str
     version: str
@@ -27,12 +35,25 @@ class Project:
     download: Callable[[str, Sequence[str], Path], bool]
     prepare: Callable[[str, Path, Go], None]
     command: Callable[[str, str], list[str]]
+    packages: CondaPackages | DebianPackages | None = None
+    oldest: str = ""
+    # A small file of the official release, with {version}, {number} and {arch}: it shows whether downloads work.
+    probe_url: str = ""
 
     def fetch(self, version: str, programs: Sequence[str], folder: Path, cache: Path) -> None:
-        """The programs of that version are in the folder: the official ones where they can be reached, else built."""
-        folder.mkdir(parents=True, exist_ok=True)
-        if not self.download(version, programs, folder):
-            build(programs, folder, cache, partial(self.prepare, version), partial(self.command, version))
+        """Download the programs into the directory, else take them from packages, else build them."""
+        if self.download(version, programs, folder):
+            return
+        if self.packages and version in self.packages.versions():
+            self.packages.install(version, programs, folder)
+            return
+        with BUILDS:
+            build(programs, folder, toolchain(cache), partial(self.prepare, version), partial(self.command, version))
+
+
+def minor(version: str) -> str:
+    """Return `v1.34` of `v1.34.3`."""
+    return version.rpartition(".")[0]
 
 
 def download_kubernetes(version: str, programs: Sequence[str], folder: Path) -> bool:
@@ -113,10 +134,11 @@ def download_coredns(version: str, programs: Sequence[str], folder: Path) -> boo
 
 def prepare_coredns(version: str, source: Path, go: Go) -> None:
     scratch_module(source, go, "github.com/coredns/coredns", version)
+    shutil.copy(COREDNS_MAIN, source)
 
 
 def coredns_command(_version: str, _program: str) -> list[str]:
-    return [*linker_flags({}), "github.com/coredns/coredns"]
+    return [UNOPTIMIZED, *linker_flags({}), "."]
 
 
 def program_of_module(name: str, version: str, module: str) -> Project:
@@ -138,8 +160,27 @@ KUBERNETES = Project(
     download_kubernetes,
     prepare_kubernetes,
     kubernetes_command,
+    CondaPackages(
+        {
+            **dict.fromkeys(("kubeadm", "kubelet", "kube-proxy"), "kubernetes-node"),
+            "kubectl": "kubernetes-client",
+            **dict.fromkeys(("kube-apiserver", "kube-controller-manager", "kube-scheduler"), "kubernetes-server"),
+        }
+    ),
+    oldest="v1.34.0",
+    probe_url=KUBERNETES_URL.replace("{program}", "kubeadm.sha256"),
 )
-ETCD = Project("etcd", "v3.6.14", ("etcd", "etcdctl", "etcdutl"), download_etcd, prepare_etcd, etcd_command)
+ETCD = Project(
+    "etcd",
+    "v3.6.14",
+    ("etcd", "etcdctl", "etcdutl"),
+    download_etcd,
+    prepare_etcd,
+    etcd_command,
+    DebianPackages(("etcd-server", "etcd-client")),
+    oldest="v3.5.30",
+    probe_url=ETCD_URL.replace("{file}", "SHA256SUMS"),
+)
 CONTAINERD = Project(
     "containerd",
     "v2.4.2",
@@ -147,11 +188,22 @@ CONTAINERD = Project(
     download_containerd,
     prepare_containerd,
     containerd_command,
+    DebianPackages(("containerd",)),
+    oldest="v2.1.0",
+    probe_url=CONTAINERD_URL.replace("{file}", "containerd-{number}-linux-{arch}.tar.gz.sha256sum"),
 )
 CNI_PLUGINS = Project(
-    "cni-plugins", "v1.10.0", ("bridge", "host-local", "loopback", "portmap"), download_cni, prepare_cni, cni_command
+    "cni-plugins",
+    "v1.10.0",
+    ("bridge", "host-local", "loopback", "portmap"),
+    download_cni,
+    prepare_cni,
+    cni_command,
+    DebianPackages(("containernetworking-plugins",), "usr/lib/cni"),
+    oldest="v1.9.0",
+    probe_url=CNI_URL.replace("{file}", "cni-plugins-linux-{arch}-{version}.tgz.sha256"),
 )
-# The release that kubeadm of a Kubernetes deploys: its `upgrade` knows no other.
+# The CoreDNS version that kubeadm deploys, by Kubernetes minor version. `kubeadm upgrade` expects it.
 COREDNS_OF = {"v1.34": "v1.12.1", "v1.35": "v1.13.1", "v1.36": "v1.14.2", "v1.37": "v1.14.6"}
 COREDNS = Project("coredns", COREDNS_OF["v1.37"], ("coredns",), download_coredns, prepare_coredns, coredns_command)
 # What the benchmark of the gate compares it with.

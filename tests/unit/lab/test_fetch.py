@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import http.server
+import json
 import tarfile
 import threading
 
 import fetch
 import pytest
-from quorum_assets import downloads, golang, images, projects
+from quorum_assets import conda, downloads, golang, images, projects
 from quorum_assets.console import AssetError
 
 CONTENT = b"\x7fELF" + bytes(range(256)) * 64
@@ -50,7 +51,10 @@ def script_against_a_server(monkeypatch, tmp_path):
     monkeypatch.setattr(projects, "KUBERNETES_URL", f"http://127.0.0.1:{server.server_port}/{{program}}")
     monkeypatch.setattr(projects, "build", lambda *_arguments: pytest.fail("a build was started"))
     monkeypatch.setenv("QUORUM_KUBE_CACHE", str(tmp_path))
-    monkeypatch.delenv("KUBERNETES_ASSETS", raising=False)
+    monkeypatch.setattr(projects, "toolchain", lambda _cache: None)
+    monkeypatch.setitem(vars(projects.KUBERNETES), "packages", None)
+    for name in ("KUBERNETES_ASSETS", "QUORUM_KUBE_VERSION", "QUORUM_KUBE_PREBUILT"):
+        monkeypatch.delenv(name, raising=False)
     Files.asked = []
     yield fetch
     server.shutdown()
@@ -158,10 +162,70 @@ def test_a_server_out_of_reach_means_a_build(fetch, monkeypatch):
     monkeypatch.setattr(projects, "KUBERNETES_URL", "http://127.0.0.1:9/{program}")
     monkeypatch.setattr(projects, "build", lambda programs, *_arguments: built.append(programs))
 
-    with pytest.raises(KeyError):  # the build of this test makes nothing
-        fetch.main(["kubectl"])
+    fetch.main(["kubectl"])
 
     assert [["kubectl"]] == built
+
+
+@pytest.fixture(name="package")
+def conda_package_in_a_local_channel(fetch, monkeypatch, tmp_path):
+    """kubectl 1.34.3 in a real conda channel, while the official server is unreachable."""
+    subdir = tmp_path / "channel" / conda.PLATFORMS[downloads.arch()]
+    subdir.mkdir(parents=True)
+    (tmp_path / "kubectl").write_bytes(CONTENT)
+    package = subdir / "kubernetes-client-1.34.3-0.tar.bz2"
+    with tarfile.open(package, "w:bz2") as archive:
+        archive.add(tmp_path / "kubectl", "bin/kubectl")
+    record = {"name": "kubernetes-client", "version": "1.34.3", "build": "0", "build_number": 0, "depends": []}
+    record["sha256"] = hashlib.sha256(package.read_bytes()).hexdigest()
+    (subdir / "repodata.json").write_text(json.dumps({"packages": {package.name: record}}))
+    packages = conda.CondaPackages({"kubectl": "kubernetes-client"}, subdir.parent.as_uri())
+    monkeypatch.setitem(vars(projects.KUBERNETES), "packages", packages)
+    monkeypatch.setattr(projects, "KUBERNETES_URL", "http://127.0.0.1:9/{program}")
+    return package
+
+
+def test_a_conda_package_comes_before_a_build(fetch, package, tmp_path):
+    fetch.main(["kubectl@1.34.3"])
+
+    files = (tmp_path / "programs" / "kubernetes-v1.34.3").iterdir()
+    assert {"kubectl": CONTENT} == {path.name: path.read_bytes() for path in files}
+
+
+def test_a_conda_package_with_a_wrong_checksum_is_rejected(fetch, package):
+    package.write_bytes(b"forged")
+
+    with pytest.raises(AssetError, match="could not be downloaded with the sum"):
+        fetch.main(["kubectl@1.34.3"])
+
+
+def test_a_version_without_a_conda_package_is_built(fetch, package):
+    with pytest.raises(pytest.fail.Exception, match="a build was started"):
+        fetch.main(["kubectl@1.35.0"])
+
+
+def test_kubernetes_assets_select_the_version_and_fill_the_cache(fetch, monkeypatch, tmp_path):
+    script = "#!/bin/sh\necho Client Version: v1.35.1\n"
+    (tmp_path / "kubectl").write_text(script)
+    (tmp_path / "kubectl").chmod(0o755)
+    monkeypatch.setenv("KUBERNETES_ASSETS", str(tmp_path))
+
+    fetch.main(["kubectl@1.35.1"])
+
+    assert script == (tmp_path / "programs" / "kubernetes-v1.35.1" / "kubectl").read_text()
+    assert "v1.35.1" == fetch.asset_of("kubelet", tmp_path).version
+
+
+def test_kubernetes_assets_override_the_cache_only_while_they_are_set(fetch, monkeypatch, tmp_path):
+    serve(CONTENT)
+    script = b"#!/bin/sh\necho v1.35.1-dirty\n"
+    (tmp_path / "kubectl").write_bytes(script)
+    (tmp_path / "kubectl").chmod(0o755)
+
+    for directory, expected in (("", CONTENT), (str(tmp_path), script), ("", CONTENT)):
+        monkeypatch.setenv("KUBERNETES_ASSETS", directory)
+        fetch.main(["kubectl@1.35.1"])
+        assert expected == (tmp_path / "programs" / "kubernetes-v1.35.1" / "kubectl").read_bytes()
 
 
 def test_tools_to_compare_with_are_always_built(fetch, monkeypatch):
@@ -170,8 +234,7 @@ def test_tools_to_compare_with_are_always_built(fetch, monkeypatch):
         projects, "build", lambda programs, _folder, _cache, _prepare, command: built.append(command(*programs))
     )
 
-    with pytest.raises(KeyError):  # the build of this test makes nothing
-        fetch.main(["kube-score"])
+    fetch.main(["kube-score"])
 
     assert [["-ldflags", "-s -w", "github.com/zegl/kube-score/cmd/kube-score"]] == built
     assert [] == Files.asked
@@ -223,7 +286,7 @@ def test_a_version_that_is_none_is_refused(fetch, word, capsys):
 def test_kubernetes_assets_that_is_no_folder_is_an_error(fetch, monkeypatch):
     monkeypatch.setenv("KUBERNETES_ASSETS", "/nowhere")
 
-    with pytest.raises(AssetError, match="KUBERNETES_ASSETS: /nowhere is no folder"):
+    with pytest.raises(AssetError, match="KUBERNETES_ASSETS: no such directory: /nowhere"):
         fetch.main(["kubectl"])
 
 
@@ -236,9 +299,11 @@ def test_the_programs_are_built_with_the_version_they_report(fetch):
     assert ["-ldflags", flags, "k8s.io/kubernetes/cmd/kubelet"] == projects.kubernetes_command("v1.37.2", "kubelet")
 
 
-def test_a_group_of_a_version_takes_its_kubernetes_and_the_dns_that_belongs_to_it(fetch):
-    found = {word: fetch.asset_of(word) for word in fetch.members("cluster@1.36.3")}
-    versions = {asset.program: asset.version for asset in (*found.values(), *fetch.programs_of_images("v1.36.3"))}
+def test_a_group_of_a_version_takes_its_kubernetes_and_the_dns_that_belongs_to_it(fetch, tmp_path):
+    found = {word: fetch.asset_of(word, tmp_path) for word in fetch.members("cluster@1.36.3")}
+    versions = {
+        asset.program: asset.version for asset in (*found.values(), *fetch.programs_of_images("v1.36.3", tmp_path))
+    }
 
     assert {"kubeadm", "kubelet", "kubectl", "kube-apiserver", "kube-proxy", "images"} <= {
         program for program, version in versions.items() if version == "v1.36.3"
@@ -252,5 +317,5 @@ def test_an_older_kubernetes_has_the_pause_that_its_kubeadm_asks_for_besides():
 
 
 def test_a_kubernetes_whose_images_nobody_described_is_refused(fetch):
-    with pytest.raises(AssetError, match=r"which images Kubernetes v1\.30\.1 starts is not known \(expected v1\.34, "):
+    with pytest.raises(AssetError, match=r"the lab cannot run Kubernetes v1\.30\.1 \(expected one of v1\.34, "):
         fetch.main(["images@1.30.1"])

@@ -1,0 +1,131 @@
+"""Binaries from the packages of Debian 14. Those of Debian 12 and 13 are older than the roles accept.
+
+apt downloads them into a temporary directory and verifies their signatures. Nothing is installed on this machine.
+"""
+
+from __future__ import annotations
+
+import atexit
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import threading
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+
+from quorum_assets.console import AssetError, say, watch
+from quorum_assets.downloads import install
+
+SUITE = "forky"
+KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
+# Of Debian 12, the oldest system that runs the binaries.
+GLIBC = (2, 36)
+_LOCK = threading.Lock()
+
+
+@dataclass(frozen=True)
+class DebianPackages:
+    """The packages of one project, which have its binaries in `directory`."""
+
+    packages: tuple[str, ...]
+    directory: str = "usr/bin"
+
+    def versions(self) -> list[str]:
+        """Return the version (`v3.5.30`) that all packages have; none if apt cannot get them."""
+        apt = _apt()
+        found = {usable_version(apt.show(package)) for package in self.packages} if apt else set()
+        return [version for version in found if version and len(found) == 1]
+
+    def install(self, version: str, programs: Sequence[str], folder: Path) -> None:
+        """Install binaries of one of `versions()` into the directory."""
+        apt = _apt()
+        assert apt
+        with tempfile.TemporaryDirectory(prefix=".package-", dir=folder) as scratch:
+            apt.get(["download", *self.packages], Path(scratch), folder.name)
+            for archive in Path(scratch).glob("*.deb"):
+                subprocess.run(["dpkg-deb", "--extract", archive, scratch], check=True)
+            for program in programs:
+                binary = Path(scratch, self.directory, program)
+                if not binary.exists():
+                    raise AssetError(f"{self.directory}/{program} is not in {', '.join(self.packages)} {version}")
+                install(binary, folder / program)
+
+
+def usable_version(control: str) -> str | None:
+    """Return the upstream version in the output of `apt-cache show`; None for a prerelease or a newer glibc."""
+    version = re.search(r"^Version: (?:\d+:)?(\d+\.\d+\.\d+)(?:[-+]|~ds)", control, re.MULTILINE)
+    glibc = re.search(r"\blibc6 \(>= (\d+)\.(\d+)", control)
+    if version is None or (glibc and tuple(map(int, glibc.groups())) > GLIBC):
+        return None
+    return f"v{version[1]}"
+
+
+class _Apt:
+    """apt with the package index of SUITE in a directory of its own."""
+
+    def __init__(self, directory: Path, mirror: str) -> None:
+        for name in ("lists/partial", "archives/partial", "empty"):
+            (directory / name).mkdir(parents=True)
+        (directory / "sources.list").write_text(f"deb [signed-by={KEYRING} target=Packages] {mirror} {SUITE} main\n")
+        settings: Mapping[str, object] = {
+            "APT::Sandbox::User": "root",
+            "Acquire::GzipIndexes": "false",
+            "Dir::Cache": directory,
+            "Dir::Cache::pkgcache": "pkgcache.bin",
+            "Dir::Etc::SourceList": directory / "sources.list",
+            "Dir::Etc::SourceParts": directory / "empty",
+            "Dir::State::Lists": directory / "lists",
+            "Dir::State::status": os.devnull,
+        }
+        # The hooks of this machine's apt act on its own cache, which another apt may be using.
+        hooks = "".join(f"#clear APT::Update::{name};\n" for name in ("Post-Invoke", "Post-Invoke-Success"))
+        self._config = directory / "apt.conf"
+        self._config.write_text(hooks + "".join(f'{name} "{value}";\n' for name, value in settings.items()))
+
+    def show(self, package: str) -> str:
+        return _output(["apt-cache", f"-c={self._config}", "show", "--no-all-versions", package])
+
+    def get(self, arguments: Sequence[str], directory: Path, title: str) -> None:
+        """Run apt-get, and show how much it has downloaded into the directory."""
+
+        def progress() -> str:
+            return f"downloading {title}: {_output(['du', '-sm', str(directory)]).split()[0]} MB"
+
+        say(f"downloading {title}")
+        watch(["apt-get", *arguments, f"-c={self._config}"], directory / "apt.log", progress, cwd=directory)
+
+
+def _apt() -> _Apt | None:
+    with _LOCK:
+        return _updated_apt()
+
+
+@cache
+def _updated_apt() -> _Apt | None:
+    """Return apt with a current index from this machine's Debian mirror; None if there is none that responds."""
+    if not (shutil.which("apt-get") and KEYRING.exists()):
+        return None
+    sources = _output(["apt-get", "indextargets", "--no-release-info", "--format", "$(RELEASE) $(REPO_URI)"])
+    # Other vendors name their suites after Debian's, too, but have no suite for updates.
+    mirror = re.search(r"^\w+-updates (\S+)$", sources, re.MULTILINE) or re.search(
+        r"^\w+ (\S+/debian/)$", sources, re.MULTILINE
+    )
+    if mirror is None:
+        return None
+    directory = Path(tempfile.mkdtemp(prefix="quorum.kube.apt."))
+    atexit.register(shutil.rmtree, directory, ignore_errors=True)
+    apt = _Apt(directory, mirror[1])
+    try:
+        apt.get(["update", "--error-on=any"], directory, f"the package index of Debian {SUITE}")
+    except AssetError:
+        say(f"Debian {SUITE} is unreachable, trying the next source")
+        return None
+    return apt
+
+
+def _output(command: Sequence[str]) -> str:
+    return subprocess.run(command, capture_output=True, text=True, check=False).stdout
