@@ -5,6 +5,8 @@ ansible:
   cfg:
     defaults:
       forks: 20
+      # The default of 1 ms keeps the controller busy while it waits.
+      internal_poll_interval: 0.01
       interpreter_python: auto_silent
     ssh_connection:
       pipelining: true
@@ -24,7 +26,6 @@ ansible:
     create: ../default/create.yml
     destroy: ../default/destroy.yml
 scenario:
-  # The lab is made anew for each scenario (about ten seconds), so every one starts on blank hosts and runs alone.
   test_sequence:
     - destroy
     - create

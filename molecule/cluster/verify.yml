@@ -8,7 +8,7 @@
       kubeconfig: "{{ kube_admin_kubeconfig }}"
     quorum.kube.schedule_info:
       kubeconfig: "{{ kube_admin_kubeconfig }}"
-      kubernetes_version: "{{ kube_version | default(omit) }}"
+      kubernetes_version: "{{ hostvars['master-1'].kube_version }}"
   vars:
     pod: "{{ lookup('ansible.builtin.file', 'steps/greedy.yml') | from_yaml }}"
   tasks:

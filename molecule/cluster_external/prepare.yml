@@ -19,5 +19,5 @@
   tasks:
     - name: Make it
       ansible.builtin.script:
-        cmd: ../default/repository.sh cluster 1.37.2 2.4.2 1.10.0
+        cmd: ../default/repository.sh cluster {{ kube_version }} {{ container_runtime_version }} {{ container_runtime_cni_version }}
       changed_when: true

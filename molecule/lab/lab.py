@@ -5,9 +5,10 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import signal
 import sys
 
-from quorum_lab import containers, hosts
+from quorum_lab import hosts
 from quorum_lab.access import USERS, Access
 from quorum_lab.apiservers import apiservers as start_apiservers
 from quorum_lab.apiservers import stub as start_stub
@@ -15,8 +16,9 @@ from quorum_lab.apiservers import unstub
 from quorum_lab.balancer import balancer_down, balancer_up
 from quorum_lab.engine import KEEP_CLOCK, open_engine
 from quorum_lab.errors import LabError
-from quorum_lab.image import remove_images
+from quorum_lab.image import ensure_image, remove_images
 from quorum_lab.process import say
+from quorum_lab.programs import provide
 from quorum_lab.settings import DISTROS, HOST_BYTES, Settings, read_settings
 
 EPILOG = """environment:
@@ -46,7 +48,8 @@ def arguments() -> argparse.ArgumentParser:
     sub.add_argument("--hosts", default=",".join(HOST_BYTES), help="comma-separated; default: all five")
     sub.add_argument("--distro", choices=DISTROS, help=f"Debian release; default: the lab's own, else {DISTROS[0]}")
     command("down", "remove the hosts, the network and the files of this lab")
-    command("programs", "fetch or make all programs and images that a cluster starts with; prints their folders")
+    command("programs", "fetch the programs and images of a cluster, and put their versions into the inventory")
+    command("image", "build the host image (`up` also builds it if it is missing)")
     command("prune", "remove the images of hosts that no lab runs; they are built anew when they are needed")
     command("status", "tell the state of each host")
     sub = command("exec", "run a command in a host as root; without one, a shell", host=True)
@@ -120,8 +123,12 @@ def apiservers(settings: Settings, _options: argparse.Namespace) -> int:
 
 
 def programs(settings: Settings, _options: argparse.Namespace) -> int:
-    for folder in containers.fetch_programs(settings):
-        print(folder)
+    provide(settings)
+    return 0
+
+
+def image(settings: Settings, _options: argparse.Namespace) -> int:
+    ensure_image(open_engine(settings, install=True), DISTROS[0], settings.cache)
     return 0
 
 
@@ -143,8 +150,8 @@ def down(settings: Settings, _options: argparse.Namespace) -> int:
 
 
 def prune(settings: Settings, _options: argparse.Namespace) -> int:
-    for image in remove_images(open_engine(settings)):
-        say(f"removed {image}")
+    for name in remove_images(open_engine(settings)):
+        say(f"removed {name}")
     return 0
 
 
@@ -170,6 +177,7 @@ COMMANDS = {
     "down": down,
     "engine": engine,
     "exec": execute,
+    "image": image,
     "programs": programs,
     "prune": prune,
     "status": status,
@@ -184,6 +192,7 @@ def main() -> int:
 
 
 if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         sys.exit(main())
     except LabError as error:

@@ -7,6 +7,7 @@ a third of what a task costs on a host, and the scenarios run some ten thousand 
 from __future__ import annotations
 
 import _imp
+import gc
 import marshal
 import os
 import types
@@ -30,3 +31,5 @@ def kept_or_compiled(path: str, source: bytes) -> types.CodeType:
 
 
 zipimport._compile_source = kept_or_compiled
+# A module runs for a tenth of a second, too short for garbage collection to pay off.
+gc.set_threshold(100_000)

@@ -37,6 +37,20 @@ class Access:
     def password_file(self) -> Path:
         return self.settings.state / "deploy-password"
 
+    @property
+    def versions_file(self) -> Path:
+        return self.settings.state / "versions.json"
+
+    def versions(self) -> dict[str, str]:
+        """Return the version variables, such as kube_version; none before `lab programs`."""
+        return json.loads(self.versions_file.read_text()) if self.versions_file.exists() else {}
+
+    def save_versions(self, versions: dict[str, str]) -> None:
+        """Add the version variables to the inventory, now or when the hosts start."""
+        write_file(self.versions_file, json.dumps(versions))
+        if self.known_hosts.exists():
+            self.publish(self.settings.hosts.values())
+
     def inventory(self, user: str) -> Path:
         return self.settings.state / f"connection-{user}.yml"
 
@@ -129,6 +143,9 @@ cat /etc/ssh/ssh_host_*_key.pub
             "ansible_ssh_common_args": " ".join(self.ssh_options()),
             **self._control_path(),
             "ansible_python_interpreter": "/usr/bin/python3",
+            # Turn off compression and post-quantum key exchange: they take a tenth of a run's CPU time.
+            "ansible_ssh_args": "-o ControlMaster=auto -o ControlPersist=60s -o KexAlgorithms=curve25519-sha256",
+            **self.versions(),
         }
         if user != "root":
             variables["ansible_become_password"] = self.password_file.read_text()

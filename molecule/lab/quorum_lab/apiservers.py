@@ -11,12 +11,13 @@ from pathlib import Path
 from quorum_lab import machine
 from quorum_lab.access import Access
 from quorum_lab.certificates import Authority
-from quorum_lab.containers import FETCH, PROGRAMS_MOUNT
+from quorum_lab.containers import PROGRAMS_MOUNT
 from quorum_lab.engine import Engine, open_engine
 from quorum_lab.errors import LabError
 from quorum_lab.files import put
 from quorum_lab.hosts import running_host, running_hosts
-from quorum_lab.process import locked, run, say
+from quorum_lab.process import locked, say
+from quorum_lab.programs import fetch
 from quorum_lab.settings import Host, Settings
 
 STUB = Path(__file__).resolve().parents[1] / "guest" / "stub.py"
@@ -136,13 +137,11 @@ def _prepared(settings: Settings) -> Authority:
 def _programs(settings: Settings) -> dict[str, str]:
     """Program → its path inside the hosts, which see the cache of programs read-only."""
     names = ("etcd", "kube-apiserver")
-    folders = [Path(line) for line in run([str(FETCH), *names], timeout=7200).stdout.splitlines()]
+    folders = fetch(*names)
     mounted = settings.cache / "programs"
     found = {}
     for name in names:
         path = next(folder / name for folder in folders if (folder / name).exists())
-        if not path.is_relative_to(mounted):
-            raise LabError(f"the hosts cannot see {path}; copy it below {mounted} or unset KUBERNETES_ASSETS")
         found[name] = f"{PROGRAMS_MOUNT}/{path.relative_to(mounted)}"
     return found
 

@@ -16,7 +16,6 @@ from quorum_lab.files import put
 from quorum_lab.process import run, say
 from quorum_lab.settings import Host, Settings
 
-FETCH = Path(__file__).resolve().parents[3] / "tests" / "assets" / "fetch"
 GUEST = Path(__file__).resolve().parents[1] / "guest"
 PROGRAMS_MOUNT = "/opt/lab/programs"
 VIEW = "/usr/local/sbin/cgroup-view"
@@ -54,13 +53,6 @@ OOMScoreAdjust=0
 
 # By its name alone, like containerd: packages bring programs to another folder than releases do.
 KUBELET = "kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS"
-
-
-def fetch_programs(settings: Settings) -> list[str]:
-    """The cache holds all programs and images that a cluster starts with; returns their folders."""
-    machine.install_packages({"nft": "nftables", "xtables-nft-multi": "iptables"})
-    say("looking for the programs and images of a cluster (the first time builds them, which takes minutes)")
-    return run([str(FETCH), "cluster"], timeout=7200).stdout.splitlines()
 
 
 def engine_options(settings: Settings) -> list[str]:

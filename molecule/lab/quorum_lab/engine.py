@@ -85,7 +85,9 @@ class Engine:
 
     def networks(self) -> list[dict[str, Any]]:
         names = self.run("network", "ls", "--quiet").stdout.split()
-        found: list[dict[str, Any]] = json.loads(self.run("network", "inspect", *names).stdout) if names else []
+        # Another lab may remove its network in between.
+        output = self.run("network", "inspect", *names, check=False).stdout if names else ""
+        found: list[dict[str, Any]] = json.loads(output or "[]")
         return found
 
     def create_network(self, settings: Settings) -> None:

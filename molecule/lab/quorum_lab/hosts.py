@@ -51,6 +51,7 @@ def up(settings: Settings, names: Sequence[str], distro: str | None) -> None:
 def down(settings: Settings) -> None:
     """Nothing of this lab is left: containers, network, files. What other labs share (image, programs) stays."""
     if not has_engine(settings):
+        shutil.rmtree(settings.state, ignore_errors=True)
         say(f"there was no lab {settings.name}")
         return
     with locked(settings.lock, f"another command changes the lab {settings.name}"):

@@ -1,6 +1,6 @@
 """The image of a host: Debian with systemd, sshd and Python, and nothing that a role of ours would install.
 
-The base comes from an image registry where one answers, else from debootstrap. The image is kept by the engine under a
+The base comes from an image registry where one answers, else from mmdebstrap. The image is kept by the engine under a
 tag that is made from the recipe's content, so it is built once for each recipe, release and package mirror.
 """
 
@@ -17,8 +17,7 @@ from pathlib import Path
 
 from quorum_lab import machine
 from quorum_lab.engine import Engine
-from quorum_lab.errors import LabError
-from quorum_lab.process import locked, run, say
+from quorum_lab.process import locked, run, run_verbose, say
 
 REGISTRY = "docker.io"
 REGISTRY_PROBE = "https://registry-1.docker.io/v2/"
@@ -93,6 +92,7 @@ cat > /etc/apt/sources.list.d/debian.sources <<'END'
 END
 cat > /etc/apt/apt.conf.d/90lab <<'END'
 @APT@
+Acquire::Languages "none";
 END
 apt-get -q update
 apt-get -q -y --no-install-recommends install @PACKAGES@
@@ -101,7 +101,6 @@ apt-get -q -y --download-only install @DOWNLOADED@
 
 # Every call of apt looks at all that its lists name, which takes a second with the 60,000 packages of Debian.
 # They name what is here: whatever else a scenario installs belongs to the packages above that are downloaded.
-rm -f /var/lib/apt/lists/*_Translation-*
 { dpkg-query -W -f '${Package}\n'; basename -a /var/cache/apt/archives/*.deb | sed 's/_.*//'; } > /tmp/here
 for list in /var/lib/apt/lists/*_Packages; do
     awk 'NR == FNR { here["Package: " $1]; next } $1 in here' /tmp/here RS= ORS='\n\n' FS='\n' "$list" > /tmp/list
@@ -130,6 +129,8 @@ systemctl mask getty.target systemd-logind.service systemd-modules-load.service 
     sys-kernel-tracing.mount
 mkdir -p /etc/systemd/journald.conf.d
 printf '[Journal]\nReadKMsg=no\n' > /etc/systemd/journald.conf.d/lab.conf
+# Every task logs in, and every login would run the scripts of the message of the day.
+sed -i '/pam_motd/d' /etc/pam.d/sshd
 useradd -m -s /bin/bash -G sudo deploy
 install -d -m 700 /root/.ssh
 rm -f /etc/ssh/ssh_host_*
@@ -175,15 +176,17 @@ def _recipe(distro: str) -> str:
 
 def _build(engine: Engine, distro: str, recipe: str, image: str, cache: Path) -> None:
     base = _registry_image(engine, distro) or _bootstrapped_image(engine, distro, cache)
-    say(f"building the image of a {distro} host (about a minute, once)")
+    say(f"building the host image of Debian {distro}")
     builder = f"quorum-lab-build-{distro}-{os.getpid()}"
     try:
         # `chroot` would not do: packages of the recipe want /proc and /dev, and the network of the machine.
         options = ["--network", "host", "--privileged", *machine.resource_limits()]
-        engine.run("run", "--interactive", "--name", builder, *options, base, "sh", "-eu", stdin=recipe, timeout=1200)
+        command = engine.command("run", "--interactive", "--name", builder, *options, base, "sh", "-eu")
+        run_verbose(command, stdin=recipe)
+        say("saving the host image")
         engine.run("commit", builder, image)
     finally:
-        engine.run("rm", "--force", builder, check=False)
+        engine.remove(builder, check=False)
 
 
 def _registry_image(engine: Engine, distro: str) -> str | None:
@@ -211,20 +214,18 @@ def _bootstrapped_image(engine: Engine, distro: str, cache: Path) -> str:
     name = f"localhost/quorum-kube-base:{distro}"
     if engine.has_image(name):
         return name
-    machine.install_packages({"debootstrap": "debootstrap"})
+    machine.install_packages({"mmdebstrap": "mmdebstrap"})
     mirror = _mirror(_machine_sources(), _machine_release())[0]
-    say(f"no image registry answers: making {distro} with debootstrap (about a minute, once)")
+    say(f"bootstrapping Debian {distro}, because the image registry is unreachable")
     # Not in /tmp, which may be mounted without devices.
     with tempfile.TemporaryDirectory(prefix=".image-", dir=cache / "lab") as folder:
-        root = Path(folder, "root")
-        done = run(["debootstrap", "--variant=minbase", distro, str(root), mirror], check=False, timeout=1800)
-        if done.returncode:
-            raise LabError("\n  ".join(["debootstrap failed:", *done.stdout.splitlines()[-12:], done.stderr.strip()]))
-        shutil.rmtree(root / "var/cache/apt/archives", ignore_errors=True)
-        for file in ("hostname", "hosts", "resolv.conf"):
-            (root / "etc" / file).unlink(missing_ok=True)
         archive = Path(folder, "root.tar")
-        run(["tar", "-C", str(root), "--numeric-owner", "-cf", str(archive), "."])
+        options = [
+            *("--verbose", "--variant=minbase", "--dpkgopt=force-unsafe-io"),
+            '--customize-hook=cd "$1/etc" && rm -f hostname hosts resolv.conf',
+        ]
+        run_verbose(["mmdebstrap", *options, distro, str(archive), mirror], env={**os.environ, "TMPDIR": folder})
+        say("saving the base image")
         engine.run("import", str(archive), name)
     return name
 

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import IO
 
 from quorum_lab.errors import LabError
-from quorum_lab.process import locked, run, say
+from quorum_lab.process import locked, run, run_verbose, say
 from quorum_lab.settings import Network
 
 RUNTIME_DIR = Path("/run/quorum.kube")
@@ -71,8 +71,9 @@ def install_packages(programs: dict[str, str]) -> None:
     environment = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
     options = ["-o", "DPkg::Lock::Timeout=300", "-y", "--no-install-recommends"]
     with locked(APT_LOCK, "another run installs packages"):
-        run(["apt-get", "-q", "update"], env=environment, timeout=600)
-        run(["apt-get", "-q", "install", *options, *missing], env=environment, timeout=1200)
+        run_verbose(["apt-get", "-q", "update"], env=environment)
+        # setsid, because an interrupted dpkg blocks every later installation on this machine.
+        run_verbose(["setsid", "--fork", "--wait", "apt-get", "-q", "install", *options, *missing], env=environment)
 
 
 def _has_program(program: str) -> bool:

@@ -48,6 +48,16 @@ def run(
     return done
 
 
+def run_verbose(command: Sequence[str], *, stdin: str = "", env: dict[str, str] | None = None) -> None:
+    """Run a long command with its output on standard error, where it serves as progress."""
+    try:
+        subprocess.run(command, input=stdin, text=True, stdout=sys.stderr, env=env, check=True, timeout=1800)
+    except subprocess.CalledProcessError as error:
+        raise LabError(f"{' '.join(command)} failed with exit code {error.returncode}") from None
+    except subprocess.TimeoutExpired as error:
+        raise LabError(f"{' '.join(command)} timed out after {error.timeout:.0f} s") from None
+
+
 @contextmanager
 def locked(path: Path, waiting_for: str) -> Iterator[None]:
     """Holds the lock file; a second run waits for the first and says so."""
