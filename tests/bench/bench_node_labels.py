@@ -90,7 +90,7 @@ def run(folder: Path, kubeconfig: Path, wanted: list[dict[str, Any]]) -> tuple[f
 
 def main() -> int:
     try:
-        programs = find(os.environ.get("QUORUM_KUBE_RELEASE", ""))
+        programs = find(os.environ.get("QUORUM_KUBE_VERSION", ""))
     except ProgramsMissing as reason:
         print(f"left out: the real programs are missing: {reason}")
         return 0

@@ -21,7 +21,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("kubernetes", "comparison with the real Kubernetes programs")
     group.addoption("--pods", type=int, default=int(os.environ.get("N", "1500")), help="generated pods per comparison")
     group.addoption("--seed", type=int, default=int(os.environ.get("SEED", "0")), help="first seed; 0 takes a new one")
-    group.addoption("--release", default=os.environ.get("QUORUM_KUBE_RELEASE", ""), help="release of the programs")
+    group.addoption("--release", default=os.environ.get("QUORUM_KUBE_VERSION", ""), help="release of the programs")
 
 
 @pytest.fixture(scope="session")

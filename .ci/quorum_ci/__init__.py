@@ -1,0 +1,1 @@
+"""The pipelines behind `make demo`, `make test` and `make test-all`."""

@@ -1,0 +1,74 @@
+"""Reads the progress and the test counts of a step from its output."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+
+ESCAPE_SEQUENCE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")
+# What `say` prints in the scripts of this repository.
+MESSAGE = re.compile(r"\d\d:\d\d:\d\d  (.+)")
+CLOSING_LINE = re.compile(r"=+ .*\b(?:passed|failed|errors?|skipped)\b.* in [\d.]+s.* =+$")
+OUTCOMES = ("failed", "error", "passed", "skipped", "xfailed")
+
+# Lines of pytest, ansible-test and uv, and the status that each stands for.
+STATUSES = (
+    (re.compile(r"=+ test session starts"), "collecting tests"),
+    (re.compile(r"(?:collected|\d+ workers? \[) ?(\d+) items"), r"running \1 tests"),
+    (re.compile(r".*\[ *(\d+%)\]$"), r"\1 of the tests done"),
+    (re.compile(r'Running sanity test "(\S+)"(.*)'), r"sanity test \1\2"),
+    (re.compile(r"Installing requirements for (Python \S+)"), r"installing requirements for \1"),
+    (re.compile(r"Resolved (\d+) packages"), r"installing \1 packages"),
+    (re.compile(r"Downloading (\S+) \(([\d.]+)MiB\)"), r"downloading \1 (\2 MB)"),
+)
+
+
+class Output:
+    """What a step has printed so far.
+
+    Attributes:
+        status: What the step is doing now, in a few words.
+        counts: The number of tests by outcome, summed over all closing lines in pytest's format.
+    """
+
+    def __init__(self) -> None:
+        self.status = "starting"
+        self.counts: Counter[str] = Counter()
+        self._phase = ""
+        self._tasks = 0
+        self._packages = 0
+        self._apt: Counter[str] = Counter()
+
+    def read(self, line: str) -> str | None:
+        """Update the attributes. Return the text of a `note:` message, which the user must see."""
+        line = ESCAPE_SEQUENCE.sub("", line).strip()
+        if CLOSING_LINE.match(line):
+            for number, outcome in re.findall(rf"(\d+) ({'|'.join(OUTCOMES)})", line):
+                self.counts[outcome] += int(number)
+        elif match := MESSAGE.match(line):
+            if match[1].startswith("note: "):
+                return match[1].removeprefix("note: ")
+            self.status = match[1]
+        else:
+            known = (found.expand(status) for pattern, status in STATUSES if (found := pattern.match(line)))
+            self.status = self._ansible_status(line) or self._apt_status(line) or next(known, self.status)
+        return None
+
+    def _ansible_status(self, line: str) -> str | None:
+        if match := re.match(r"INFO +\[?\w+ \S+ (\w+)[]:] Executing|Running (\w+) integration test", line):
+            self._phase = f"{match[1] or match[2]}, "
+        if match := re.match(r"TASK \[(.*)\]", line):
+            self._tasks += 1
+            return f"{self._phase}task {self._tasks}: {match[1].removeprefix('quorum.kube.')}"
+        return None
+
+    def _apt_status(self, line: str) -> str | None:
+        if match := re.match(r"(\d+) upgraded, (\d+) newly installed", line):
+            self._packages, self._apt = int(match[1]) + int(match[2]), Counter()
+        elif re.match(r"(Get|Hit):\d+ .*(InRelease|Packages)", line):
+            return "downloading the package index"
+        elif self._packages and (match := re.match(r"(Get):\d+ |(Unpacking|Setting up) \S+ \(", line)):
+            verb = "downloading" if match[1] else match[2].lower()
+            self._apt[verb] += 1
+            return f"{verb} Debian package {min(self._apt[verb], self._packages)} of {self._packages}"
+        return None

@@ -1,0 +1,106 @@
+"""The steps of each pipeline. A step comes after those that it needs; in a pool, earlier steps start first."""
+
+from __future__ import annotations
+
+import os
+import re
+
+from quorum_ci.runner import Pool, Step, select
+
+CORES = len(os.sched_getaffinity(0))
+# Scenarios are idle half of the time, but can time out on a busy CPU. So checks run at a lower priority.
+LABS = Pool("labs", min(CORES + 1, 4))
+CHECKS = Pool("checks", CORES, niceness=10)
+
+LAB_NAME = os.environ.get("QUORUM_LAB_NAME") or "test"
+FIRST_SUBNET = os.environ.get("QUORUM_LAB_SUBNET") or "172.19.200.0/24"
+PREBUILT = {"QUORUM_KUBE_PREBUILT": "yes"}
+
+# The scenarios of a group share their hosts and API servers: each leaves them as the next one needs them.
+# Long groups come first, so that all labs finish at about the same time.
+SCENARIO_GROUPS = (
+    ("failover",),
+    ("cluster",),
+    ("site", "chaos"),
+    ("external_lb",),
+    ("etcd",),
+    ("cluster_external",),
+    ("node_labels", "haproxy"),
+    ("ssh_trust",),
+    ("etcd_restore",),
+    ("keepalived",),
+    ("etcd_upgrade",),
+    ("ip6",),
+    ("etcd_scale",),
+    ("preflight",),
+    ("hosts",),
+)
+
+PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
+HOST_IMAGE = Step("host-image", "molecule/lab/lab image")
+
+
+def check(name: str, command: str) -> Step:
+    return Step(name, command, ["python"], CHECKS)
+
+
+def scenarios(number: int, *names: str, **env: str) -> Step:
+    """Return the step that runs these scenarios in a lab of their own."""
+    subnet = re.sub(r"\d+(?=\.0/24$)", lambda third: str((int(third[0]) + number) % 256), FIRST_SUBNET)
+    return Step(
+        f"scenario-{'+'.join(names)}",
+        f".ci/scenarios {' '.join(names)}",
+        ["python", "host-image", "programs"],
+        LABS,
+        # The failover scenario measures tenths of a second, so no other lab may run at the same time.
+        exclusive="failover" in names,
+        env={"QUORUM_LAB_NAME": f"{LAB_NAME}-{number}", "QUORUM_LAB_SUBNET": subnet, **env},
+    )
+
+
+DEMO = (
+    Step("python", '. .ci/lib.sh; venv "$(oldest_core)"'),
+    Step("programs", "molecule/lab/lab programs", env=PREBUILT),
+    Step("hosts", "molecule/lab/lab up"),
+    Step("offline-gate", ".ci/demo offline_gate", ["python"], verbose=True),
+    Step("cluster", ".ci/demo cluster", ["python", "programs", "hosts"]),
+    Step("failover", ".ci/demo failover", ["cluster"], verbose=True),
+    Step("live-gate", ".ci/demo live_gate", ["failover"], verbose=True),
+    Step("summary", ".ci/demo summary", ["offline-gate", "live-gate"], verbose=True),
+)
+
+TEST = (
+    PYTHON,
+    HOST_IMAGE,
+    Step("programs", "tests/assets/fetch cluster", env=PREBUILT),
+    scenarios(0, "smoke", **PREBUILT),
+    check("lint", ".ci/lint --quick"),
+    check("sanity", ".ci/sanity --quick"),
+    check("unit", ".ci/unit --quick"),
+    Step("kubernetes", ".ci/kubernetes --quick", ["python", "programs"], CHECKS, env=PREBUILT),
+    check("integration", ".ci/integration --quick"),
+    check("reports", ".ci/reports"),
+)
+
+# The smoke scenario is omitted, because the cluster scenario covers it.
+TEST_ALL = (
+    PYTHON,
+    HOST_IMAGE,
+    Step("programs", ".ci/assets"),
+    *(scenarios(number, *group) for number, group in enumerate(SCENARIO_GROUPS, 1)),
+    # These two come first, because servers and the browser can time out once all labs run.
+    Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
+    check("reports", ".ci/reports"),
+    check("unit", ".ci/unit"),
+    check("lint", ".ci/lint"),
+    check("sanity", ".ci/sanity"),
+    check("integration", ".ci/integration"),
+    check("package", ".ci/package"),
+)
+
+PLANS = {
+    "demo": DEMO,
+    "test": TEST,
+    "test-all": TEST_ALL,
+    "scenarios": tuple(select(TEST_ALL, [step.name for step in TEST_ALL if step.name.startswith("scenario-")])),
+}

@@ -1,0 +1,150 @@
+"""The runner with real processes, the progress that it reads from their output, and what the plans cover."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+import yaml
+from quorum_ci import plans, runner
+from quorum_ci.output import Output
+from quorum_ci.runner import Job, Pool, Step
+
+MOLECULE = Path(__file__).resolve().parents[3] / "molecule"
+
+
+class Recorder:
+    """A display that records the lines, and which steps ran together."""
+
+    def __init__(self):
+        self.lines = []
+        self.together = set()
+
+    def message(self, job, text):
+        self.lines.append(f"{job.step.name}: {text}")
+
+    def output(self, line):
+        self.lines.append(line)
+
+    def finished(self, job):
+        pass
+
+    def refresh(self, jobs):
+        self.together.add("".join(job.step.name for job in jobs if job.state is runner.State.RUNNING))
+
+
+@pytest.fixture(name="run")
+def run_in_a_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def run(*steps, keep_going=True):
+        jobs, display = [Job(step, tmp_path) for step in steps], Recorder()
+        runner.run(jobs, display, keep_going=keep_going)
+        return jobs, display
+
+    return run
+
+
+def test_a_failure_stops_only_the_steps_that_need_it(run):
+    jobs, display = run(
+        Step("a", "false"),
+        Step("b", "true", ["a"]),
+        Step("c", "true", ["b"]),
+        Step("d", "sleep 0.5; touch d"),
+        Step("e", "test -e d", ["d"]),
+    )
+
+    assert ["FAILED", "not run", "not run", "done", "done"] == [job.state.value for job in jobs]
+    assert ["b: not run, because it needs the step a", "c: not run, because it needs the step b"] == display.lines
+
+
+def test_without_keep_going_a_failure_stops_the_other_steps_and_lets_them_clean_up(run):
+    jobs, _display = run(
+        Step("a", "trap 'touch cleaned' EXIT; touch started; sleep 60; touch finished"),
+        Step("b", "until test -e started; do sleep 0.1; done; false"),
+        keep_going=False,
+    )
+
+    assert ["not run", "FAILED"] == [job.state.value for job in jobs]
+    assert (True, False) == (Path("cleaned").exists(), Path("finished").exists())
+
+
+def test_a_pool_limits_its_steps_and_an_exclusive_step_runs_alone(run):
+    pool = Pool("two", 2)
+
+    _jobs, display = run(*(Step(name, "true", pool=pool, exclusive=name == "a") for name in "abcd"))
+
+    assert {"a", "bc"} <= display.together <= {"a", "bc", "bd", "cd", "b", "c", "d", ""}
+
+
+def test_notes_and_verbose_output_reach_the_console_in_whole_lines(run):
+    _jobs, display = run(
+        Step("a", "echo hidden; echo '10:00:00  note: shown'"),
+        Step("b", "printf o; sleep 0.5; printf 'ne\\ntwo'", ["a"], verbose=True),
+    )
+
+    assert ["a: shown", "one", "two"] == display.lines
+
+
+def test_the_closing_line_sums_the_tests_and_counts_a_step_that_fails_without_any(run):
+    jobs, _display = run(
+        Step("a", "echo '=== 3 passed, 1 skipped in 1.0s ==='; echo '=== 4 passed in 61.0s (0:01:01) ==='"),
+        Step("b", "echo '=== 2 failed, 1 passed, 2 errors in 1.0s ==='; false"),
+        Step("c", "false"),
+    )
+
+    expected = "===== 3 failed, 2 error, 8 passed, 1 skipped, 1 of 3 steps in 75.00s (1:15) ====="
+    assert expected == runner.closing_line(jobs, 75)
+
+
+@pytest.mark.parametrize(
+    ("expected", "text"),
+    [
+        ("building etcd: 3 of 9 packages", "10:00:00  building etcd: 3 of 9 packages\nnoise"),
+        ("45% of the tests done", "\x1b[32m....\x1b[0m\x1b[32m [ 45%]\x1b[0m"),
+        ("running 4000 tests", "2 workers [4000 items]"),
+        ("sanity test import on Python 3.9", 'Running sanity test "import" on Python 3.9'),
+        (
+            "converge, task 2: etcd : Start etcd",
+            "INFO     smoke \u279c converge: Executing\nTASK [a] ***\nTASK [quorum.kube.etcd : Start etcd] ***\nok: [a]",
+        ),
+        (
+            "unpacking Debian package 2 of 4",
+            "1 upgraded, 3 newly installed, 0 to remove\nGet:1 a\nUnpacking a (1) ...\nUnpacking b (1) ...",
+        ),
+    ],
+)
+def test_the_status_is_the_last_progress_in_the_output(expected, text):
+    output = Output()
+    for line in text.splitlines():
+        output.read(line)
+
+    assert expected == output.status
+
+
+def test_selected_steps_bring_the_steps_that_they_need():
+    expected = ["python", "programs", "hosts", "cluster", "failover"]
+
+    assert expected == [step.name for step in runner.select(plans.DEMO, ["failover"])]
+
+
+@pytest.mark.parametrize("name", plans.PLANS)
+def test_each_step_comes_after_the_steps_that_it_needs(name):
+    earlier = set()
+    for step in plans.PLANS[name]:
+        assert set(step.needs) <= earlier
+        earlier.add(step.name)
+
+
+def test_test_all_runs_every_scenario_and_every_check_of_test():
+    scenarios = {path.parent.name for path in MOLECULE.glob("*/molecule.yml")} - {"default", "smoke"}
+
+    assert sorted(scenarios) == sorted(name for group in plans.SCENARIO_GROUPS for name in group)
+    assert {"scenario-smoke"} == {step.name for step in plans.TEST} - {step.name for step in plans.TEST_ALL}
+
+
+def test_smoke_has_only_playbooks_of_the_scenario_cluster():
+    playbooks = yaml.safe_load((MOLECULE / "smoke/molecule.yml").read_text())["ansible"]["playbooks"]
+    paths = [(MOLECULE / "smoke" / path).resolve(strict=True) for path in playbooks.values()]
+
+    assert {"cluster", "default"} == {path.parent.name for path in paths}
