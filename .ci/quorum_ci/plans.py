@@ -8,13 +8,15 @@ import re
 from quorum_ci.runner import Pool, Step, select
 
 CORES = len(os.sched_getaffinity(0))
-# Scenarios are idle half of the time, but can time out on a busy CPU. So checks run at a lower priority.
-LABS = Pool("labs", min(CORES + 1, 4))
+# Scenarios can time out on a busy CPU, so checks run at a lower priority.
+LABS = Pool("labs", min(CORES, 4))
 CHECKS = Pool("checks", CORES, niceness=10)
 
 LAB_NAME = os.environ.get("QUORUM_LAB_NAME") or "test"
 FIRST_SUBNET = os.environ.get("QUORUM_LAB_SUBNET") or "172.19.200.0/24"
 PREBUILT = {"QUORUM_KUBE_PREBUILT": "yes"}
+# One repeatable round. `make scenario NAME=chaos` runs three, with a new seed.
+CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 
 # The scenarios of a group share their hosts and API servers: each leaves them as the next one needs them.
 # Long groups come first, so that all labs finish at about the same time.
@@ -87,7 +89,7 @@ TEST_ALL = (
     PYTHON,
     HOST_IMAGE,
     Step("programs", ".ci/assets"),
-    *(scenarios(number, *group) for number, group in enumerate(SCENARIO_GROUPS, 1)),
+    *(scenarios(number, *group, **CHAOS) for number, group in enumerate(SCENARIO_GROUPS, 1)),
     # These two come first, because servers and the browser can time out once all labs run.
     Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
     check("reports", ".ci/reports"),

@@ -7,6 +7,8 @@ a third of what a task costs on a host, and the scenarios run some ten thousand 
 from __future__ import annotations
 
 import _imp
+import atexit
+import functools
 import gc
 import marshal
 import os
@@ -22,7 +24,7 @@ def kept_or_compiled(path: str, source: bytes) -> types.CodeType:
     kept = os.path.join(FOLDER, _imp.source_hash(0, source).hex())
     if os.path.exists(kept):
         with open(kept, "rb") as file:
-            return marshal.load(file)
+            return marshal.loads(file.read())
     code = compile_source(path, source)
     with open(f"{kept}.{os.getpid()}", "wb") as file:
         marshal.dump(code, file)
@@ -31,5 +33,8 @@ def kept_or_compiled(path: str, source: bytes) -> types.CodeType:
 
 
 zipimport._compile_source = kept_or_compiled
+# zipimport loads each module twice, first only for its file name.
+zipimport._get_module_code = functools.cache(zipimport._get_module_code)
 # A module runs for a tenth of a second, too short for garbage collection to pay off.
 gc.set_threshold(100_000)
+atexit.register(gc.freeze)

@@ -143,8 +143,8 @@ cat /etc/ssh/ssh_host_*_key.pub
             "ansible_ssh_common_args": " ".join(self.ssh_options()),
             **self._control_path(),
             "ansible_python_interpreter": "/usr/bin/python3",
-            # Turn off compression and post-quantum key exchange: they take a tenth of a run's CPU time.
-            "ansible_ssh_args": "-o ControlMaster=auto -o ControlPersist=60s -o KexAlgorithms=curve25519-sha256",
+            # Ansible's default without -C: inside one machine, compression only costs CPU time.
+            "ansible_ssh_args": "-o ControlMaster=auto -o ControlPersist=60s",
             **self.versions(),
         }
         if user != "root":

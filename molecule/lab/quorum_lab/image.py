@@ -131,6 +131,8 @@ mkdir -p /etc/systemd/journald.conf.d
 printf '[Journal]\nReadKMsg=no\n' > /etc/systemd/journald.conf.d/lab.conf
 # Every task logs in, and every login would run the scripts of the message of the day.
 sed -i '/pam_motd/d' /etc/pam.d/sshd
+# The default key exchange is post-quantum, and takes most of the CPU time of a login.
+echo 'KexAlgorithms curve25519-sha256' >> /etc/ssh/sshd_config
 useradd -m -s /bin/bash -G sudo deploy
 install -d -m 700 /root/.ssh
 rm -f /etc/ssh/ssh_host_*

@@ -106,7 +106,7 @@ def test_the_closing_line_sums_the_tests_and_counts_a_step_that_fails_without_an
         ("sanity test import on Python 3.9", 'Running sanity test "import" on Python 3.9'),
         (
             "converge, task 2: etcd : Start etcd",
-            "INFO     smoke \u279c converge: Executing\nTASK [a] ***\nTASK [quorum.kube.etcd : Start etcd] ***\nok: [a]",
+            "INFO     smoke \u279c converge: Executing\nTASK [a] ***\nTASK [quorum.kube.etcd : Start etcd] ***\nok",
         ),
         (
             "unpacking Debian package 2 of 4",

@@ -1,0 +1,69 @@
+"""Lets the ansible-playbook runs of a scenario reuse what they compile: module payloads, templates and plugins.
+
+ansible-core builds payloads and plugins again in every run, and templates in every task on every host.
+`.ci/scenarios` puts this file on PYTHONPATH and provides an empty directory in QUORUM_ANSIBLE_CACHE, so nothing is
+reused after the scenario. It depends on internals of ansible-core 2.19, and leaves other versions alone.
+"""
+
+from __future__ import annotations
+
+import functools
+import gc
+import hashlib
+import marshal
+import os
+import sys
+from collections.abc import Callable
+from types import CodeType
+
+CACHE = os.environ.get("QUORUM_ANSIBLE_CACHE", "")
+
+
+def cached(key: object, build: Callable[[], CodeType]) -> CodeType:
+    path = os.path.join(CACHE, hashlib.sha256(repr(key).encode()).hexdigest())
+    if os.path.exists(path):
+        with open(path, "rb") as file:
+            return marshal.loads(file.read())
+    code = build()
+    with open(f"{path}.{os.urandom(8).hex()}", "wb") as file:
+        marshal.dump(code, file)
+    os.replace(file.name, path)
+    return code
+
+
+@functools.cache
+def load_before_first_fork() -> None:
+    """Load the plugins that each worker would otherwise load for itself."""
+    from ansible.plugins.loader import action_loader, filter_loader, lookup_loader, test_loader
+
+    action_loader.get("ansible.legacy.normal", class_only=True)
+    filter_loader.get("bool")
+    lookup_loader.get("env", class_only=True)
+    test_loader.get("search")
+
+
+def install() -> None:
+    import ansible.cli
+    from ansible._internal._templating import _jinja_bits as jinja
+    from ansible.utils.collection_loader import _collection_finder
+
+    compile_template = jinja.AnsibleEnvironment.compile
+
+    def cached_template(environment, *args):
+        syntax = [getattr(environment, name) for name in jinja._TEMPLATE_OVERRIDE_FIELD_NAMES]
+        context = jinja._TemplateCompileContext.current(optional=True)
+        key = (args, syntax, context and context.escape_backslashes)
+        return cached(key, lambda: compile_template(environment, *args))
+
+    jinja.AnsibleEnvironment.compile = cached_template
+    _collection_finder.compile = lambda **options: cached(options, lambda: compile(**options))
+    os.symlink(CACHE, os.path.join(ansible.constants.DEFAULT_LOCAL_TMP, "ansiballz_cache"))
+    os.register_at_fork(before=load_before_first_fork, after_in_child=gc.disable)
+
+
+if CACHE and os.path.basename(sys.argv[0]) == "ansible-playbook":
+    from ansible.release import __version__
+
+    if __version__.startswith("2.19."):
+        gc.set_threshold(100_000)
+        install()
