@@ -8,3 +8,6 @@
       ansible.builtin.command:
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", programs]
       changed_when: false
+
+    - name: Load the versions that the lab has added to its inventory
+      ansible.builtin.meta: refresh_inventory
