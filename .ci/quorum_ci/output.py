@@ -32,7 +32,7 @@ class Output:
     """
 
     def __init__(self) -> None:
-        self.status = "starting"
+        self.status = "running"
         self.counts: Counter[str] = Counter()
         self._phase = ""
         self._tasks = 0

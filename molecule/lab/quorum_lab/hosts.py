@@ -67,7 +67,7 @@ def down(settings: Settings) -> None:
         shutil.rmtree(settings.state, ignore_errors=True)
         if engine.is_idle():
             machine.drop_namespace()
-    say(f"lab {settings.name} is gone" if existed else f"there was no lab {settings.name}")
+    say(f"removed the hosts of the lab '{settings.name}'" if existed else f"there was no lab {settings.name}")
 
 
 def kill(settings: Settings, name: str) -> None:

@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from quorum_assets.conda import CondaPackages
+from quorum_assets.console import say
 from quorum_assets.debian import DebianPackages
 from quorum_assets.downloads import arch, download_archive, download_program
 from quorum_assets.golang import PINNED_MODULES, UNOPTIMIZED, Go, build, linker_flags, scratch_module, toolchain
@@ -47,6 +48,7 @@ class Project:
         if self.packages and version in self.packages.versions():
             self.packages.install(version, programs, folder)
             return
+        say(f"note: building {self.name} {version[1:]} from source once, because it cannot be downloaded")
         with BUILDS:
             build(programs, folder, toolchain(cache), partial(self.prepare, version), partial(self.command, version))
 
