@@ -12,7 +12,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ..module_utils._etcd.certificates import USAGES, Wanted, reasons, wanted
-from ..plugin_utils.authority import Authority, now, serial
+from ..plugin_utils.ca import Authority, now, serial
 from ..plugin_utils.plain import plain
 
 HOST_MODULE = "quorum.kube.etcd_key_files"

@@ -11,8 +11,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.color import ANSIBLE_COLOR
 
-from ..module_utils._judging import REQUIRED_ONE_OF
-from ..module_utils._kube.errors import InputError
+from ..module_utils._input.manifest_options import REQUIRED_ONE_OF
+from ..module_utils._kube.api.errors import InputError
 from ..plugin_utils.gate.answers import CallFailedError
 from ..plugin_utils.gate.reading import GATE_ARGUMENT_SPEC, mistyped
 from ..plugin_utils.gate.run import run_gate

@@ -12,7 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.node_states import read_nodes
 from ..plugin_utils.plain import plain
-from ..plugin_utils.summary import host_report, problems, render
+from ..plugin_utils.status import host_report, problems, render
 from ..plugin_utils.topology import topology
 
 PARTS = ("host", "haproxy", "endpoint", "logins", "nodes")

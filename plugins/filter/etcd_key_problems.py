@@ -58,7 +58,7 @@ _value:
 
 from pathlib import Path
 
-from ..plugin_utils.authority import key_problems
+from ..plugin_utils.ca import key_problems
 
 
 def etcd_key_problems(key, passphrase, place, certificate, unread=""):

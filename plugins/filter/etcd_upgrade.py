@@ -48,7 +48,7 @@ _value:
 """
 
 from ..module_utils._etcd.upgrade import Upgrade, plan
-from ..module_utils._kube.errors import InputError
+from ..module_utils._kube.api.errors import InputError
 from ..plugin_utils.plain import plain
 
 

@@ -46,7 +46,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils._cluster.documents import init_documents, join_documents
+from ..module_utils._cluster.kubeadm_config import init_documents, join_documents
 
 
 def kubeadm_documents(settings: Mapping[str, Any], purpose: str) -> list[dict[str, Any]]:

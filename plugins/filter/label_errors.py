@@ -38,8 +38,8 @@ _value:
 
 from collections.abc import Mapping
 
-from ..module_utils._kube.names import label_key, label_value
-from ..module_utils._kube.releases import gates_of
+from ..module_utils._kube.api.names import label_key, label_value
+from ..module_utils._kube.api.versions import gates_of
 
 
 def label_errors(label, kubernetes_version=None):

@@ -30,7 +30,7 @@ _value:
   sample: {cpu: 250m, memory: 64Mi}
 """
 
-from ..module_utils._kube import requests
+from ..module_utils._kube.resources import requests
 from ..plugin_utils.pods import stored_pod
 
 

@@ -34,7 +34,7 @@ _value:
   sample: 1636Mi
 """
 
-from ..module_utils._kube.quantity import total
+from ..module_utils._kube.api.quantity import total
 from ..plugin_utils.quantities import read
 
 

@@ -10,7 +10,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ._kube.errors import InputError
+from ._kube.api.errors import InputError
 
 Result = Mapping[str, Any]
 

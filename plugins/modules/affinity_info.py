@@ -185,8 +185,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._judging import ARGUMENT_SPEC, read_input
-from ..module_utils._kube.validation.report import Report
+from ..module_utils._input.manifest_options import ARGUMENT_SPEC, read_input
+from ..module_utils._kube.results.validity import Report
 from ..module_utils._module import run
 
 

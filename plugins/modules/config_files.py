@@ -64,7 +64,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._config_files import FILE, write_all
+from ..module_utils._host.config_files import FILE, write_all
 from ..module_utils._module import run
 
 

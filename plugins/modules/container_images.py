@@ -70,7 +70,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 NAME = "io.containerd.image.name"

@@ -121,10 +121,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._config_files import FILE, write_all
+from ..module_utils._host.config_files import FILE, write_all
+from ..module_utils._host.services import carry_out, keep, last_lines, read, record, record_of, settled, shown
 from ..module_utils._module import run
 from ..module_utils._net.unit_state import fingerprint, steps
-from ..module_utils._service import carry_out, keep, last_lines, read, record, record_of, settled, shown
 
 
 def apply(module: AnsibleModule, name: str, verbs: list[str]) -> dict[str, Any]:

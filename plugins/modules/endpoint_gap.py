@@ -116,9 +116,9 @@ from typing import Any, Callable, NamedTuple, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._kube.errors import InputError
+from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import run
-from ..module_utils._net.gaps import Gap, longest
+from ..module_utils._net.downtime import Gap, longest
 from ..module_utils._net.parameters import PORTS, out_of_range
 
 RANGES = {"port": PORTS, "seconds": (0.1, 86400), "timeout": (0.01, 60), "interval": (0, 60)}

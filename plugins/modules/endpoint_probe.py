@@ -169,7 +169,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._connection import (
+from ..module_utils._clients.endpoint import (
     Address,
     Question,
     Reply,
@@ -179,7 +179,7 @@ from ..module_utils._connection import (
     resolve_or_say,
     tls_context,
 )
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 from ..module_utils._net.endpoint import FINE, RESOLVE, UNREADY, Attempt, Backend, errors, judge, latency
 from ..module_utils._net.parameters import PORTS, out_of_range

@@ -131,8 +131,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._etcd.standing import standing
-from ..module_utils._etcd_cluster import OPTIONS, facts, own_peer_url, read
+from ..module_utils._clients.etcd_cluster import OPTIONS, facts, own_peer_url, read
+from ..module_utils._etcd.member_state import standing
 from ..module_utils._module import run
 
 

@@ -115,9 +115,9 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._etcd.certificates import foreign
-from ..module_utils._etcd.obstacles import Look, obstacles
+from ..module_utils._etcd.host_problems import Look, obstacles
 from ..module_utils._etcd.wal import Owner, owner
-from ..module_utils._machine import listening, text_of
+from ..module_utils._host.info import listening, text_of
 from ..module_utils._module import run
 
 PROGRAMS = ("etcd", "etcdctl", "etcdutl")

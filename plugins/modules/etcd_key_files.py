@@ -90,10 +90,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import write_own
-from ..module_utils._machine import text_of
+from ..module_utils._host.files import write_own
+from ..module_utils._host.info import text_of
+from ..module_utils._host.ssh_keygen import new_key
 from ..module_utils._module import run
-from ..module_utils._ssh_keygen import new_key
 
 KIND = ["-t", "ecdsa", "-b", "256", "-m", "PEM"]
 

@@ -104,18 +104,18 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._clients.etcd import Endpoint, NoAnswerError, RefusedError
+from ..module_utils._clients.etcd_cluster import OPTIONS, Cluster, credentials, own_peer_url, read
 from ..module_utils._etcd.members import Members, by_peer_url
 from ..module_utils._etcd.membership import Step, View, initial_cluster, joining, leaving
 from ..module_utils._etcd.versions import parse_version
-from ..module_utils._etcd_client import Endpoint, NoAnswerError, RefusedError
-from ..module_utils._etcd_cluster import OPTIONS, Cluster, credentials, own_peer_url, read
-from ..module_utils._etcd_roll import LINES, StepError, Watch, begin, hand_over
-from ..module_utils._host_files import write_own
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._host.etcd_restart import LINES, StepError, Watch, begin, hand_over
+from ..module_utils._host.files import write_own
+from ..module_utils._host.services import carry_out, keep, last_lines, record_of
+from ..module_utils._host.services import read as file_of
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 from ..module_utils._net.unit_state import fingerprint
-from ..module_utils._service import carry_out, keep, last_lines, record_of
-from ..module_utils._service import read as file_of
 
 ADD = "/v3/cluster/member/add"
 REMOVE = "/v3/cluster/member/remove"

@@ -104,15 +104,15 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._etcd_cluster import OPTIONS, own_peer_url, read
-from ..module_utils._etcd_roll import LINES, StepError, Watch, begin, gate, hand_over
-from ..module_utils._host_files import write_own
-from ..module_utils._kube.errors import InputError, Problem
-from ..module_utils._machine import text_of
+from ..module_utils._clients.etcd_cluster import OPTIONS, own_peer_url, read
+from ..module_utils._host.etcd_restart import LINES, StepError, Watch, begin, gate, hand_over
+from ..module_utils._host.files import write_own
+from ..module_utils._host.info import text_of
+from ..module_utils._host.services import carry_out, keep, last_lines, record, record_of, shown
+from ..module_utils._host.services import read as file_of
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 from ..module_utils._net.unit_state import Unit, fingerprint, steps
-from ..module_utils._service import carry_out, keep, last_lines, record, record_of, shown
-from ..module_utils._service import read as file_of
 
 MOVING = ("restart", "start")
 

@@ -71,10 +71,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._etcd.space import COMPACT, DEFRAGMENT, DISARM, Room, Step, steps
-from ..module_utils._etcd_client import Endpoint, NoAnswerError, RefusedError
-from ..module_utils._etcd_cluster import OPTIONS, Cluster, Told, credentials, label, read
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._clients.etcd import Endpoint, NoAnswerError, RefusedError
+from ..module_utils._clients.etcd_cluster import OPTIONS, Cluster, Told, credentials, label, read
+from ..module_utils._etcd.defrag import COMPACT, DEFRAGMENT, DISARM, Room, Step, steps
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 ALARM = "/v3/maintenance/alarm"

@@ -222,13 +222,13 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._judging import byte_option
-from ..module_utils._kube.errors import Problem
-from ..module_utils._kube.eviction import Layout
-from ..module_utils._kube.eviction_report import Running
-from ..module_utils._kube.eviction_thresholds import MEMORY_AVAILABLE, Threshold, observed_in, stated, threshold_of
-from ..module_utils._kube.releases import gates_of
-from ..module_utils._manifests import load
+from ..module_utils._input.manifest_options import byte_option
+from ..module_utils._input.manifests import load
+from ..module_utils._kube.api.errors import Problem
+from ..module_utils._kube.api.versions import gates_of
+from ..module_utils._kube.kubelet.eviction import Layout
+from ..module_utils._kube.kubelet.thresholds import MEMORY_AVAILABLE, Threshold, observed_in, stated, threshold_of
+from ..module_utils._kube.results.eviction import Running
 from ..module_utils._module import run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {

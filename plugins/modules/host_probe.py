@@ -221,10 +221,10 @@ import socket
 import threading
 import time
 
-from ..module_utils import _machine, _wire
-from ..module_utils._kube.errors import InputError
+from ..module_utils._host import info, network_probe
+from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import run
-from ..module_utils._net import machine
+from ..module_utils._net import host_facts
 from ..module_utils._net.parameters import PORTS, not_addresses, out_of_range
 
 RESOLVE_SECONDS = 1.5
@@ -250,36 +250,38 @@ def work(module):
     params = module.params
     started = time.time()
     check(params)
-    interfaces = _machine.interfaces()
+    interfaces = info.interfaces()
     heard = []
     seconds = listening_seconds(module)
-    listening = threading.Thread(target=lambda: heard.extend(_wire.adverts_heard(interfaces, seconds)), daemon=True)
+    listening = threading.Thread(
+        target=lambda: heard.extend(network_probe.adverts_heard(interfaces, seconds)), daemon=True
+    )
     if seconds > 0:
         listening.start()
     hostname = socket.gethostname()
-    resolved = _machine.resolved([hostname, "localhost"], RESOLVE_SECONDS)
+    resolved = info.resolved([hostname, "localhost"], RESOLVE_SECONDS)
     result = {
         "hostname": hostname,
-        **_machine.system(),
+        **info.system(),
         "interfaces": interfaces,
-        "listening": _machine.listening(),
+        "listening": info.listening(),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
-        "set_up": _machine.set_up(),
-        "sshd": _machine.sshd(module),
-        "manage_etc_hosts": machine.manage_etc_hosts(_machine.cloud_init_texts()),
-        "neighbours": _wire.neighbours_of(params["neighbours"], interfaces),
-        "connections": _wire.connected(params["connect"], params["connect_seconds"]),
+        "set_up": info.set_up(),
+        "sshd": info.sshd(module),
+        "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_texts()),
+        "neighbours": network_probe.neighbours_of(params["neighbours"], interfaces),
+        "connections": network_probe.connected(params["connect"], params["connect_seconds"]),
     }
     if seconds > 0:
         listening.join()
-    clock = {"started": started, "ended": time.time(), "synchronised": _machine.clock_synchronised()}
+    clock = {"started": started, "ended": time.time(), "synchronised": info.clock_synchronised()}
     return {**result, "vrrp": heard, "clock": clock}
 
 
 def listening_seconds(module):
     """How long to listen for routers: where our keepalived is that router already, its number was heard to be free."""
     own = module.params["vrrp_own"]
-    known = own is not None and _machine.runs_router(module, own["vrid"], own["address"])
+    known = own is not None and info.runs_router(module, own["vrid"], own["address"])
     return own["seconds"] if known else module.params["vrrp_seconds"]
 
 

@@ -149,11 +149,11 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import Edits, read_text
+from ..module_utils._host.files import Edits, read_text
 from ..module_utils._hosts import cloud_init
 from ..module_utils._hosts.entries import Entry, parse_entries, with_hostname
-from ..module_utils._hosts.fence import lines_of, owned
 from ..module_utils._hosts.hosts_text import with_block, without_block
+from ..module_utils._hosts.managed_block import lines_of, owned
 from ..module_utils._module import run
 
 CLOUD_DIR = "/etc/cloud"

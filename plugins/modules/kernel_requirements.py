@@ -72,9 +72,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import write_own
-from ..module_utils._kube.errors import InputError, Problem
-from ..module_utils._machine import text_of
+from ..module_utils._host.files import write_own
+from ..module_utils._host.info import text_of
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")

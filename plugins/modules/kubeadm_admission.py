@@ -88,8 +88,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._cluster_host import AUTHORITY, pin
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._host.cluster_state import AUTHORITY, pin
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 ADMIN = "/etc/kubernetes/admin.conf"

@@ -159,11 +159,11 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._cluster.documents import with_secrets
-from ..module_utils._cluster_host import alone, begin, forget_record, found, read_record, write_record
-from ..module_utils._host_files import write_own
-from ..module_utils._kube.errors import InputError, Problem
-from ..module_utils._kubeadm import Endpoint, left_by_init, obstacles, run_kubeadm, take_back
+from ..module_utils._cluster.kubeadm_config import with_secrets
+from ..module_utils._host.cluster_state import alone, begin, forget_record, found, read_record, write_record
+from ..module_utils._host.files import write_own
+from ..module_utils._host.kubeadm import Endpoint, left_by_init, obstacles, run_kubeadm, take_back
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 VERBS = {"init": ["init", "--skip-token-print"], "join": ["join"]}

@@ -144,12 +144,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._cluster.course import WAIT, course
-from ..module_utils._cluster.releases import parse_release, skew_problems
+from ..module_utils._cluster.next_step import WAIT, course
+from ..module_utils._cluster.versions import parse_release, skew_problems
 from ..module_utils._cluster.x509 import alternative_names
-from ..module_utils._cluster_host import SERVING_CERTIFICATE, found_at_rest, serving
-from ..module_utils._kube.errors import InputError, Problem
-from ..module_utils._machine import text_of
+from ..module_utils._host.cluster_state import SERVING_CERTIFICATE, found_at_rest, serving
+from ..module_utils._host.info import text_of
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 PROGRAMS = {"kubeadm": ["version", "-o", "short"], "kubelet": ["--version"], "kubectl": ["version", "--client"]}

@@ -57,11 +57,11 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._connection import is_local
-from ..module_utils._kube.errors import InputError
+from ..module_utils._clients.endpoint import is_local
+from ..module_utils._host.services import shown
+from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import run
 from ..module_utils._net.parameters import not_addresses
-from ..module_utils._service import shown
 
 
 def work(module: AnsibleModule) -> dict[str, Any]:

@@ -114,12 +114,12 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._kube.eviction import Layout
-from ..module_utils._kube.eviction_report import Running
-from ..module_utils._kube.quantity import parse
-from ..module_utils._kube.releases import Gates, gates_of
-from ..module_utils._kubelets import NodeState, ask_kubelets
-from ..module_utils._live import ACCESS_ARGUMENT_SPEC, secrets_of
+from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, secrets_of
+from ..module_utils._clients.kubelet import NodeState, ask_kubelets
+from ..module_utils._kube.api.quantity import parse
+from ..module_utils._kube.api.versions import Gates, gates_of
+from ..module_utils._kube.kubelet.eviction import Layout
+from ..module_utils._kube.results.eviction import Running
 from ..module_utils._module import run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {

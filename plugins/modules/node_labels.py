@@ -193,8 +193,8 @@ unjoined:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._labelling import ARGUMENT_SPEC, MUTUALLY_EXCLUSIVE, REQUIRED_BY, label
-from ..module_utils._live import secrets_of
+from ..module_utils._clients.kube_api import secrets_of
+from ..module_utils._clients.node_labels import ARGUMENT_SPEC, MUTUALLY_EXCLUSIVE, REQUIRED_BY, label
 from ..module_utils._module import Result, run
 
 

@@ -71,8 +71,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import write_own
-from ..module_utils._machine import text_of
+from ..module_utils._host.files import write_own
+from ..module_utils._host.info import text_of
 from ..module_utils._module import run
 
 ASKED_FOR = "installed by quorum.kube\n"

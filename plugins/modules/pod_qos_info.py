@@ -209,10 +209,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._judging import ARGUMENT_SPEC, REQUIRED_ONE_OF, byte_option, read_input
-from ..module_utils._kube.cgroups import Node
-from ..module_utils._kube.limit_ranges import is_limit_range
-from ..module_utils._kube.qos_report import told_documents
+from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, byte_option, read_input
+from ..module_utils._kube.kubelet.cgroups import Node
+from ..module_utils._kube.resources.limit_ranges import is_limit_range
+from ..module_utils._kube.results.qos import told_documents
 from ..module_utils._module import run
 
 

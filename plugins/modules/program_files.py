@@ -72,8 +72,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import replacing
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._host.files import replacing
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 

@@ -274,10 +274,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._judging import ARGUMENT_SPEC
-from ..module_utils._live import secrets_of
+from ..module_utils._clients.kube_api import secrets_of
+from ..module_utils._input.manifest_options import ARGUMENT_SPEC
+from ..module_utils._input.schedule_options import REQUIRED_ONE_OF, SCHEDULE_ARGUMENT_SPEC, schedule
 from ..module_utils._module import run
-from ..module_utils._schedule import REQUIRED_ONE_OF, SCHEDULE_ARGUMENT_SPEC, schedule
 
 
 def work(module: AnsibleModule) -> dict[str, Any]:

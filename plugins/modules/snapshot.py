@@ -80,10 +80,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._kube.errors import InputError, Problem
-from ..module_utils._live import ACCESS_ARGUMENT_SPEC, secrets_of
+from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, secrets_of
+from ..module_utils._clients.snapshot_writer import save
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
-from ..module_utils._saving import save
 
 
 def work(module: AnsibleModule) -> dict[str, Any]:

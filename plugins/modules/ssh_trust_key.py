@@ -97,13 +97,13 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import acting_as, read_text
+from ..module_utils._host.files import acting_as, read_text
+from ..module_utils._host.ssh_keygen import new_key
+from ..module_utils._host.ssh_trust import OPTIONS, key_path, require_root, sshd_settings, trust_of, user_of
 from ..module_utils._hosts.ssh_lines import key_owner, parse_key
 from ..module_utils._hosts.sshd import login_problems, port
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
-from ..module_utils._ssh_keygen import new_key
-from ..module_utils._ssh_trust import OPTIONS, key_path, require_root, sshd_settings, trust_of, user_of
 
 NEXT = ".next"
 

@@ -77,10 +77,10 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils._host.ssh_trust import IDENTITIES, OPTIONS, key_path, trust_of, user_of
 from ..module_utils._hosts.ssh_lines import parse_identities
 from ..module_utils._hosts.trust import Peer, Trust
 from ..module_utils._module import run
-from ..module_utils._ssh_trust import IDENTITIES, OPTIONS, key_path, trust_of, user_of
 
 ATTEMPTS = 3
 # What a busy sshd says when too many log in at a time (sshd_config(5), MaxStartups).

@@ -73,20 +73,8 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import Edits, acting_as, read_text
-from ..module_utils._hosts.fence import Fenced, Line, lines_of, put, take, text_of
-from ..module_utils._hosts.ssh_lines import (
-    authorized_keys,
-    check_options,
-    client_config,
-    known_hosts,
-    parse_identities,
-    remembered,
-)
-from ..module_utils._hosts.sshd import authorized_keys_path
-from ..module_utils._kube.errors import InputError, Problem
-from ..module_utils._module import run
-from ..module_utils._ssh_trust import (
+from ..module_utils._host.files import Edits, acting_as, read_text
+from ..module_utils._host.ssh_trust import (
     IDENTITIES,
     MARKER,
     OPTIONS,
@@ -96,6 +84,18 @@ from ..module_utils._ssh_trust import (
     trust_of,
     user_of,
 )
+from ..module_utils._hosts.managed_block import Fenced, Line, lines_of, put, take, text_of
+from ..module_utils._hosts.ssh_lines import (
+    authorized_keys,
+    check_options,
+    client_config,
+    known_hosts,
+    parse_identities,
+    remembered,
+)
+from ..module_utils._hosts.sshd import authorized_keys_path
+from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._module import run
 
 KNOWN_HOSTS = "/etc/ssh/ssh_known_hosts"
 CLIENT_CONFIG = "/etc/ssh/ssh_config"

@@ -69,14 +69,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host_files import Edits, acting_as, read_text
-from ..module_utils._hosts.fence import Fenced, lines_of, put, take, text_of
+from ..module_utils._host.files import Edits, acting_as, read_text
+from ..module_utils._host.ssh_trust import IDENTITIES, MARKER, OPTIONS, require_root, sshd_settings, trust_of, user_of
+from ..module_utils._hosts.managed_block import Fenced, lines_of, put, take, text_of
 from ..module_utils._hosts.ssh_lines import PublicKey, dropped_keys, parse_identities, parse_key
 from ..module_utils._hosts.sshd import authorized_keys_path, revoked_keys_path
 from ..module_utils._hosts.trust import Trust
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
-from ..module_utils._ssh_trust import IDENTITIES, MARKER, OPTIONS, require_root, sshd_settings, trust_of, user_of
 
 SERVER_CONFIG = "/etc/ssh/sshd_config"
 DROP_INS = "/etc/ssh/sshd_config.d"

@@ -9,8 +9,8 @@ from collections.abc import Iterable, Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from ..module_utils._kube.objects import HOSTNAME
-from ..module_utils._kube.quantity import parse
+from ..module_utils._kube.api.objects import HOSTNAME
+from ..module_utils._kube.api.quantity import parse
 from .inventory import GROUPS, Host, Unreadable, read
 from .nodes import CONTROL_PLANE_KEYS, InventoryNode, nodes_of, refuse
 from .plain import plain

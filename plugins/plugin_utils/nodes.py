@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any, NamedTuple
 
-from ..module_utils._kube.errors import InputError, Problem
-from ..module_utils._kube.node_declarations import NOTHING, AbsentTaint, Declarations, Declared
-from ..module_utils._kube.releases import newest_gates
+from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._kube.api.versions import newest_gates
+from ..module_utils._kube.nodes.declarations import NOTHING, AbsentTaint, Declarations, Declared
 from .addresses import parse_address
 from .findings import VAULTED
 from .inventory import Host, Inventory, Unreadable, read

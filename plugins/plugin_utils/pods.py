@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..module_utils._kube.defaulting import default_pod_spec
-from ..module_utils._kube.qos import qos_class
-from ..module_utils._kube.qos_report import mistakes_of
-from ..module_utils._kube.releases import Gates, gates_of
-from ..module_utils._kube.template_paths import parsed_paths
-from ..module_utils._kube.workloads import pods_of
+from ..module_utils._kube.api.template_paths import parsed_paths
+from ..module_utils._kube.api.versions import Gates, gates_of
+from ..module_utils._kube.api.workloads import pods_of
+from ..module_utils._kube.resources.defaulting import default_pod_spec
+from ..module_utils._kube.resources.qos import qos_class
+from ..module_utils._kube.results.qos import mistakes_of
 from .plain import plain
 
 

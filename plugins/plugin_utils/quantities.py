@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..module_utils._kube.quantity import Quantity, QuantityError, parse
+from ..module_utils._kube.api.quantity import Quantity, QuantityError, parse
 
 
 def read(value: Any) -> Quantity:

@@ -9,7 +9,7 @@ import os
 from collections.abc import Collection, Container, Iterable, Mapping
 from typing import Any
 
-from ..module_utils._kube.errors import InputError, Problem
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._net.urls import url
 from .findings import ERROR
 from .inventory import read

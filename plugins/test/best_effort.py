@@ -28,7 +28,7 @@ _value:
   type: bool
 """
 
-from ..module_utils._kube.qos import BEST_EFFORT
+from ..module_utils._kube.resources.qos import BEST_EFFORT
 from ..plugin_utils.pods import pod_qos_class
 
 

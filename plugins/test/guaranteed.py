@@ -28,7 +28,7 @@ _value:
   type: bool
 """
 
-from ..module_utils._kube.qos import GUARANTEED
+from ..module_utils._kube.resources.qos import GUARANTEED
 from ..plugin_utils.pods import pod_qos_class
 
 

@@ -23,10 +23,10 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.judging import judge
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import judge
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import GATE_ARGUMENT_SPEC, read_request
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports import render
-from ansible_collections.quorum.kube.tests.bench.bench_judge import (
+from ansible_collections.quorum.kube.tests.bench.bench_validation import (
     ROUNDS,
     cpu_seconds,
     files_of,

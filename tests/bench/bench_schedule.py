@@ -19,11 +19,11 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.judging import Judging
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulate import Run
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Judging
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Run
 
 Manifest = dict[str, Any]
 

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from ansible_collections.quorum.kube.tests.bench import bench_relations
+from ansible_collections.quorum.kube.tests.bench import bench_lint
 from ansible_collections.quorum.kube.tests.bench.large_cluster import NAMESPACE, SECRET, Size, fill
 from ansible_collections.quorum.kube.tests.bench.process_cost import Cost, cost_of
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
@@ -68,9 +68,9 @@ def playbook(name: str, **variables: str | Path) -> Cost:
 
 def release(path: Path) -> None:
     """Shops without their volumes: whether those can be bound, a cluster without storage does not tell."""
-    objects = list(bench_relations.around())
-    for number in range(RELEASE_PODS // bench_relations.PODS_OF_A_SHOP):
-        objects += (each for each in bench_relations.shop(number, 10) if each["kind"] != "PersistentVolumeClaim")
+    objects = list(bench_lint.around())
+    for number in range(RELEASE_PODS // bench_lint.PODS_OF_A_SHOP):
+        objects += (each for each in bench_lint.shop(number, 10) if each["kind"] != "PersistentVolumeClaim")
         del objects[-1]["spec"]["template"]["spec"]["volumes"]
     path.write_text(yaml.dump_all(objects, Dumper=yaml.CSafeDumper))
 
@@ -80,7 +80,7 @@ def told(cost: Cost, report: Path) -> dict[str, Any]:
     if not report.exists():
         raise SystemExit(f"the gate wrote no report:\n{cost.output[-2000:]}\n{cost.errors[-2000:]}")
     summary: dict[str, Any] = json.loads(report.read_text())["summary"]
-    if summary["pods"] != RELEASE_PODS // bench_relations.PODS_OF_A_SHOP:
+    if summary["pods"] != RELEASE_PODS // bench_lint.PODS_OF_A_SHOP:
         raise SystemExit(f"{report.name} tells of {summary['pods']} workloads")
     return summary
 

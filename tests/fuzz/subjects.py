@@ -11,11 +11,11 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any, NamedTuple, Optional
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.cgroups import Node
-from ansible_collections.quorum.kube.plugins.module_utils._kube.qos_report import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import Gates, gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.report import Report
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import Document, Documents
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, Documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd_manifests import (

@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import pods_of
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import Document, load
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
 
 BESIDE = Path(__file__).resolve().parents[2].parent / "shared" / "corpus"
 CORPUS = Path(os.environ.get("QUORUM_KUBE_CORPUS") or BESIDE)

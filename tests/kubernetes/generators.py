@@ -13,7 +13,7 @@ import random
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable, Optional
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema import fields_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of
 
 Object = dict[str, Any]
 Fields = Mapping[str, Mapping[str, str]]

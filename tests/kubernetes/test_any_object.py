@@ -10,11 +10,11 @@ from collections import Counter
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.any_object import object_errors
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.rules import Rules
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema import Shapes
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import Shapes
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import server_lines

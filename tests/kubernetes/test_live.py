@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils import _live
+from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
@@ -100,7 +100,7 @@ def test_the_answer_is_the_event_and_that_of_a_snapshot(plane: ControlPlane) -> 
     event = event_of(plane.client, PENDING)
     lists = [
         {"apiVersion": version, "kind": f"{kind}List", "items": plane.client.list(kind, version)}
-        for version, kind in _live.KINDS
+        for version, kind in kube_api.KINDS
         if kind in RESOURCES.get(version, {})
     ]
 
@@ -116,10 +116,10 @@ def test_the_answer_is_the_event_and_that_of_a_snapshot(plane: ControlPlane) -> 
 
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
 def test_lists_of_many_pages_are_whole(plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(_live, "PAGE", 2)
-    params = {**dict.fromkeys(_live.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
+    monkeypatch.setattr(kube_api, "PAGE", 2)
+    params = {**dict.fromkeys(kube_api.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
 
-    found = {each["kind"]: len(each["items"]) for each in _live.live_objects(params).lists}
+    found = {each["kind"]: len(each["items"]) for each in kube_api.live_objects(params).lists}
 
     assert len(NODES) == found["NodeList"]
     assert len(plane.client.list("Pod")) == found["PodList"]

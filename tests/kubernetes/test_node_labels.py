@@ -16,9 +16,9 @@ from typing import Any
 
 import pytest
 import urllib3
-from ansible_collections.quorum.kube.plugins.module_utils import _nodes
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._labelling import ARGUMENT_SPEC, Told, label
+from ansible_collections.quorum.kube.plugins.module_utils._clients import nodes as _nodes
+from ansible_collections.quorum.kube.plugins.module_utils._clients.node_labels import ARGUMENT_SPEC, Told, label
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs

@@ -11,11 +11,11 @@ from collections.abc import Iterable
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.defaulting import default_pod_spec
-from ansible_collections.quorum.kube.plugins.module_utils._kube.qos import qos_class
-from ansible_collections.quorum.kube.plugins.module_utils._kube.quantity import parse
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import Gates, gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import WORKLOADS
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.quantity import parse
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS
+from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaulting import default_pod_spec
+from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator

@@ -17,14 +17,18 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import PodTemplateRef, is_workload, pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import (
+    PodTemplateRef,
+    is_workload,
+    pods_of,
+)
 from ansible_collections.quorum.kube.tests.kubernetes.client import CLUSTER_SCOPED, RESOURCES, Answer, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 
 Manifest = dict[str, Any]
 
-TABLES = Path(__file__).resolve().parents[1] / "unit/plugins/module_utils/_kube/relations/tables"
+TABLES = Path(__file__).resolve().parents[1] / "unit/plugins/module_utils/_kube/lint/tables"
 REFUSED = (
     "autoscaler-bounds",
     "limit-range-refuses",

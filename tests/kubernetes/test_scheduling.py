@@ -12,15 +12,15 @@ from contextlib import contextmanager
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import Gates, gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.bits import names_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS, pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.configuration import Profile
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.explain import sentences
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.judging import Judging
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.explain import sentences
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Judging
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.scoring import scores_by_node
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import WORKLOADS, pods_of
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs

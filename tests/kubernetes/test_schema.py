@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import NEWEST_MINOR, gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema import fields_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.openapi import published
 

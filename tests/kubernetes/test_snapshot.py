@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils import _live, _saving
+from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api, snapshot_writer
 from ansible_collections.quorum.kube.tests.kubernetes import faults
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
@@ -67,13 +67,13 @@ def access(plane: ControlPlane, **options: Any) -> dict[str, Any]:
 
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
 def test_pages_come_to_the_same_file(plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> None:
-    params = {**dict.fromkeys(_live.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
+    params = {**dict.fromkeys(kube_api.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
     whole, paged = io.BytesIO(), io.BytesIO()
 
-    counts = _saving.save(params, whole).counts
-    monkeypatch.setattr(_live, "PAGE", 1)
+    counts = snapshot_writer.save(params, whole).counts
+    monkeypatch.setattr(kube_api, "PAGE", 1)
 
-    assert counts == _saving.save(params, paged).counts
+    assert counts == snapshot_writer.save(params, paged).counts
     assert objects(whole) == objects(paged)
 
 
@@ -84,10 +84,10 @@ def objects(file: io.BytesIO) -> list[str]:
 
 def test_the_role_in_the_documentation_is_enough_and_only_reads(plane: ControlPlane) -> None:
     give_role(plane.client, {"kind": "User", "name": "gate", "apiGroup": GROUP})
-    params = {**dict.fromkeys(_live.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
+    params = {**dict.fromkeys(kube_api.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
 
-    saved = _saving.save({**params, "impersonate_user": "gate"}, io.BytesIO())
+    saved = snapshot_writer.save({**params, "impersonate_user": "gate"}, io.BytesIO())
 
     assert [] == saved.warnings
-    assert _saving.save(params, io.BytesIO()).counts.keys() == saved.counts.keys()
+    assert snapshot_writer.save(params, io.BytesIO()).counts.keys() == saved.counts.keys()
     assert {"list"} == {verb for rule in documented_role()["rules"] for verb in rule["verbs"]}

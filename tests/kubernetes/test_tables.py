@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import NEWEST_MINOR, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, gates_of
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import server_lines
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.tables_of_texts import (

@@ -8,9 +8,9 @@ from __future__ import annotations
 import json
 import re
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.report import Report
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import Document
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any, Optional
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import Gates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS, Judge
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client

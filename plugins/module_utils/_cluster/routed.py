@@ -10,7 +10,7 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 
 TABLE = "quorum_kube_pods"
 PROTOCOL = 117

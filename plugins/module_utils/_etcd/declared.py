@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Container, Mapping, Sequence
 from typing import Any, Optional
 
-from .._kube.errors import Problem
+from .._kube.api.errors import Problem
 from .flags import unfit
 from .urls import peer_url
 from .versions import parse_version, run_problems

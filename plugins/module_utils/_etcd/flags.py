@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 from .._net.urls import url
 from .urls import CLIENT_PORT, METRICS_PORT, client_url, peer_url
 from .versions import parse_version, run_problems

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import NamedTuple, Optional
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 from .members import Member, Members, by_id, by_peer_url
 from .quorum import ADD, REMOVE, Voters, refusal
 from .versions import Version, add_problem

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
-from .._kube.errors import Problem
+from .._kube.api.errors import Problem
 
 ADD = "add"
 PROMOTE = "promote"

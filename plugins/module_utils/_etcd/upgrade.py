@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 from .versions import LINES, NEWEST, Version, flaws, joined, parse_version, run_problems
 
 NOTHING = "nothing"

@@ -9,7 +9,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple, Optional
 
-from .._kube.errors import Problem
+from .._kube.api.errors import Problem
 
 
 class Version(NamedTuple):

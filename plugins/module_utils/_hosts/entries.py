@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 from .names import NAME_RULE, is_host_name, parse_address
 
 

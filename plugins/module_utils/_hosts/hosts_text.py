@@ -9,9 +9,9 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple, Optional
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 from .entries import Entry
-from .fence import OWNER, Line, lines_of, owned, printable, put, take, text_of
+from .managed_block import OWNER, Line, lines_of, owned, printable, put, take, text_of
 from .names import parse_address
 
 Known = dict[str, tuple[str, ...]]

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
 from typing import Optional
 
-from .._kube.errors import Problem
+from .._kube.api.errors import Problem
 
 Settings = Mapping[str, Sequence[str]]
 

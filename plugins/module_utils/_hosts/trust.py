@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 from .names import NAME_RULE, is_host_name, parse_address
 
 _WORD = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*\Z")

@@ -12,7 +12,7 @@ import ipaddress
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 from .urls import host_port
 
 LOCAL_PROXY = "local_proxy"

@@ -9,7 +9,7 @@ import ipaddress
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from .._kube.errors import InputError, Problem
+from .._kube.api.errors import InputError, Problem
 
 
 def interface_for(target: str, interfaces: Iterable[Mapping[str, Any]]) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Mapping
 
-from .._kube.errors import Problem
+from .._kube.api.errors import Problem
 
 PORTS = (1, 65535)
 

@@ -11,9 +11,9 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.findings import Subject
-from ...module_utils._kube.scopes import CLUSTER_WIDE
-from ...module_utils._manifests import Document
+from ...module_utils._input.manifests import Document
+from ...module_utils._kube.api.findings import Subject
+from ...module_utils._kube.api.scopes import CLUSTER_WIDE
 
 CREATED = "create"
 HIDDEN = "(hidden)"

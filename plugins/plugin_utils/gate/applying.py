@@ -9,10 +9,10 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.findings import ERROR, NOTE, WARNING, Finding
-from ...module_utils._kube.objects import mapping, text
-from ...module_utils._live import ACCESS_ARGUMENT_SPEC
-from ...module_utils._manifests import Document
+from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
+from ...module_utils._input.manifests import Document
+from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
+from ...module_utils._kube.api.objects import mapping, text
 from .answers import Answer, CallFailedError, Refusal, answers_of
 from .needs import name_of, needed_of
 from .reading import PASSED_THROUGH, Request

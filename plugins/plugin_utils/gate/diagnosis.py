@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.findings import Subject
-from ...module_utils._kube.objects import mapping, mappings, text
-from ...module_utils._kube.scheduling.schedule_report import Question, told_schedule
-from ...module_utils._manifests import Document, Documents
-from ...module_utils._snapshot import read_snapshot
+from ...module_utils._input.manifests import Document, Documents
+from ...module_utils._input.snapshot import read_snapshot
+from ...module_utils._kube.api.findings import Subject
+from ...module_utils._kube.api.objects import mapping, mappings, text
+from ...module_utils._kube.results.schedule import Question, told_schedule
 from .own_pods import owners_of
 from .progress import Progress, progress_of
 from .reading import Request

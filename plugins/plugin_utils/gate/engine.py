@@ -9,19 +9,19 @@ from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._judging import Input
-from ...module_utils._kube.limit_ranges import is_limit_range
-from ...module_utils._kube.objects import HOSTNAME, mapping, text
-from ...module_utils._kube.qos_report import told_documents
-from ...module_utils._kube.relations.catalogue import PATCH
-from ...module_utils._kube.scheduling.schedule_report import is_around_pods, told_schedule
-from ...module_utils._kube.validation.any_object import is_checked
-from ...module_utils._kube.validation.report import Report
-from ...module_utils._kube.validation.schema import Shapes
-from ...module_utils._kube.workloads import is_workload
-from ...module_utils._manifests import Document, Documents
-from ...module_utils._schedule import asked
-from ..reports.standing import eviction
+from ...module_utils._input.manifest_options import Input
+from ...module_utils._input.manifests import Document, Documents
+from ...module_utils._input.schedule_options import asked
+from ...module_utils._kube.api.objects import HOSTNAME, mapping, text
+from ...module_utils._kube.api.workloads import is_workload
+from ...module_utils._kube.lint.catalog import PATCH
+from ...module_utils._kube.resources.limit_ranges import is_limit_range
+from ...module_utils._kube.results.qos import told_documents
+from ...module_utils._kube.results.schedule import is_around_pods, told_schedule
+from ...module_utils._kube.results.validity import Report
+from ...module_utils._kube.validation.objects.any_object import is_checked
+from ...module_utils._kube.validation.schema.check import Shapes
+from ..reports.eviction_order import eviction
 from .priorities import with_priorities
 from .reading import Request
 from .served_elsewhere import ServedElsewhere

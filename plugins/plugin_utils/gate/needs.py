@@ -13,9 +13,9 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.objects import mapping, text
-from ...module_utils._kube.scopes import CLUSTER_WIDE
-from ...module_utils._manifests import Document
+from ...module_utils._input.manifests import Document
+from ...module_utils._kube.api.objects import mapping, text
+from ...module_utils._kube.api.scopes import CLUSTER_WIDE
 from .answers import Refusal
 
 FORBIDDEN, NOT_FOUND = 403, 404

@@ -9,8 +9,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ...module_utils._kube.objects import mapping, mappings, text
-from ...module_utils._kube.scheduling.snapshot import Snapshot, place_of
+from ...module_utils._kube.api.objects import mapping, mappings, text
+from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, place_of
 
 HASH = "pod-template-hash"
 _RUN_OF_CRON_JOB = re.compile(r"(.+)-\d+")

@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ...module_utils._judging import Input
-from ...module_utils._kube.objects import integer, text, whole
-from ...module_utils._kube.scheduling.admission import Admission
-from ...module_utils._kube.scheduling.snapshot import Snapshot
-from ...module_utils._kube.workloads import pods_of
-from ...module_utils._snapshot import ClusterInput
+from ...module_utils._input.manifest_options import Input
+from ...module_utils._input.snapshot import ClusterInput
+from ...module_utils._kube.api.objects import integer, text, whole
+from ...module_utils._kube.api.workloads import pods_of
+from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ...module_utils._kube.scheduling.results.admission import Admission
 
 CLASS = "PriorityClass"
 

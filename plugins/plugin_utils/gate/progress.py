@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.objects import mapping, mappings, text, whole
+from ...module_utils._kube.api.objects import mapping, mappings, text, whole
 
 Object = Mapping[str, Any]
 

@@ -11,13 +11,13 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ...module_utils._judging import ARGUMENT_SPEC, Input, byte_option, read_input
-from ...module_utils._kube.cgroups import Node
-from ...module_utils._kube.errors import InputError, Mistakes, Problem
-from ...module_utils._kube.releases import newest_gates
-from ...module_utils._manifests import Documents
-from ...module_utils._schedule import SCHEDULE_ARGUMENT_SPEC
-from ...module_utils._snapshot import ClusterInput
+from ...module_utils._input.manifest_options import ARGUMENT_SPEC, Input, byte_option, read_input
+from ...module_utils._input.manifests import Documents
+from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC
+from ...module_utils._input.snapshot import ClusterInput
+from ...module_utils._kube.api.errors import InputError, Mistakes, Problem
+from ...module_utils._kube.api.versions import newest_gates
+from ...module_utils._kube.kubelet.cgroups import Node
 from ..option_values import value_mistakes
 from ..policy import Policy
 from ..policy import read as read_policy

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.errors import InputError, Mistakes, Problem
+from ...module_utils._kube.api.errors import InputError, Mistakes, Problem
 from ..reports import FORMATS, render
 
 FORMAT_OF_SUFFIX = {".html": "html", ".json": "json", ".sarif": "sarif", ".txt": "text", ".xml": "junit"}

@@ -9,14 +9,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.errors import InputError, Problem
-from ...module_utils._kube.findings import ERROR, Finding, Subject
+from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ..reports import located, render, tally, told_cases
 from .answers import diffs_of
 from .applying import Execute, apply, dry_run, findings_of
 from .applying import Outcome as Changes
+from .checks import Judgement, judge
 from .diagnosis import Diagnosis
-from .judging import Judgement, judge
 from .reading import Request, read_request
 from .report_files import prepare, write
 from .target import GATED

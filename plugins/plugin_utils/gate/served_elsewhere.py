@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from functools import cached_property
 
-from ...module_utils._kube.objects import mapping, mappings, text
-from ...module_utils._kube.scheduling.snapshot import Document
+from ...module_utils._kube.api.objects import mapping, mappings, text
+from ...module_utils._kube.scheduling.cluster.snapshot import Document
 from .reading import Request
 
 DEFINITION, SERVICE = "CustomResourceDefinition", "APIService"

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.objects import text
-from ...module_utils._kube.workloads import WORKLOADS
-from ...module_utils._manifests import Document
+from ...module_utils._input.manifests import Document
+from ...module_utils._kube.api.objects import text
+from ...module_utils._kube.api.workloads import WORKLOADS
 
 DEFINITIONS = "definitions"
 OTHERS = "everything else"

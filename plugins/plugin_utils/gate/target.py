@@ -9,11 +9,11 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ...module_utils._judging import Input
-from ...module_utils._kube.errors import InputError, Mistakes, Problem
-from ...module_utils._kube.releases import NEWEST_MINOR, OLDEST_MINOR, gates_of
-from ...module_utils._live import is_asked
-from ...module_utils._snapshot import ClusterInput, Given, read_given, with_live
+from ...module_utils._clients.kube_api import is_asked
+from ...module_utils._input.manifest_options import Input
+from ...module_utils._input.snapshot import ClusterInput, Given, read_given, with_live
+from ...module_utils._kube.api.errors import InputError, Mistakes, Problem
+from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, gates_of
 from .own_pods import without_own_pods
 
 ABSENT, GATED, PRESENT = "absent", "gated", "present"

@@ -8,9 +8,9 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Sequence
 
-from ...module_utils._kube.errors import Problem
-from ...module_utils._kube.workloads import group_of
-from ...module_utils._manifests import Documents
+from ...module_utils._input.manifests import Documents
+from ...module_utils._kube.api.errors import Problem
+from ...module_utils._kube.api.workloads import group_of
 
 CHART = ("a Helm chart that is not rendered", "helm template {}")
 KUSTOMIZATION = ("a kustomization that is not built", "kustomize build {}")

@@ -9,9 +9,9 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.findings import ERROR, Finding, Subject
-from ...module_utils._kube.objects import mapping, text
-from ...module_utils._live import cluster, objects_of
+from ...module_utils._clients.kube_api import cluster, objects_of
+from ...module_utils._kube.api.findings import ERROR, Finding, Subject
+from ...module_utils._kube.api.objects import mapping, text
 from .applying import Outcome
 from .diagnosis import Diagnosis, diagnose, question_of
 from .progress import WATCHED, Progress, progress_of

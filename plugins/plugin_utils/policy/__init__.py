@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from .cases import CaseResult, run_cases
-from .judging import counted, judge
+from .evaluation import counted, judge
 from .model import Policy
 from .reading import read
 

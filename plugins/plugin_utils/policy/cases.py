@@ -10,11 +10,11 @@ from datetime import date
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.documents import Located
-from ...module_utils._kube.errors import InputError
-from ...module_utils._kube.findings import Finding
-from ...module_utils._kube.workloads import TemplatePaths
-from .judging import Opinion, judge, opinions
+from ...module_utils._kube.api.documents import Located
+from ...module_utils._kube.api.errors import InputError
+from ...module_utils._kube.api.findings import Finding
+from ...module_utils._kube.api.workloads import TemplatePaths
+from .evaluation import Opinion, judge, opinions
 from .model import PREFIX, Case, Policy
 
 Objects = Sequence[Mapping[str, Any]]

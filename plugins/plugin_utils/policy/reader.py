@@ -9,9 +9,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from ...module_utils._kube.errors import Problem
-from ...module_utils._kube.quantity import Quantity, QuantityError, parse
-from ...module_utils._kube.resource_names import HUGEPAGES
+from ...module_utils._kube.api.errors import Problem
+from ...module_utils._kube.api.quantity import Quantity, QuantityError, parse
+from ...module_utils._kube.resources.resource_names import HUGEPAGES
 
 Entry = Mapping[str, Any]
 RESOURCES = ("cpu", "memory", "ephemeral-storage")

@@ -10,9 +10,9 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from ...module_utils._kube.errors import InputError, Problem
-from ...module_utils._kube.findings import SEVERITIES
-from ...module_utils._yaml_text import documents_of
+from ...module_utils._input.yaml_text import documents_of
+from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._kube.api.findings import SEVERITIES
 from .model import PREFIX, Case, Policy, Rule
 from .presets import PRESETS
 from .reader import Entry, Reader, nearest, shown, within

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from difflib import get_close_matches
 from fnmatch import fnmatchcase
 
-from ...module_utils._kube.relations.judge import CHECKS
+from ...module_utils._kube.lint.engine import CHECKS
 
 WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invalid", "waiver-unused"
 

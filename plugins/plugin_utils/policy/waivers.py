@@ -13,7 +13,7 @@ from typing import Any
 
 import yaml
 
-from ...module_utils._kube.findings import ERROR, NOTE, Finding, Subject, Waiver
+from ...module_utils._kube.api.findings import ERROR, NOTE, Finding, Subject, Waiver
 from .model import PREFIX
 from .reader import Reader, within
 from .rules import BENDING, UNBENDING, WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED, exists, near

@@ -27,9 +27,9 @@ from . import (
     reach,
     role_variables,
     spelling,
-    wire,
+    vip,
 )
-from .view import Found, View
+from .context import Found, View
 
 OF_INVENTORY: tuple[Callable[[View], Found], ...] = (
     membership.control_plane,
@@ -66,9 +66,9 @@ OF_HOSTS: tuple[Callable[[View], Found], ...] = (
     placement.addresses_on_host,
     placement.endpoint_subnet,
     placement.endpoint_on_interface,
-    wire.address_taken,
-    wire.two_holders,
-    wire.foreign_routers,
+    vip.address_taken,
+    vip.two_holders,
+    vip.foreign_routers,
     ports.taken,
     passage.blocked,
     machines.systems,

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ..findings import INVENTORY, Finding
-from .view import Found, View
+from .context import Found, View
 
 
 def duplicate_addresses(view: View) -> Found:

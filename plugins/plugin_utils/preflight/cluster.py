@@ -11,10 +11,10 @@ import os
 from collections.abc import Iterator
 from typing import Any
 
-from ...module_utils._cluster.releases import parse_release
+from ...module_utils._cluster.versions import parse_release
 from ..findings import INVENTORY, Finding
 from ..site import Site
-from .view import Found, View
+from .context import Found, View
 
 NODE_PREFIX = {4: 24, 6: 64}
 """The size of each node's share of the pods' subnet (kube-controller-manager, --node-cidr-mask-size)."""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..findings import INVENTORY, Finding
 from ..site import API_PORT
-from .view import Found, View
+from .context import Found, View
 
 
 def shared_port(view: View) -> Found:

@@ -12,12 +12,12 @@ from typing import Any
 from jinja2 import Template
 
 from ...module_utils._etcd.declared import keeper_problems, release_problems
-from ...module_utils._kube.errors import Problem
-from ..authority import key_problems
+from ...module_utils._kube.api.errors import Problem
+from ..ca import key_problems
 from ..findings import INVENTORY, Finding, told_once
 from ..inventory import FOLDER, Host
 from ..roles import role_options
-from .view import Found, View
+from .context import Found, View
 
 RELEASE = {"etcd_version": (str, int, float), "etcd_extra_flags": Mapping}
 AUTHORITY = {"etcd_ca_dir": str, "etcd_ca_host": str, "etcd_ca_key_dir": str, "etcd_ca_passphrase": str}

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..findings import INVENTORY, Finding
 from ..names import name_mistake, suggested_name
-from .view import Found, View
+from .context import Found, View
 
 RULE = "lower-case letters, digits, '-' and '.' (RFC 1123), not digits alone"
 

@@ -10,7 +10,7 @@ import ipaddress
 from ..findings import ERROR, WARNING, Finding
 from ..site import Member
 from .cluster import makes_cluster
-from .view import Found, View
+from .context import Found, View
 
 TESTED = (("debian", "12"), ("debian", "13"))
 MIB = 1024 * 1024

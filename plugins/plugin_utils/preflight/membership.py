@@ -10,7 +10,7 @@ import difflib
 from ...module_utils._etcd.declared import MOST, size_problems
 from ..findings import INVENTORY, WARNING, Finding
 from ..inventory import GROUPS
-from .view import Found, View
+from .context import Found, View
 
 _ANSIBLES_OWN = ("all", "ungrouped")
 

@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-from ...module_utils._kube.node_declarations import Declarations
-from ...module_utils._kube.releases import newest_gates
+from ...module_utils._kube.api.versions import newest_gates
+from ...module_utils._kube.nodes.declarations import Declarations
 from ..findings import Finding, told_once
 from ..nodes import Mistake, declared_of
-from .view import Found, View
+from .context import Found, View
 
 
 def declarations(view: View) -> Found:

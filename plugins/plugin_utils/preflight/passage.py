@@ -12,8 +12,8 @@ from ...module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
 from ..findings import Finding, some_of
 from ..site import API_PORT, Site
 from .cluster import makes_cluster
+from .context import Found, View
 from .provider import proxy_of
-from .view import Found, View
 
 KUBELET_PORT = 10250
 LET_THROUGH = ("open", "refused")

@@ -9,11 +9,11 @@ import ipaddress
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils._kube.errors import InputError
+from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.interfaces import interface_for
 from ..addresses import parse_address, unfit
 from ..findings import Finding, some_of
-from .view import Found, View
+from .context import Found, View
 
 
 def addresses_on_host(view: View) -> Found:

@@ -12,8 +12,8 @@ from ...module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from ..findings import Finding
 from ..site import API_PORT, Member
 from .cluster import makes_cluster
+from .context import Found, View
 from .provider import proxy_of
-from .view import Found, View
 
 API_SERVERS = ("kube-apiserver", "k3s", "k3s-server", "kubelite")
 ETCD = ("etcd",)

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from ...module_utils._kube.errors import InputError
+from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.external_lb import parse_balancer, plan
 from ..findings import INVENTORY, Finding
 from ..site import API_PORT, Site
-from .view import Found, View
+from .context import Found, View
 
 _VARIABLES = {
     "address": "kube_ha_address",

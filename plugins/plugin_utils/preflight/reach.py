@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ..findings import ERROR, WARNING, Finding
 from ..site import is_place
-from .view import Found, View
+from .context import Found, View
 
 
 def unreachable(view: View) -> Found:

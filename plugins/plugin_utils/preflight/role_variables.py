@@ -13,8 +13,8 @@ from ..findings import Finding, told_once
 from ..inventory import Unreadable
 from ..option_values import value_mistakes
 from ..roles import COLLECTION, role_options, role_prefixes
+from .context import Found, View
 from .spelling import NEAR, unread
-from .view import Found, View
 
 
 def role_values(view: View) -> Found:

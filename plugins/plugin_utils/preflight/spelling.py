@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from ..findings import ACCEPTABLE, ERROR, INVENTORY, WARNING, Finding, some_of, told_once
 from ..inventory import GROUPS
 from ..variables import VARIABLES
-from .view import Found, View
+from .context import Found, View
 
 NEAR = 0.85
 """How alike two names are, by difflib's measure, when one of them is most likely the other misspelt."""

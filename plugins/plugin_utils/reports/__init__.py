@@ -13,7 +13,7 @@ from difflib import get_close_matches
 from types import MappingProxyType
 from typing import Any
 
-from ...module_utils._kube.errors import InputError, Problem
+from ...module_utils._kube.api.errors import InputError, Problem
 from . import html_page, json_document, junit, sarif, text
 from .manifest_lines import located
 from .subjects import tally, told_cases

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...module_utils._kube.relations.judge import CHECKS
+from ...module_utils._kube.lint.engine import CHECKS
 
 HOME = "https://github.com/quorum-kube/quorum.kube"
 _FOLDER = f"{HOME}/blob/main/docs"

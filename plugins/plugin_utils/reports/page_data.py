@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from .eviction_order import Standing, by_node, standings
 from .placement import NOT_TOLD, UNKNOWN, PodRow, pod_rows
-from .standing import Standing, by_node, standings
 from .subjects import Entry, Identity, identity, is_waived, key, line_of, told_cases
 
 VERSION = 1

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils._kube.findings import SEVERITIES
+from ...module_utils._kube.api.findings import SEVERITIES
 
 Entry = Mapping[str, Any]
 Key = tuple[str, str, str]

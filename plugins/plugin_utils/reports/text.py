@@ -10,7 +10,7 @@ import textwrap
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._kube.findings import SEVERITIES
+from ...module_utils._kube.api.findings import SEVERITIES
 from .subjects import (
     Entry,
     Identity,

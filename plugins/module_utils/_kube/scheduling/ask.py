@@ -9,12 +9,12 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Any, Callable, TypeVar
 
-from ..objects import NO_EXECUTE, NO_SCHEDULE, Taint
-from ..releases import Gates
-from .bits import Bits
-from .cluster import Cluster
+from ..api.objects import NO_EXECUTE, NO_SCHEDULE, Taint
+from ..api.versions import Gates
+from .cluster.cache import Cluster
+from .cluster.node_set import Bits
+from .cluster.pod import Shape
 from .configuration import Profile
-from .pod import Shape
 
 Remembered = TypeVar("Remembered")
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Optional
 
-from ..objects import NodeTerm, PreferredNodes, SpreadConstraint
-from ..resource_names import CPU, MEMORY
+from ..api.objects import NodeTerm, PreferredNodes, SpreadConstraint
+from ..resources.resource_names import CPU, MEMORY
+from .framework import Check
 from .scorer import Scorer
-from .verdict import Check
 
 LEAST, MOST_ALLOCATED, RATIO = "LeastAllocated", "MostAllocated", "RequestedToCapacityRatio"
 DEFAULT_RESOURCES = ((CPU, 1), (MEMORY, 1))

@@ -11,12 +11,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..errors import InputError, Problem
-from ..objects import items, mapping, mappings, text, whole
-from .chain import CHECKS
+from ..api.errors import InputError, Problem
+from ..api.objects import items, mapping, mappings, text, whole
+from .cluster.terms import node_terms, preferred_node_terms, spread_constraints
 from .configuration import LEAST, MOST_ALLOCATED, RATIO, Profile, Strategy
+from .filtering import CHECKS
 from .scoring import SCORERS
-from .terms import node_terms, preferred_node_terms, spread_constraints
 
 POST_FILTERS = ("DefaultPreemption", "DynamicResources")
 FILTERS = tuple(check.name for check in CHECKS)

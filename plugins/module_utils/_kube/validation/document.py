@@ -8,26 +8,26 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Callable, Optional
 
-from ..objects import text
-from ..releases import Gates
-from .any_object import refuse_version
-from .controllers import (
+from ..api.objects import text
+from ..api.versions import Gates
+from .context import Review
+from .field import Errors
+from .metadata import check_object_meta
+from .objects.any_object import refuse_version
+from .objects.controllers import (
     check_daemon_set,
     check_deployment,
     check_replica_set,
     check_replication_controller,
     check_stateful_set,
 )
-from .cron_jobs import check_cron_job
-from .field import Errors
-from .jobs import check_job
-from .metadata import check_object_meta
-from .nodes import check_node
-from .pod import check_pod, check_template
-from .retired_versions import retirement
-from .review import Review
+from .objects.cron_jobs import check_cron_job
+from .objects.jobs import check_job
+from .objects.nodes import check_node
+from .objects.removed_apis import retirement
+from .pod.spec import check_pod, check_template
 from .rules import Rules
-from .schema import Shapes, shape_errors
+from .schema.check import Shapes, shape_errors
 
 Check = Callable[[Rules, Errors, Mapping[str, Any]], None]
 

@@ -11,10 +11,10 @@ from __future__ import annotations
 
 from typing import Union
 
-from ..selectors import go_integer
+from ..api.selectors import go_integer
+from .context import Review
 from .field import Printed, go_json
-from .review import Review
-from .texts import percent
+from .formats import percent
 
 Amount = Union[int, str]
 

@@ -11,11 +11,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
-from ..selectors import SelectorError, label_selector, selects
+from ..api.selectors import SelectorError, label_selector, selects
+from .context import Review
 from .field import Printed, go_json, named
 from .metadata import check_labels
-from .node_affinity import NEEDS_VALUES, TAKES_NO_VALUES, UNKNOWN_OPERATOR, check_label_values
-from .review import Review
+from .pod.node_affinity import NEEDS_VALUES, TAKES_NO_VALUES, UNKNOWN_OPERATOR, check_label_values
 
 OPERATORS = ("In", "NotIn", "Exists", "DoesNotExist")
 _NO_SELECTOR = "must not be specified when labelSelector is not set"

@@ -12,9 +12,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any, Optional
 
-from ..names import byte_length, masked_prefix
+from ..api.names import byte_length, masked_prefix
+from .context import Review
 from .field import Errors, Printed, go_json
-from .review import Review
 from .rules import Reasons
 
 ANNOTATION_BYTES = 256 * 1024

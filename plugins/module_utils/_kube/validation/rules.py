@@ -8,9 +8,9 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Callable
 
-from .. import names
-from ..releases import Gates
-from ..resource_names import is_extended
+from ..api import names
+from ..api.versions import Gates
+from ..resources.resource_names import is_extended
 
 Reasons = tuple[str, ...]
 _CACHED = 8192

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ....module_utils._kube.qos import CLASSES
+from ....module_utils._kube.resources.qos import CLASSES
 from ..reader import Reader
 from .requirement import Breach, Workload
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ....module_utils._kube.quantity import Quantity, parse
+from ....module_utils._kube.api.quantity import Quantity, parse
 from ..reader import Reader, shown, within
 from .requirement import Breach, Workload
 

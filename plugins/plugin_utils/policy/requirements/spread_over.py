@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ....module_utils._kube.objects import mapping, mappings
-from ....module_utils._kube.selectors import SelectorError, label_selector, selects
+from ....module_utils._kube.api.objects import mapping, mappings
+from ....module_utils._kube.api.selectors import SelectorError, label_selector, selects
 from ..reader import Reader, within
 from .requirement import Breach, Workload
 

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.quorum.kube.plugins.module_utils import _service
+from ansible_collections.quorum.kube.plugins.module_utils._host import services
 from ansible_collections.quorum.kube.plugins.modules import current_service
 
 SYSTEMCTL = """\
@@ -73,8 +73,8 @@ def killed(*_: Any) -> None:
 @pytest.fixture
 def host(tmp_path: pathlib.Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
-    monkeypatch.setattr(_service, "RECORDS", tmp_path / "records")
-    monkeypatch.setattr(_service, "REACTION", 0)
+    monkeypatch.setattr(services, "RECORDS", tmp_path / "records")
+    monkeypatch.setattr(services, "REACTION", 0)
     return Host(tmp_path, capsys)
 
 

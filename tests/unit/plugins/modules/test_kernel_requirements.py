@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.quorum.kube.plugins.module_utils._host_files import write_own
+from ansible_collections.quorum.kube.plugins.module_utils._host.files import write_own
 from ansible_collections.quorum.kube.plugins.modules import kernel_requirements
 
 FORWARDING = "net.ipv4.ip_forward"

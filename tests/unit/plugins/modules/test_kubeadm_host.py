@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils import _cluster_host, _kubeadm
+from ansible_collections.quorum.kube.plugins.module_utils._host import cluster_state, kubeadm
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_host
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import ClusterHost
 
@@ -64,14 +64,14 @@ class Host(ClusterHost):
 @pytest.fixture
 def host(tmp_path: pathlib.Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setenv("PATH", str(tmp_path))
-    monkeypatch.setattr(_cluster_host, "LOCK", str(tmp_path / "lock"))
-    monkeypatch.setattr(_cluster_host, "RECORD", tmp_path / "kubeadm.json")
-    monkeypatch.setattr(_cluster_host, "NETWORKS", (tmp_path / "net.d",))
-    monkeypatch.setattr(_cluster_host, "KUBERNETES", tmp_path)
-    monkeypatch.setattr(_cluster_host, "AUTHORITY", tmp_path / "pki/ca.crt")
-    monkeypatch.setattr(_kubeadm, "OWN_ETCD", tmp_path / "manifests/etcd.yaml")
-    monkeypatch.setattr(_kubeadm, "PODS", tmp_path / "pods")
-    monkeypatch.setattr(_kubeadm, "LOOK_EVERY", 0.05)
+    monkeypatch.setattr(cluster_state, "LOCK", str(tmp_path / "lock"))
+    monkeypatch.setattr(cluster_state, "RECORD", tmp_path / "kubeadm.json")
+    monkeypatch.setattr(cluster_state, "NETWORKS", (tmp_path / "net.d",))
+    monkeypatch.setattr(cluster_state, "KUBERNETES", tmp_path)
+    monkeypatch.setattr(cluster_state, "AUTHORITY", tmp_path / "pki/ca.crt")
+    monkeypatch.setattr(kubeadm, "OWN_ETCD", tmp_path / "manifests/etcd.yaml")
+    monkeypatch.setattr(kubeadm, "PODS", tmp_path / "pods")
+    monkeypatch.setattr(kubeadm, "LOOK_EVERY", 0.05)
     host = Host(tmp_path, kubeadm_host, capsys)
     host.has_program("kubeadm", *KUBEADM)
     host.has_program("systemctl", "cat unit")

@@ -17,7 +17,7 @@ from collections.abc import Iterator
 from typing import Any, ClassVar
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils import _cluster_host
+from ansible_collections.quorum.kube.plugins.module_utils._host import cluster_state
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_host_info
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import ClusterHost
 
@@ -57,10 +57,10 @@ class Host(ClusterHost):
 
 @pytest.fixture
 def host(tmp_path: pathlib.Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Host:
-    monkeypatch.setattr(_cluster_host, "LOCK", str(tmp_path / "lock"))
-    monkeypatch.setattr(_cluster_host, "RECORD", tmp_path / "kubeadm.json")
-    monkeypatch.setattr(_cluster_host, "KUBERNETES", tmp_path)
-    monkeypatch.setattr(_cluster_host, "AUTHORITY", tmp_path / "pki/ca.crt")
+    monkeypatch.setattr(cluster_state, "LOCK", str(tmp_path / "lock"))
+    monkeypatch.setattr(cluster_state, "RECORD", tmp_path / "kubeadm.json")
+    monkeypatch.setattr(cluster_state, "KUBERNETES", tmp_path)
+    monkeypatch.setattr(cluster_state, "AUTHORITY", tmp_path / "pki/ca.crt")
     monkeypatch.setattr(kubeadm_host_info, "SERVING_CERTIFICATE", tmp_path / "pki/apiserver.crt")
     return Host(tmp_path, kubeadm_host_info, capsys)
 
@@ -162,7 +162,7 @@ def test_an_unreadable_authority_proves_nothing(host: Host, pin: str) -> None:
 
 
 def test_a_connection_that_is_never_answered_is_nobody_who_serves(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(_cluster_host, "_TIMEOUT", 0.2)
+    monkeypatch.setattr(cluster_state, "_TIMEOUT", 0.2)
     with socket.create_server(("127.0.0.2", 0)) as silent:
         host.port = silent.getsockname()[1]
 

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.eviction import Layout
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import newest_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kubelets import NodeState
+from ansible_collections.quorum.kube.plugins.module_utils._clients.kubelet import NodeState
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import Layout
 from ansible_collections.quorum.kube.plugins.modules.node_eviction_info import told
 
 POD = {

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.cgroups import Node
-from ansible_collections.quorum.kube.plugins.module_utils._kube.findings import (
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import (
     ERROR,
     NOTE,
     SEVERITY_OF,
@@ -18,16 +18,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.findings import 
     Subject,
     worst_first,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.qos_report import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.schedule_report import (
-    Question,
-    told_schedule,
-)
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.report import Report
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import Document, load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import Question, told_schedule
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 CHECKOUT = Path(__file__).resolve().parents[4]
 NODES = CHECKOUT / "examples" / "gate" / "nodes.yml"

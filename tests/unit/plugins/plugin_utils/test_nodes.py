@@ -9,9 +9,12 @@ import re
 
 import pytest
 from ansible._internal._datatag._tags import VaultedValue
-from ansible_collections.quorum.kube.plugins.module_utils._judging import ARGUMENT_SPEC
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._schedule import SCHEDULE_ARGUMENT_SPEC, schedule
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifest_options import ARGUMENT_SPEC
+from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_options import (
+    SCHEDULE_ARGUMENT_SPEC,
+    schedule,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory_nodes import inventory_nodes, without_capacity
 from ansible_collections.quorum.kube.plugins.plugin_utils.nodes import declared_nodes

@@ -9,7 +9,7 @@ import copy
 
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import cluster_hosts, read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology import topology

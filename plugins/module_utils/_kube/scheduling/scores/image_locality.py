@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..ask import Ask
-from ..bits import count_of, numbers_of
+from ..cluster.node_set import count_of, numbers_of
 from ..scorer import MOST, Answer, Scorer
 
 SMALLEST = 23 << 20

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..ask import Ask
+from ..cluster.domain_counts import Tally
 from ..scorer import MOST, Answer, Scorer, Scores
-from ..tallies import Tally
 
 
 def score(ask: Ask, numbers: Sequence[int]) -> Answer:

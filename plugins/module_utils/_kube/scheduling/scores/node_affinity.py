@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...objects import mapping
+from ...api.objects import mapping
 from ..ask import Ask
-from ..bits import numbers_of
+from ..cluster.node_set import numbers_of
 from ..scorer import Answer, Scorer, share_of_highest
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from math import floor
 
-from ...resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
+from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
 from ..ask import Ask
 from ..configuration import LEAST, MOST_ALLOCATED
 from ..scorer import MOST, Answer, Scorer, Scores, broken_line

@@ -9,11 +9,11 @@ from collections.abc import Sequence
 from math import floor, log
 from typing import Any
 
-from ...objects import HOSTNAME, SpreadConstraint
+from ...api.objects import HOSTNAME, SpreadConstraint
 from ..ask import Ask
+from ..cluster.node_index import NODE_ITSELF
+from ..plugins.support.spreading import constraints_of, counted_nodes, needs_all_labels
 from ..scorer import MOST, Answer, Scorer, Scores
-from ..spreading import constraints_of, counted_nodes, needs_all_labels
-from ..topology import NODE_ITSELF
 
 IGNORED = -1
 NO_DOMAIN = -1

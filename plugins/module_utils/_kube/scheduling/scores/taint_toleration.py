@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...objects import PREFER_NO_SCHEDULE
+from ...api.objects import PREFER_NO_SCHEDULE
 from ..ask import Ask
-from ..bits import numbers_of
+from ..cluster.node_set import numbers_of
 from ..scorer import Answer, Scorer, lack_of_highest
 
 

@@ -9,10 +9,10 @@ from collections.abc import Sequence
 from math import floor
 
 from ..ask import Ask
-from ..bits import bits_of
-from ..matching import Group, Matching
+from ..cluster.node_set import bits_of
+from ..plugins.support.volume_matching import Group, Matching
+from ..plugins.support.volumes import claims_of, waits
 from ..scorer import MOST, Answer, Scorer, broken_line
-from ..volumes import claims_of, waits
 
 
 def score(ask: Ask, numbers: Sequence[int]) -> Answer:

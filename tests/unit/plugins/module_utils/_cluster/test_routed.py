@@ -9,7 +9,7 @@ import json
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.routed import Node, nodes_of, routed_network
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 NODES = [
     Node("master-1", "172.19.170.183", "10.244.0.0/24"),

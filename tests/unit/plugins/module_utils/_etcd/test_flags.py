@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.flags import flags
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 MEMBER = {"name": "m1", "address": "10.77.0.1"}
 SETTINGS = {

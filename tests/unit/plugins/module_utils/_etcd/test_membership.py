@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership impor
     leaving,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import parse_version
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 
 def peer(number):

@@ -14,6 +14,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd import Answer, RefusedError, _parsed
+from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd_cluster import Told
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
     ailment,
     by_peer_url,
@@ -23,9 +25,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
 )
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import View, joining
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import NEWEST, parse_version
-from ansible_collections.quorum.kube.plugins.module_utils._etcd_client import Answer, RefusedError, _parsed
-from ansible_collections.quorum.kube.plugins.module_utils._etcd_cluster import Told
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.modules import etcd_space
 from ansible_collections.quorum.kube.plugins.modules.etcd_member import NOT_YET
 

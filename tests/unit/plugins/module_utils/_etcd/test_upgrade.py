@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.upgrade import Upgrade, plan
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 OLD = {"m1": "3.5.33", "m2": "3.5.33", "m3": "3.5.33"}
 NEW = {"m1": "3.6.14", "m2": "3.6.14", "m3": "3.6.14"}

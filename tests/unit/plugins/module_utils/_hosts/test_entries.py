@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.entries import parse_entries, with_hostname
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 
 def rows(items: list[dict[str, Any]], domain: str | None) -> list[str]:

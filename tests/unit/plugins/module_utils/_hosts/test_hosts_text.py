@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.entries import parse_entries
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.hosts_text import with_block, without_block
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 ENTRIES = parse_entries(
     [{"name": "m1", "addresses": ["10.0.0.1"]}, {"name": "m2", "addresses": ["10.0.0.2", "fd00::2"]}], "k8s.lan"

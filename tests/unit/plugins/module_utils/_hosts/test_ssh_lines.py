@@ -22,7 +22,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._hosts.ssh_lines impor
     remembered,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.trust import parse_trust
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 
 def key(word: str, kind: str = "ssh-ed25519") -> PublicKey:

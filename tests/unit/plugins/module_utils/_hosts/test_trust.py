@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.trust import Peer, Trust, parse_trust
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 HOSTS = [
     {"name": name, "addresses": [address]}

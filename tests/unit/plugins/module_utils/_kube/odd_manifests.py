@@ -8,14 +8,14 @@ from __future__ import annotations
 import json
 import random
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.cgroups import Node
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.eviction import SIGNALS, Layout
-from ansible_collections.quorum.kube.plugins.module_utils._kube.eviction_report import Running
-from ansible_collections.quorum.kube.plugins.module_utils._kube.qos_report import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, Layout
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import ODD, paths, replaced
 
 GATES = [gates_of(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]

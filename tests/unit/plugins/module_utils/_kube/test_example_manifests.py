@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.cgroups import Node
-from ansible_collections.quorum.kube.plugins.module_utils._kube.qos_report import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 
 EXAMPLES = Path(__file__).resolve().parents[5] / "examples" / "manifests"
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.findings import Subject
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Subject
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.diagnosis import diagnose
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.progress import Progress
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.watching import findings_of_hanging

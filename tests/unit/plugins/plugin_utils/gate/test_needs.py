@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import Document
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.answers import Refusal
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.needs import needed_of
 

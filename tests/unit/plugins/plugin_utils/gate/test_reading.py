@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils import _snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError, Problem
-from ansible_collections.quorum.kube.plugins.module_utils._kube.saved import head
+from ansible_collections.quorum.kube.plugins.module_utils._input import snapshot as _snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import head
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate import target
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import read_request
 

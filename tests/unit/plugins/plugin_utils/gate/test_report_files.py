@@ -9,7 +9,7 @@ import json
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError, Mistakes, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Mistakes, Problem
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import read_request
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.report_files import (
     ANOTHER,

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate import run
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import read_request
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.target import GATED, PRESENT

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils import policy
 from ansible_collections.quorum.kube.plugins.plugin_utils.policy.presets import PRESETS
 from ansible_collections.quorum.kube.plugins.plugin_utils.policy.rules import OF_ENGINE
@@ -235,7 +235,7 @@ def test_a_rule_replaces_the_one_of_its_name_in_a_preset() -> None:
 
 
 def test_every_rule_of_the_gate_can_be_named() -> None:
-    source = (CHECKOUT / "plugins" / "plugin_utils" / "gate" / "verdicts.py").read_text(encoding="utf-8")
+    source = (CHECKOUT / "plugins" / "plugin_utils" / "gate" / "findings.py").read_text(encoding="utf-8")
     made = set(re.findall(r'Finding(?:\.certain)?\("([a-z-]+)"', source))
 
     assert {"trap", "unknown", "unschedulable"} <= made

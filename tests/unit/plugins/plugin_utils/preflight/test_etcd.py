@@ -8,7 +8,7 @@ from __future__ import annotations
 import subprocess
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import Unreadable, read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.roles import role_options

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import passage
-from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.view import View
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.context import View
 from ansible_collections.quorum.kube.plugins.plugin_utils.site import parse
 
 ADDRESSES = {"m1": "10.77.0.11", "m2": "10.77.0.12", "n1": "10.77.0.21"}

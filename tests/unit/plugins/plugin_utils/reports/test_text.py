@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils import reports
-from ansible_collections.quorum.kube.plugins.plugin_utils.reports import standing
+from ansible_collections.quorum.kube.plugins.plugin_utils.reports import eviction_order
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import MANIFESTS, gated
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.reports.findings import finding, result, waived
 
@@ -136,7 +136,7 @@ def test_long_names_leave_tables_readable() -> None:
     pod = {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": longest, "namespace": "y" * 63}}
     pod["spec"] = {"containers": [{"name": "c", "image": "i"}]}
     told = gated(definition=pod, in_turn=True).result
-    told["eviction"] = standing.eviction(told)
+    told["eviction"] = eviction_order.eviction(told)
 
     lines = reports.render("text", told, width=80).splitlines()
 

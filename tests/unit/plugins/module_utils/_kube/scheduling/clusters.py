@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.bits import numbers_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.judging import Judging
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import numbers_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Judging
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.scoring import scores_by_node
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import pods_of
 
 Manifest = dict[str, Any]
 

@@ -8,17 +8,17 @@ from __future__ import annotations
 import json
 import random
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.schedule_report import (
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
     Question,
     is_around_pods,
     told_schedule,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import ODD, paths, replaced
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,

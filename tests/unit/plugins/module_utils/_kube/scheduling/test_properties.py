@@ -9,9 +9,9 @@ import copy
 import random
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.bits import names_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulate import Run
-from ansible_collections.quorum.kube.plugins.module_utils._kube.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Run
 from ansible_collections.quorum.kube.tests.kubernetes.worlds import NAMESPACES, World
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import judging, verdict
 

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import Gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.any_object import object_errors
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema import Shapes
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import Shapes
 
 FOLDER = Path(__file__).parent / "tables"
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.releases import gates_of, newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of, newest_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.tables_of_texts import (
     Case,

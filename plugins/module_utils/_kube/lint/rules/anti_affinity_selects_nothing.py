@@ -1,0 +1,32 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Anti-affinity to pods that are not there. Private to this collection."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...api.findings import DEAD, Finding
+from ...api.selectors import selector_text
+from ...scheduling.cluster.pod import ANTI_AFFINITY
+from ..context import View
+from ..rule import Check
+from ..support.near_matches import near_miss
+from ..support.pod_terms import of_side
+
+RULE = "anti-affinity-selects-nothing"
+FIX = "make the term's labelSelector and namespaces select the pods that are meant, mostly the pod's own labels"
+
+
+def _run(view: View) -> Iterator[Finding]:
+    for member in view.having("affinity"):
+        for term in of_side(view, member, ANTI_AFFINITY):
+            if not any(view.is_selected(namespace, term.selector) for namespace in term.reached):
+                near = near_miss(view, member.namespace, term.selector)
+                message = f"no pod is selected by {selector_text(term.selector)}: nothing is kept apart{near}"
+                note = not all(view.is_certain(namespace, term.selector) for namespace in term.reached)
+                yield Finding.certain(RULE, DEAD, member.subject, message, FIX, term.field, note=note)
+
+
+CHECK = Check(RULE, _run)

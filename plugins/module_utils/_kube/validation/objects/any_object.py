@@ -1,0 +1,108 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What holds for objects of every kind: a version that is served, metadata, a name. Private to this collection.
+
+Rules: k8s.io/apimachinery `pkg/api/validation/objectmeta.go`, apiserver `pkg/registry/rest/create.go`, and for names
+kubernetes `pkg/apis/core/validation/validation.go` (1.28 - 1.37). The kinds by which the gate itself judges pods are
+checked as a whole.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, Callable, NamedTuple, Optional
+
+from ...api.names import dns_label, dns_subdomain
+from ...api.objects import mapping, text
+from ...api.workloads import group_of
+from ..context import Review
+from ..field import Errors
+from ..metadata import check_annotations, check_labels, has_name, name_required
+from ..pod.claims import check_claim
+from ..rules import Reasons, Rules
+from ..schema.check import Shapes
+from .classes import check_priority_class, check_runtime_class
+from .disruption_budgets import check_budget
+from .limit_ranges import check_limit_range
+from .quotas import check_quota
+from .removed_apis import retirement
+from .services import check_service
+
+Object = Mapping[str, Any]
+Serves = Callable[[str, str], bool]
+"""Whether something else than kube-apiserver itself is known to serve this kind in this version."""
+
+
+class _Kind(NamedTuple):
+    """What is known of a kind beyond its metadata."""
+
+    name_reasons: Optional[Callable[[str], Reasons]] = None
+    check: Optional[Callable[[Review, Object], None]] = None
+
+
+_KINDS: Mapping[tuple[str, str], _Kind] = {
+    ("", "ConfigMap"): _Kind(dns_subdomain),
+    ("", "Endpoints"): _Kind(dns_subdomain),
+    ("", "LimitRange"): _Kind(dns_subdomain, check_limit_range),
+    ("", "Namespace"): _Kind(dns_label),
+    ("", "PersistentVolume"): _Kind(dns_subdomain),
+    ("", "PersistentVolumeClaim"): _Kind(dns_subdomain, check_claim),
+    ("", "ResourceQuota"): _Kind(dns_subdomain, check_quota),
+    ("", "Secret"): _Kind(dns_subdomain),
+    ("", "Service"): _Kind(None, check_service),
+    ("", "ServiceAccount"): _Kind(dns_subdomain),
+    ("node.k8s.io", "RuntimeClass"): _Kind(dns_subdomain, check_runtime_class),
+    ("policy", "PodDisruptionBudget"): _Kind(None, check_budget),
+    ("scheduling.k8s.io", "PriorityClass"): _Kind(dns_subdomain, check_priority_class),
+}
+_QUESTIONS = frozenset(["authentication.k8s.io", "authorization.k8s.io"])
+"""Groups of kinds that are answered and not kept, and whose metadata does not count."""
+
+
+def is_checked(value: Object) -> bool:
+    """Whether more is known of the object's kind than what holds for every kind."""
+    return _known(value).check is not None
+
+
+def _known(value: Object) -> _Kind:
+    return _KINDS.get((group_of(value), text(value.get("kind"))), _Kind())
+
+
+def object_errors(rules: Rules, shapes: Shapes, value: Object, serves: Serves) -> Errors:
+    """Why kube-apiserver refuses the object whatever its kind; nothing more is looked at where a type is wrong."""
+    errors = Errors()
+    kind, version, group = text(value.get("kind")), text(value.get("apiVersion")), group_of(value)
+    gone = retirement(version, kind, rules.gates)
+    if gone is not None and not serves(version, kind):
+        refuse_version(errors, version, kind, gone)
+        return errors
+    known = _known(value)
+    found, _unknown = shapes.of(value, kind if known.check else "PartialObjectMetadata")
+    errors.extend(found)
+    if errors:
+        errors.readable = False
+        return errors
+    review = Review(rules, errors)
+    if not kind.endswith("List") and group not in _QUESTIONS:
+        _check_metadata(review, mapping(value.get("metadata")), known.name_reasons)
+    if known.check:
+        known.check(review, value)
+    return errors.once() if rules.repeated_once else errors
+
+
+def _check_metadata(review: Review, meta: Object, name_reasons: Optional[Callable[[str], Reasons]]) -> None:
+    name = meta.get("name")
+    if not has_name(meta):
+        name_required(review.errors)
+    elif name and name_reasons is not None:
+        review.errors.invalid_each("metadata.name", name, name_reasons(name))
+    check_labels(review, meta.get("labels") or {}, "metadata.labels")
+    check_annotations(review, meta.get("annotations") or {}, "metadata.annotations")
+
+
+def refuse_version(errors: Errors, version: str, kind: object, hint: object = "") -> None:
+    """Adds in the words of kubectl that nobody serves the kind in this version."""
+    told = f" ({hint})" if hint else ""
+    errors.invalid("apiVersion", version, f'no matches for kind "{kind}" in version "{version}"{told}')
+    errors.readable = False
