@@ -1,32 +1,39 @@
 ---
 requires_ansible: ">=2.19.0"
+plugin_routing:
+  action:
+    host_probe:
+      redirect: quorum.kube.host_info
+  modules:
+    endpoint_gap:
+      redirect: quorum.kube.endpoint_downtime
+    host_probe:
+      redirect: quorum.kube.host_info
 action_groups:
   kube:
-    - absent_files
     - affinity_info
     - config_files
     - container_images
     - container_runtime_info
-    - current_service
-    - endpoint_gap
+    - endpoint_downtime
     - endpoint_probe
     - etcd_certificates
     - etcd_cluster_info
+    - etcd_defrag
     - etcd_host_info
     - etcd_key_files
-    - etcd_log_info
     - etcd_member
     - etcd_service
-    - etcd_space
+    - etcd_wal_info
     - eviction_info
     - eviction_table
     - haproxy_info
-    - host_probe
+    - host_info
     - hosts_file
-    - kernel_requirements
-    - kubeadm_admission
-    - kubeadm_host
-    - kubeadm_host_info
+    - kernel_settings
+    - kubeadm
+    - kubeadm_info
+    - kubeadm_join_credentials
     - load_balancer_info
     - manifest
     - node_eviction_info
@@ -34,17 +41,19 @@ action_groups:
     - package_record
     - pod_qos_info
     - preflight
-    - program_files
+    - release_binaries
+    - remove_files
     - schedule_info
+    - service_config
     - snapshot
     - ssh_trust_key
     - ssh_trust_logins_info
     - ssh_trust_peers
-    - ssh_trust_revocation
-    - summary
+    - ssh_trust_revoked_keys
+    - status
     - vrrp_info
   ssh_trust:
     - ssh_trust_key
     - ssh_trust_logins_info
     - ssh_trust_peers
-    - ssh_trust_revocation
+    - ssh_trust_revoked_keys

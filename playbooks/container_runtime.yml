@@ -7,7 +7,7 @@
   any_errors_fatal: false
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Set up containerd
@@ -19,6 +19,6 @@
         container_runtime_source: "{{ kube_source | default('urls') }}"
         container_runtime_source_dir: "{{ kube_source_dir | default('') }}"
         container_runtime_source_remote: "{{ kube_source_remote | default(false) }}"
-        container_runtime_ipv6: "{{ ':' in __site.pod_subnet }}"
-      when: __site.bootstrap == 'kubeadm'
+        container_runtime_ipv6: "{{ ':' in __topology.pod_subnet }}"
+      when: __topology.bootstrap == 'kubeadm'
       tags: always

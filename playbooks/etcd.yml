@@ -9,7 +9,7 @@
   gather_facts: false
   tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [etcd]
 
@@ -28,7 +28,7 @@
         name: quorum.kube.etcd
         apply:
           tags: etcd
-      when: __site.etcd_mode == 'external'
+      when: __topology.etcd_mode == 'external'
       tags: always
 
 - name: Let the API servers reach etcd
@@ -37,7 +37,7 @@
   become: true
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [etcd]
 
@@ -49,6 +49,6 @@
         apply:
           tags: etcd
       vars:
-        etcd_cluster_name: "{{ __site.cluster_name }}"
-      when: __site.etcd_mode == 'external'
+        etcd_cluster_name: "{{ __topology.cluster_name }}"
+      when: __topology.etcd_mode == 'external'
       tags: always

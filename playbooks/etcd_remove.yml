@@ -10,7 +10,7 @@
   tags: [always, etcd_remove]
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Remove them
@@ -30,4 +30,4 @@
     - name: Stop the member and keep its data
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: retire
+        tasks_from: decommission

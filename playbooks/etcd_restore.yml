@@ -12,13 +12,13 @@
   tags: [always, etcd_restore]
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
     - name: Refuse to restore a part of the members
       ansible.builtin.assert:
-        that: __site.etcd | difference(ansible_play_hosts_all) | length == 0
+        that: __topology.etcd | difference(ansible_play_hosts_all) | length == 0
         fail_msg: >-
-          {{ __site.etcd | difference(ansible_play_hosts_all) | join(', ') }} left out (expected every member in the run:
+          {{ __topology.etcd | difference(ansible_play_hosts_all) | join(', ') }} left out (expected every member in the run:
           those that are not restored can never join)
         quiet: true
 

@@ -10,7 +10,7 @@
   tags: [always, etcd_rotate_ca]
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [etcd]
 
@@ -20,7 +20,7 @@
         fail_msg: "{{ left_out | join(', ') }} left out (expected every member and every API server in the run: they would not trust the others)"
         quiet: true
       vars:
-        left_out: "{{ (__site.etcd + __site.control_plane) | unique | difference(groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane'])
+        left_out: "{{ (__topology.etcd + __topology.control_plane) | unique | difference(groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane'])
                       | intersect(query('ansible.builtin.inventory_hostnames', ansible_limit | default('all')))) }}"
 
   tasks:

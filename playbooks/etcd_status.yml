@@ -8,7 +8,7 @@
   vars_files: [steps/etcd_values.yml]
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Ask the members

@@ -7,17 +7,17 @@
   become: true
   any_errors_fatal: false
   vars:
-    __external: "{{ __site.mode == 'external' }}"
+    __external: "{{ __topology.mode == 'external' }}"
     __settings:
-      method: "{{ __site.external_lb_method }}"
-      name: "{{ __site.name or '' }}"
-      address: "{{ __site.address }}"
-      port: "{{ __site.port }}"
-      backends: "{{ __site.api_servers }}"
+      method: "{{ __topology.external_lb_method }}"
+      name: "{{ __topology.name or '' }}"
+      address: "{{ __topology.address }}"
+      port: "{{ __topology.port }}"
+      backends: "{{ __topology.api_servers }}"
       proxy_address: "{{ kube_external_lb_proxy_address | default('127.0.64.43') }}"
-      shared_port: "{{ kube_external_lb_shared_port | default(8443) }}"
+      shared_port: "{{ kube_external_lb_proxy_port | default(8443) }}"
     __proxy: "{{ (__settings | quorum.kube.external_lb_plan(inventory_hostname)).proxy if __external else none }}"
-    __balancing: "{{ inventory_hostname in __site.load_balancers }}"
+    __balancing: "{{ inventory_hostname in __topology.load_balancers }}"
     # What preflight has seen in the same run, so that a host which has nothing is not asked again.
     __set_up: "{{ __preflight_probe.set_up | default(['external_lb', 'haproxy', 'keepalived']) }}"
     __unneeded: "{{ __set_up | difference(['haproxy', 'keepalived'] if __balancing else []) }}"
@@ -27,10 +27,10 @@
     external_lb_port: "{{ __settings.port }}"
     external_lb_backends: "{{ __settings.backends }}"
     external_lb_proxy_address: "{{ __settings.proxy_address }}"
-    external_lb_shared_port: "{{ __settings.shared_port }}"
+    external_lb_proxy_port: "{{ __settings.shared_port }}"
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Give this host its way, and take away what it does not need

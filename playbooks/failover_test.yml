@@ -14,25 +14,25 @@
     __hard: "{{ kube_failover_test_hard | default(false) | bool }}"
     __limit: "{{ kube_failover_test_limit_seconds | default(1.0) | float }}"
     __seconds: "{{ kube_failover_test_seconds | default(12) | int }}"
-    __workers: "{{ __site.nodes | difference(__site.load_balancers) }}"
+    __workers: "{{ __topology.nodes | difference(__topology.load_balancers) }}"
     __client: "{{ kube_failover_test_client | default((__workers + __others) | first) }}"
     __hosts: "{{ ansible_play_hosts | map('extract', hostvars) }}"
     __ready: "{{ __failover_before.units.keepalived.active | default('') == 'active' and __failover_before.units.haproxy.active | default('') == 'active' }}"
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Refuse a site that has no address of its own to move
       ansible.builtin.assert:
-        that: __site.mode == 'keepalived'
-        fail_msg: "kube_ha_mode: {{ __site.mode }} (expected keepalived): the provider's balancer holds {{ __site.address }}, and there is nothing to move"
+        that: __topology.mode == 'keepalived'
+        fail_msg: "kube_ha_mode: {{ __topology.mode }} (expected keepalived): the provider's balancer holds {{ __topology.address }}, and there is nothing to move"
         quiet: true
       run_once: true
 
     - name: Find the holder
       quorum.kube.load_balancer_info:
-        address: "{{ __site.address }}"
+        address: "{{ __topology.address }}"
       register: __failover_before
 
     - name: See what each host is to the address
@@ -50,7 +50,7 @@
       ansible.builtin.assert:
         that: __holders | length == 1 and __others | length > 0
         fail_msg: >-
-          {{ __site.address }} is held by {{ __holders | join(' and ') or 'nobody' }}; ready to take over: {{ __others | join(', ') or 'nobody' }}
+          {{ __topology.address }} is held by {{ __holders | join(' and ') or 'nobody' }}; ready to take over: {{ __others | join(', ') or 'nobody' }}
           (expected one holder, and another host of this run on which haproxy and keepalived are active)
         quiet: true
       run_once: true
@@ -67,9 +67,9 @@
       when: not ansible_check_mode
       block:
         - name: Start the client
-          quorum.kube.endpoint_gap:
-            host: "{{ __site.address }}"
-            port: "{{ __site.port }}"
+          quorum.kube.endpoint_downtime:
+            host: "{{ __topology.address }}"
+            port: "{{ __topology.port }}"
             seconds: "{{ __seconds }}"
           delegate_to: "{{ __client }}"
           run_once: true
@@ -116,7 +116,7 @@
 
     - name: Find the new holder
       quorum.kube.load_balancer_info:
-        address: "{{ __site.address }}"
+        address: "{{ __topology.address }}"
       register: __failover_after
       when: not ansible_check_mode
 
@@ -133,7 +133,7 @@
         __new: "{{ __hosts | selectattr('__failover_after.held') | map(attribute='inventory_hostname') }}"
         # Both messages are computed, whichever is shown: also where the client was lost.
         __told: >-
-          {{ __site.address }} went from {{ __holders | first }} to {{ __new | join(' and ') or 'nobody' }}, the client on {{ __client }} {{ __heard }}
+          {{ __topology.address }} went from {{ __holders | first }} to {{ __new | join(' and ') or 'nobody' }}, the client on {{ __client }} {{ __heard }}
         __heard: >-
           {{ 'was without an answer for ' ~ __failover_seen.gap ~ ' s at most, and ' ~ __failover_seen.failed_count ~ ' of its '
              ~ __failover_seen.connections ~ ' connections got none' if __failover_seen.gap is defined else 'has not said what it saw' }}

@@ -7,7 +7,7 @@
   gather_facts: false
   tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
 - name: Balance over the API servers
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
@@ -18,7 +18,7 @@
     {{ kube_load_balancer_serial | default(hostvars[groups | quorum.kube.cluster_hosts(['kube_load_balancer']) | first].kube_load_balancer_serial)
     | default('100%') }}
   vars:
-    __addresses: "{{ [__site.address] + __site.hosts | map(attribute='address') }}"
+    __addresses: "{{ [__topology.address] + __topology.hosts | map(attribute='address') }}"
   tasks:
     - name: Set up haproxy
       ansible.builtin.include_role:
@@ -26,10 +26,10 @@
         apply:
           tags: haproxy
       vars:
-        haproxy_backends: "{{ __site.api_servers }}"
-        haproxy_balancers: "{{ __site.balancers }}"
-        haproxy_bind_addresses: "{{ [__site.address] if __site.address_only else ['::'] if __addresses | select('search', ':') else ['*'] }}"
-        haproxy_bind_nonlocal: "{{ __site.address_only }}"
-        haproxy_bind_port: "{{ __site.port }}"
-      when: __site.mode == 'keepalived'
+        haproxy_backends: "{{ __topology.api_servers }}"
+        haproxy_load_balancers: "{{ __topology.balancers }}"
+        haproxy_bind_addresses: "{{ [__topology.address] if __topology.address_only else ['::'] if __addresses | select('search', ':') else ['*'] }}"
+        haproxy_bind_nonlocal: "{{ __topology.address_only }}"
+        haproxy_bind_port: "{{ __topology.port }}"
+      when: __topology.mode == 'keepalived'
       tags: always

@@ -7,12 +7,12 @@
   any_errors_fatal: false
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   roles:
     - role: quorum.kube.hosts
       vars:
-        hosts_entries: "{{ __site | quorum.kube.hosts_entries }}"
-        hosts_domain: "{{ __site.domain }}"
-        hosts_left_out: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
+        hosts_entries: "{{ __topology | quorum.kube.hosts_entries }}"
+        hosts_domain: "{{ __topology.domain }}"
+        hosts_excluded_hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
       tags: hosts

@@ -7,7 +7,7 @@
   gather_facts: false
   tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
 - name: Hold the endpoint's address on one host
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
@@ -24,10 +24,10 @@
         apply:
           tags: keepalived
       vars:
-        keepalived_hosts: "{{ __site.balancers }}"
-        keepalived_virtual_address: "{{ __site.address }}"
-        keepalived_cluster_name: "{{ __site.cluster_name }}"
-        keepalived_vrid: "{{ __site.vrid }}"
+        keepalived_hosts: "{{ __topology.balancers }}"
+        keepalived_virtual_address: "{{ __topology.address }}"
+        keepalived_cluster_name: "{{ __topology.cluster_name }}"
+        keepalived_vrid: "{{ __topology.vrid }}"
         keepalived_interfaces: "{{ __preflight_probe.interfaces | default([]) }}"
-      when: __site.mode == 'keepalived'
+      when: __topology.mode == 'keepalived'
       tags: always

@@ -7,41 +7,41 @@
   become: true
   any_errors_fatal: false
   vars:
-    __own: "{{ __site.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
-    __masters: "{{ __site.hosts | selectattr('name', 'in', __site.control_plane) }}"
-    __node_names: "{{ __site.hosts | items2dict('name', 'node_name') }}"
-    __left_out: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) | difference(ansible_play_hosts_all) }}"
+    __own: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
+    __masters: "{{ __topology.hosts | selectattr('name', 'in', __topology.control_plane) }}"
+    __node_names: "{{ __topology.hosts | items2dict('name', 'node_name') }}"
+    __excluded_hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) | difference(ansible_play_hosts_all) }}"
 
-    kubeadm_version: "{{ __site.version }}"
+    kubeadm_version: "{{ __topology.version }}"
     kubeadm_source: "{{ kube_source | default('urls') }}"
     kubeadm_source_dir: "{{ kube_source_dir | default('') }}"
     kubeadm_source_remote: "{{ kube_source_remote | default(false) }}"
     kubeadm_node_name: "{{ __own.node_name }}"
     kubeadm_address: "{{ __own.address }}"
-    kubeadm_control_plane: "{{ __site.api_servers }}"
-    kubeadm_worker: "{{ inventory_hostname in __site.nodes }}"
-    kubeadm_endpoint: "{{ __site.name or __site.address }}"
-    kubeadm_endpoint_port: "{{ __site.port }}"
-    kubeadm_api_port: "{{ __site.api_port }}"
-    kubeadm_endpoint_required: "{{ __site.mode == 'keepalived' or __site.external_lb_method in ['local_proxy', 'local_address'] }}"
-    kubeadm_names: >-
-      {{ [__site.address] + __masters | map(attribute='name') + __masters | map(attribute='fqdn') + __masters | map(attribute='addresses') | flatten }}
-    kubeadm_cluster_name: "{{ __site.cluster_name }}"
-    kubeadm_pod_subnet: "{{ __site.pod_subnet }}"
-    kubeadm_service_subnet: "{{ __site.service_subnet }}"
-    kubeadm_etcd_endpoints: "{{ __site.etcd_endpoints }}"
+    kubeadm_control_plane: "{{ __topology.api_servers }}"
+    kubeadm_schedulable: "{{ inventory_hostname in __topology.nodes }}"
+    kubeadm_endpoint: "{{ __topology.name or __topology.address }}"
+    kubeadm_endpoint_port: "{{ __topology.port }}"
+    kubeadm_api_port: "{{ __topology.api_port }}"
+    kubeadm_endpoint_required: "{{ __topology.mode == 'keepalived' or __topology.external_lb_method in ['local_proxy', 'local_address'] }}"
+    kubeadm_cert_sans: >-
+      {{ [__topology.address] + __masters | map(attribute='name') + __masters | map(attribute='fqdn') + __masters | map(attribute='addresses') | flatten }}
+    kubeadm_cluster_name: "{{ __topology.cluster_name }}"
+    kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
+    kubeadm_service_subnet: "{{ __topology.service_subnet }}"
+    kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"
 
-    kubeadm_through: "{{ kubeadm_state.serving | map(attribute='name') | select | first | default('') }}"
-    kubeadm_awaited: "{{ ansible_play_hosts | map('extract', __node_names) }}"
+    kubeadm_control_plane_host: "{{ kubeadm_state.serving | map(attribute='name') | select | first | default('') }}"
+    kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
     kubeadm_nodes: "{{ kubeadm_listed.stdout | default('{}', true) | from_json }}"
-    kubeadm_kubeconfig: "{{ __site.kubeconfig }}"
-    kubeadm_server: "{{ __site.url }}"
-    kubeadm_network: "{{ __site.network }}"
-    kubeadm_network_manifests: "{{ __site.network_manifests }}"
-    kubeadm_left_out: "{{ __site.hosts | selectattr('name', 'in', __left_out) }}"
+    kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
+    kubeadm_api_url: "{{ __topology.url }}"
+    kubeadm_network: "{{ __topology.network }}"
+    kubeadm_network_manifests: "{{ __topology.network_manifests }}"
+    kubeadm_excluded_hosts: "{{ __topology.hosts | selectattr('name', 'in', __excluded_hosts) }}"
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Make the host a member
@@ -49,7 +49,7 @@
         name: quorum.kube.kubeadm
         apply:
           tags: kubeadm
-      when: __site.bootstrap == 'kubeadm'
+      when: __topology.bootstrap == 'kubeadm'
       tags: always
 
     - name: Say what is half done
@@ -64,7 +64,7 @@
 
     # In check mode on blank hosts nobody serves.
     - name: See to the cluster as a whole, where a control plane serves
-      when: __site.bootstrap == 'kubeadm' and kubeadm_through | length > 0
+      when: __topology.bootstrap == 'kubeadm' and kubeadm_control_plane_host | length > 0
       block:
         - name: Read the nodes
           ansible.builtin.include_role:

@@ -13,15 +13,15 @@
     __concerned: "{{ __any or __record in kubeadm_listed.stdout | default(__record) }}"
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Refuse to leave out what the inventory declares
       ansible.builtin.assert:
         that: >-
-          __site.kubeconfig is exists or ansible_check_mode or not __any
+          __topology.kubeconfig is exists or ansible_check_mode or not __any
         fail_msg: >-
-          kube_admin_kubeconfig: {{ __site.kubeconfig }} does not exist (expected an administrator's kubeconfig on the controller, since labels or taints
+          kube_admin_kubeconfig: {{ __topology.kubeconfig }} does not exist (expected an administrator's kubeconfig on the controller, since labels or taints
           are declared; run with --skip-tags node_labels where there is no cluster yet)
         quiet: true
       run_once: true
@@ -34,7 +34,7 @@
           tags: node_labels
       vars:
         node_labels_nodes: "{{ __declared }}"
-        node_labels_kubeconfig: "{{ __site.kubeconfig }}"
+        node_labels_kubeconfig: "{{ __topology.kubeconfig }}"
       run_once: true
-      when: __site.kubeconfig is exists and __concerned
+      when: __topology.kubeconfig is exists and __concerned
       tags: [node_labels, node_labels_apply]

@@ -8,12 +8,12 @@
   tasks:
     - name: Decide what to ask the hosts
       ansible.builtin.set_fact:
-        __preflight_questions: "{{ hostvars | quorum.kube.preflight_questions(groups) }}"
+        __preflight_questions: "{{ hostvars | quorum.kube.preflight_host_options(groups) }}"
       run_once: true
       connection: local
 
     - name: Ask every host what only it knows
-      quorum.kube.host_probe:
+      quorum.kube.host_info:
         neighbours: "{{ __preflight_questions[inventory_hostname].neighbours }}"
         vrrp_seconds: "{{ __preflight_questions[inventory_hostname].vrrp_seconds }}"
         vrrp_own: "{{ __preflight_questions[inventory_hostname].vrrp_own | default(omit) }}"

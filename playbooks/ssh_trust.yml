@@ -7,12 +7,12 @@
   any_errors_fatal: false
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   roles:
     - role: quorum.kube.ssh_trust
       vars:
-        ssh_trust_cluster_name: "{{ __site.cluster_name }}"
-        ssh_trust_hosts: "{{ __site | quorum.kube.trust_hosts }}"
-        ssh_trust_left_out: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
+        ssh_trust_cluster_name: "{{ __topology.cluster_name }}"
+        ssh_trust_hosts: "{{ __topology | quorum.kube.ssh_trust_hosts }}"
+        ssh_trust_excluded_hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
       tags: ssh_trust

@@ -11,16 +11,16 @@
   vars:
     __asked: "{{ not (__status_host.unreachable | default(false)) }}"
     __masters: >-
-      {{ ansible_play_hosts | intersect(__site.control_plane) | map('extract', hostvars) | rejectattr('__status_host.unreachable', 'defined')
+      {{ ansible_play_hosts | intersect(__topology.control_plane) | map('extract', hostvars) | rejectattr('__status_host.unreachable', 'defined')
       | map(attribute='inventory_hostname') }}
   pre_tasks:
     - name: Read the site
-      ansible.builtin.import_tasks: steps/read_site.yml
+      ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
     - name: Ask who holds the address and which services run
       quorum.kube.load_balancer_info:
-        address: "{{ __site.address }}"
+        address: "{{ __topology.address }}"
       register: __status_host
       ignore_unreachable: true
       failed_when: false
@@ -29,26 +29,26 @@
       quorum.kube.haproxy_info:
         backends: [kube_api]
       register: __status_haproxy
-      when: __asked and haproxy_state is not defined and (inventory_hostname in __site.load_balancers or __site.mode == 'external')
+      when: __asked and haproxy_state is not defined and (inventory_hostname in __topology.load_balancers or __topology.mode == 'external')
       failed_when: false
 
     - name: Count the connections to the endpoint that answer
       quorum.kube.endpoint_probe:
-        host: "{{ __site.name or __site.address }}"
-        port: "{{ __site.port }}"
+        host: "{{ __topology.name or __topology.address }}"
+        port: "{{ __topology.port }}"
         attempts: 6
         timeout: 2
         ca_path: /etc/kubernetes/pki/ca.crt
-        backends: "{{ __site.api_servers }}"
+        backends: "{{ __topology.api_servers }}"
       register: __status_endpoint
       when: __asked
       failed_when: false
 
     - name: Try the logins
       quorum.kube.ssh_trust_logins_info:
-        cluster: "{{ __site.cluster_name }}"
+        cluster: "{{ __topology.cluster_name }}"
         own: "{{ inventory_hostname }}"
-        hosts: "{{ __site | quorum.kube.trust_hosts }}"
+        hosts: "{{ __topology | quorum.kube.ssh_trust_hosts }}"
       register: __status_logins
       when: __asked and ssh_trust_logins is not defined
       failed_when: false
@@ -71,7 +71,7 @@
       failed_when: false
 
     - name: Show it
-      quorum.kube.summary:
+      quorum.kube.status:
         host: [__status_host]
         haproxy: [haproxy_state, __status_haproxy]
         endpoint: [__status_endpoint]

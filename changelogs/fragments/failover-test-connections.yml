@@ -1,4 +1,4 @@
 ---
 bugfixes:
-  - endpoint_gap - the number of connections is returned as ``connections``; ``attempts``, its name of before, is what
+  - endpoint_downtime - the number of connections is returned as ``connections``; ``attempts``, its name of before, is what
     Ansible calls its own retries of a task, which ``failover_test`` told instead.

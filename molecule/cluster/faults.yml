@@ -13,20 +13,20 @@
     elsewhere: elsewhere.{{ site.name }}
     broken: /etc/systemd/system/kubelet.service.d/99-broken.conf
   module_defaults:
-    quorum.kube.kubeadm_host:
+    quorum.kube.kubeadm:
       endpoint: "{{ site.address }}"
       endpoint_port: "{{ site.port }}"
-      ignored_errors: "{{ kubeadm_ignored_errors | default([]) }}"
+      ignored_errors: "{{ kubeadm_ignore_preflight_errors | default([]) }}"
       documents: ["{{ joining | combine({'discovery': {'bootstrapToken': {'apiServerEndpoint': site.address ~ ':' ~ site.port}}}) }}"]
       token: "{{ admission.token | default(omit) }}"
       authority: "{{ admission.authority | default(omit) }}"
   tasks:
     - name: Take the host out of the cluster
-      quorum.kube.kubeadm_host:
+      quorum.kube.kubeadm:
         action: take_back
 
     - name: Let the host join, as far as the cluster is concerned
-      quorum.kube.kubeadm_admission:
+      quorum.kube.kubeadm_join_credentials:
         name: node-2
         forget_node: true
       delegate_to: master-1
@@ -34,7 +34,7 @@
       register: admission
 
     - name: A wrong address of the endpoint
-      quorum.kube.kubeadm_host:
+      quorum.kube.kubeadm:
         action: init
         documents: [{apiVersion: "{{ api }}", kind: InitConfiguration, nodeRegistration: "{{ node }}"}]
         endpoint: "{{ site.address | regex_replace('[0-9]+$', '250') }}"
@@ -43,7 +43,7 @@
       failed_when: told.msg is not search('^the endpoint. .*[.]250:.*expected a balancer that takes connections there')
 
     - name: An image that is missing
-      quorum.kube.kubeadm_host:
+      quorum.kube.kubeadm:
         action: init
         documents:
           - {apiVersion: "{{ api }}", kind: InitConfiguration, nodeRegistration: "{{ node }}"}
@@ -52,7 +52,7 @@
       failed_when: told.cause is not search('^the image quorum.invalid/\S+ is not on the host and cannot be pulled') or told.log | length == 0
 
     - name: Take back what was begun
-      quorum.kube.kubeadm_host:
+      quorum.kube.kubeadm:
         action: take_back
 
     - name: Give the endpoint a name that the certificates do not hold
@@ -61,7 +61,7 @@
         line: "{{ site.address }} {{ elsewhere }}"
 
     - name: An endpoint without its name in the certificate
-      quorum.kube.kubeadm_host:
+      quorum.kube.kubeadm:
         action: join
         documents: ["{{ joining | combine({'discovery': {'bootstrapToken': {'apiServerEndpoint': elsewhere ~ ':' ~ site.port}}}) }}"]
         endpoint: "{{ elsewhere }}"
@@ -85,7 +85,7 @@
         daemon_reload: true
 
     - name: A kubelet that ends as soon as it starts
-      quorum.kube.kubeadm_host:
+      quorum.kube.kubeadm:
         action: join
       register: told
       failed_when: told.cause is not search('^kubelet ends as soon as it is started .*unknown flag. --no-such-flag') or told.log_name != 'kubelet'
@@ -100,13 +100,13 @@
         daemon_reload: true
 
     - name: Take the admission back
-      quorum.kube.kubeadm_admission:
+      quorum.kube.kubeadm_join_credentials:
         name: node-2
         state: absent
       delegate_to: master-1
 
     - name: A token that is no longer good
-      quorum.kube.kubeadm_host:
+      quorum.kube.kubeadm:
         action: join
       register: told
       failed_when: told.cause is not search('^the cluster does not take the token of this join') or told.log | length == 0

@@ -10,7 +10,7 @@
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
         prefix: ["{{ playbook_dir }}/steps/dies_meanwhile.sh", "{{ lab }}", master-1]
-        arguments: [quorum.kube.site, "-e@{{ playbook_dir }}/variables.json", -e, kubeadm_wait_seconds=5]
+        arguments: [quorum.kube.site, "-e@{{ playbook_dir }}/variables.json", -e, kubeadm_join_wait_seconds=5]
 
     - name: The run has said who is missing, and that the next one repairs what is half done
       ansible.builtin.assert:

@@ -21,7 +21,7 @@
       loop: "{{ groups['kube_control_plane'] }}"
 
     - name: Connect to the API again and again, as three clients
-      quorum.kube.endpoint_gap:
+      quorum.kube.endpoint_downtime:
         host: "{{ site.address }}"
         port: "{{ site.port }}"
         path: /version

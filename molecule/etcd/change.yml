@@ -71,7 +71,7 @@
   ansible.builtin.import_playbook: quorum.kube.etcd
   vars:
     etcd_extra_flags: {max-txn-ops: 256}
-    etcd_extra_names: [etcd.k8s.example.com, 10.99.0.1]
+    etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
 
 - name: See the certificates
   hosts: etcd
@@ -126,7 +126,7 @@
         etcd_source: local
         etcd_source_dir: /opt/lab/programs
         etcd_source_remote: true
-        etcd_extra_names: [etcd.k8s.example.com, 10.99.0.1]
+        etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
         etcd_extra_flags: {election-timeout: 300}
       block:
         - name: Run the role
@@ -159,7 +159,7 @@
   ansible.builtin.import_playbook: quorum.kube.etcd
   vars:
     etcd_extra_flags: {max-txn-ops: 256}
-    etcd_extra_names: [etcd.k8s.example.com, 10.99.0.1]
+    etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
 
 - name: See the cluster
   hosts: etcd

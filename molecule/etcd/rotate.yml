@@ -27,7 +27,7 @@
       vars:
         values: &values
           etcd_extra_flags: {max-txn-ops: 256}
-          etcd_extra_names: [etcd.k8s.example.com, 10.99.0.1]
+          etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
       changed_when: true
       delegate_to: localhost
       become: false

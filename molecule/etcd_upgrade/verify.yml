@@ -102,7 +102,7 @@
       failed_when: after.rc != 0 or after.stdout != 'OK'
 
     - name: A second maintenance has nothing to do
-      quorum.kube.etcd_space:
+      quorum.kube.etcd_defrag:
         members: "{{ members }}"
       register: again
       failed_when: again is changed or again.sizes.values() | map(attribute='after') | max > 30000000

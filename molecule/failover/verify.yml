@@ -38,7 +38,7 @@
     run: "{{ ['ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
   tasks:
     - name: "K27: watch the endpoint on the old and the new port"
-      quorum.kube.endpoint_gap:
+      quorum.kube.endpoint_downtime:
         host: "{{ hostvars['master-1'].kube_ha_address }}"
         port: 8443
         more_ports: [9443]

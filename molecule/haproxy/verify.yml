@@ -12,7 +12,7 @@
     # A silent stream is cut after 20 to 50 s by the settings that are known to fail; 600 is the whole proof.
     silence_seconds: "{{ lookup('env', 'QUORUM_SILENCE_SECONDS') | default('70', true) }}"
     haproxy_backends: "{{ pairs | selectattr('name', 'in', site.control_plane) }}"
-    haproxy_balancers: "{{ pairs | selectattr('name', 'in', site.load_balancers) }}"
+    haproxy_load_balancers: "{{ pairs | selectattr('name', 'in', site.load_balancers) }}"
   tasks:
     - name: "L1 L23: a silent watch and a client that pings every 30 s live on, also through the reloads below"
       ansible.builtin.command:
@@ -68,7 +68,7 @@
         cmd: journalctl -u haproxy -q --no-pager -o cat --since -8s
       register: checks
       changed_when: false
-      failed_when: checks.stdout is search('(' ~ haproxy_balancers | map(attribute='address') | difference([own]) | join('|') ~ '):[0-9]+ .*kube_api')
+      failed_when: checks.stdout is search('(' ~ haproxy_load_balancers | map(attribute='address') | difference([own]) | join('|') ~ '):[0-9]+ .*kube_api')
 
     - name: "L5: remember what runs"
       ansible.builtin.shell:
@@ -140,7 +140,7 @@
         haproxy_bind_nonlocal: true
 
     - name: "L6: the fourth server is there and is found dead; it was a reload, not a restart"
-      quorum.kube.current_service:
+      quorum.kube.service_config:
         name: haproxy
       register: reloaded
       failed_when: "'MainPID=' ~ reloaded.pid not in before.stdout_lines

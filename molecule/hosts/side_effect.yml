@@ -198,7 +198,7 @@
     - name: "H4: write the hosts outside the limit too, by delegation"
       ansible.builtin.include_tasks: steps/run.yml
       vars:
-        arguments: [--limit, master-2, -e, hosts_left_out_updated=true]
+        arguments: [--limit, master-2, -e, hosts_update_excluded_hosts=true]
 
     - name: "H4: the domain is the old one on the other host as well"
       ansible.builtin.command:

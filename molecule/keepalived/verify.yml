@@ -41,7 +41,7 @@
       changed_when: false
 
     - name: Ask for the interfaces
-      quorum.kube.host_probe:
+      quorum.kube.host_info:
       register: probe
 
     - name: "K5: the interface is the one in the address's subnet"
@@ -99,7 +99,7 @@
           changed_when: true
 
         - name: Start keepalived
-          quorum.kube.current_service:
+          quorum.kube.service_config:
             name: keepalived
           register: skipped
           failed_when: skipped.msg | default('') is not search('inactive')

@@ -12,7 +12,7 @@
       register: folder
 
     - name: "R3: Watch the endpoint while site runs again and again, with time enough for the answers of a busy machine"
-      quorum.kube.endpoint_gap:
+      quorum.kube.endpoint_downtime:
         host: "{{ hostvars[groups.kube_control_plane[0]].kube_ha_address }}"
         port: 8443
         timeout: 5

@@ -33,7 +33,7 @@
     apply:
       tags: haproxy
   vars:
-    haproxy_backends: "{{ __site.api_servers }}"
+    haproxy_backends: "{{ __topology.api_servers }}"
     haproxy_bind_addresses: "{{ [__proxy.address] }}"
     haproxy_bind_port: "{{ __proxy.port }}"
   when: __external and __proxy is not none

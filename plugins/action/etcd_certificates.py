@@ -11,8 +11,8 @@ from typing import Any
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._etcd.certificates import USAGES, Wanted, reasons, wanted
-from ..plugin_utils.ca import Authority, now, serial
+from ..module_utils._etcd.certificates import USAGES, DesiredCertificate, reasons, wanted
+from ..plugin_utils.ca import CertificateAuthority, now, serial
 from ..plugin_utils.plain import plain
 
 HOST_MODULE = "quorum.kube.etcd_key_files"
@@ -73,19 +73,19 @@ class ActionModule(ActionBase):
         return answer
 
 
-def _authority(options: dict[str, Any]) -> Authority:
+def _authority(options: dict[str, Any]) -> CertificateAuthority:
     text = options["ca_key_content"]
     key = Path(options["ca_key"]) if text is None else text
-    return Authority(Path(options["ca_certificate"]), key, options["ca_passphrase"])
+    return CertificateAuthority(Path(options["ca_certificate"]), key, options["ca_passphrase"])
 
 
 def _issue(
-    authority: Authority, options: dict[str, Any], found: list[dict[str, str]], sign: bool
+    authority: CertificateAuthority, options: dict[str, Any], found: list[dict[str, str]], sign: bool
 ) -> tuple[list[dict[str, Any]], dict[str, str]]:
     """What is made anew, with the reasons, and the new certificates by their path."""
     issued, texts = [], {}
     for file, there in zip(options["files"], found, strict=True):
-        want: Wanted = wanted(file)
+        want: DesiredCertificate = wanted(file)
         why = reasons(authority.found(there["certificate"], there["public_key"]), want, now(), options["renew_days"])
         if not why:
             continue

@@ -22,7 +22,7 @@ options:
     type: str
     required: true
   interfaces:
-    description: The RV(quorum.kube.host_probe#module:interfaces) of the host.
+    description: The RV(quorum.kube.host_info#module:interfaces) of the host.
     type: list
     elements: dict
     required: true
@@ -30,7 +30,7 @@ options:
 
 EXAMPLES = r"""
 - name: Ask for the interfaces of the host
-  quorum.kube.host_probe:
+  quorum.kube.host_info:
   register: probe
 
 - name: Show where the virtual address belongs

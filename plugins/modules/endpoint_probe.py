@@ -171,7 +171,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.endpoint import (
     Address,
-    Question,
+    ProbeRequest,
     Reply,
     ask,
     certificate_of,
@@ -221,7 +221,7 @@ def check(options: Mapping[str, Any]) -> None:
         raise InputError(problems)
 
 
-def question_of(options: Mapping[str, Any], server_name: str) -> Question:
+def question_of(options: Mapping[str, Any], server_name: str) -> ProbeRequest:
     """What is asked on every connection of this run."""
     ca_path = options["ca_path"] if options["ca_path"] and os.path.exists(options["ca_path"]) else None
     try:
@@ -229,7 +229,7 @@ def question_of(options: Mapping[str, Any], server_name: str) -> Question:
     except OSError as error:
         place = "ca_path, client_certificate, client_key"
         raise InputError([Problem(place, str(error), "readable PEM files")]) from error
-    return Question(server_name, options["path"], options["status"], options["timeout"], context)
+    return ProbeRequest(server_name, options["path"], options["status"], options["timeout"], context)
 
 
 def work(module: AnsibleModule) -> dict[str, Any]:
@@ -246,7 +246,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
         time.sleep(1)
 
 
-def count(options: Mapping[str, Any], question: Question) -> dict[str, Any]:
+def count(options: Mapping[str, Any], question: ProbeRequest) -> dict[str, Any]:
     """Opens all connections once."""
     places, reason = resolve_or_say(options["host"], options["port"])
     with ThreadPoolExecutor(max_workers=options["parallel"]) as pool:

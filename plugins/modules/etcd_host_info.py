@@ -115,7 +115,7 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._etcd.certificates import foreign
-from ..module_utils._etcd.host_problems import Look, obstacles
+from ..module_utils._etcd.host_problems import EtcdHostState, obstacles
 from ..module_utils._etcd.wal import Owner, owner
 from ..module_utils._host.info import listening, text_of
 from ..module_utils._module import run
@@ -176,7 +176,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     path, pid = unit(module)
     data = entries(params["data_dir"])
     found = log_owner(params["data_dir"])
-    look = Look(
+    look = EtcdHostState(
         ours=os.path.exists(params["initial_path"]),
         packaged=packaged,
         unit_path=path,

@@ -90,7 +90,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.files import write_own
+from ..module_utils._host.files import write_managed_file
 from ..module_utils._host.info import text_of
 from ..module_utils._host.ssh_keygen import new_key
 from ..module_utils._module import run
@@ -140,7 +140,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     found = [pair(module, file) for file in params["files"]]
     if not module.check_mode:
         for path, text in new.items():
-            write_own(path, text)
+            write_managed_file(path, text)
     return {
         "changed": bool(new) or any(changed for changed, dummy in found),
         "files": [there for dummy, there in found],

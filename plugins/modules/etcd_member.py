@@ -105,13 +105,13 @@ from typing import Any, NamedTuple
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.etcd import Endpoint, NoAnswerError, RefusedError
-from ..module_utils._clients.etcd_cluster import OPTIONS, Cluster, credentials, own_peer_url, read
+from ..module_utils._clients.etcd_cluster import OPTIONS, EtcdCluster, credentials, own_peer_url, read
 from ..module_utils._etcd.members import Members, by_peer_url
-from ..module_utils._etcd.membership import Step, View, initial_cluster, joining, leaving
+from ..module_utils._etcd.membership import MembershipChange, MembershipView, initial_cluster, plan_join, plan_removal
 from ..module_utils._etcd.versions import parse_version
-from ..module_utils._host.etcd_restart import LINES, StepError, Watch, begin, hand_over
-from ..module_utils._host.files import write_own
-from ..module_utils._host.services import carry_out, keep, last_lines, record_of
+from ..module_utils._host.etcd_restart import LINES, RestartError, Watch, begin, hand_over
+from ..module_utils._host.files import write_managed_file
+from ..module_utils._host.services import last_lines, record_of, run_systemctl, save_fingerprint
 from ..module_utils._host.services import read as file_of
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
@@ -131,7 +131,7 @@ class Joining(NamedTuple):
     has_data: bool
 
 
-def view(cluster: Cluster) -> View:
+def view(cluster: EtcdCluster) -> MembershipView:
     """What is decided by; an InputError when nobody tells who the members are."""
     if cluster.members is None:
         reasons = "; ".join(cluster.reasons) or "no member was asked"
@@ -139,10 +139,10 @@ def view(cluster: Cluster) -> View:
     statuses = {one.member.id: one.status for one in cluster.told if one.status}
     healthy = {one.member.id for one in cluster.told if not one.ailment}
     versions = [version for status in statuses.values() if (version := parse_version(status.version))]
-    return View(cluster.members, healthy, set(statuses), min(versions, default=None))
+    return MembershipView(cluster.members, healthy, set(statuses), min(versions, default=None))
 
 
-def endpoint(params: Mapping[str, Any], cluster: Cluster, but: str = "") -> Endpoint:
+def endpoint(params: Mapping[str, Any], cluster: EtcdCluster, but: str = "") -> Endpoint:
     """A voting member in health, the leader if possible: it knows of every change at once."""
     well = [
         one
@@ -150,7 +150,7 @@ def endpoint(params: Mapping[str, Any], cluster: Cluster, but: str = "") -> Endp
         if not one.ailment and not one.member.learner and one.member.client_urls and one.member.id != but
     ]
     if not well:
-        raise StepError("no other voting member is in health")
+        raise RestartError("no other voting member is in health")
     chosen = max(well, key=lambda one: one.member.id == cluster.leader)
     return Endpoint(chosen.member.client_urls[0], credentials(params), seconds=10)
 
@@ -163,14 +163,14 @@ def insist(where: Endpoint, path: str, body: Mapping[str, Any], seconds: float) 
             return where.call(path, body)
         except RefusedError as error:
             if time.monotonic() > end or not any(reason in str(error) for reason in NOT_YET):
-                raise StepError(str(error)) from error
+                raise RestartError(str(error)) from error
         except NoAnswerError as error:
             if time.monotonic() > end:
-                raise StepError(str(error)) from error
+                raise RestartError(str(error)) from error
         time.sleep(0.5)
 
 
-def add(module: AnsibleModule, host: Joining, cluster: Cluster) -> None:
+def add(module: AnsibleModule, host: Joining, cluster: EtcdCluster) -> None:
     """The cluster knows the host as a learner, and the host knows the cluster it starts into."""
     if cluster.members and by_peer_url(cluster.members.members, host.url) is None:
         where = endpoint(module.params, cluster)
@@ -186,43 +186,43 @@ def initial_settings(known: Members, host: Joining) -> str:
     )
 
 
-def start(module: AnsibleModule, host: Joining, cluster: Cluster) -> None:
+def start(module: AnsibleModule, host: Joining, cluster: EtcdCluster) -> None:
     found = endpoint(module.params, cluster).members(linearizable=True)
-    write_own(module.params["initial_file"], initial_settings(found, host))
+    write_managed_file(module.params["initial_file"], initial_settings(found, host))
     name = module.params["name"]
-    complaint = carry_out(module, name, ["daemon-reload", "enable"])
+    complaint = run_systemctl(module, name, ["daemon-reload", "enable"])
     if complaint:
-        raise StepError(complaint)
+        raise RestartError(complaint)
     files = fingerprint([file_of(path) for path in module.params["files"] if os.path.exists(path)])
     begin(module, name, "start")
     missing = Watch(module, name).healthy(module.params["timeout"])
     if missing:
-        raise StepError(f"it waits for {', '.join(missing)}")
-    keep(record_of(name), files)
+        raise RestartError(f"it waits for {', '.join(missing)}")
+    save_fingerprint(record_of(name), files)
 
 
-def promote(module: AnsibleModule, host: Joining, cluster: Cluster) -> None:
+def promote(module: AnsibleModule, host: Joining, cluster: EtcdCluster) -> None:
     where = endpoint(module.params, cluster)
     own = by_peer_url(where.members(linearizable=True).members, host.url)
     if own is None:
-        raise StepError(f"the cluster does not know {host.url} any more")
+        raise RestartError(f"the cluster does not know {host.url} any more")
     insist(where, PROMOTE, {"ID": str(int(own.id, 16))}, module.params["timeout"])
 
 
-def remove(module: AnsibleModule, identity: str, cluster: Cluster) -> str:
+def remove(module: AnsibleModule, identity: str, cluster: EtcdCluster) -> str:
     """Nobody has this identity any more; returns who leads instead when it led."""
     params = module.params
     leaver = next((one for one in cluster.told if one.member.id == identity), None)
     heir = hand_over(params, cluster, leaver) if leaver else ""
     try:
         insist(endpoint(params, cluster, but=identity), REMOVE, {"ID": str(int(identity, 16))}, params["timeout"])
-    except StepError as error:
+    except RestartError as error:
         if "member not found" not in str(error):
             raise
     return heir
 
 
-def carried_out(module: AnsibleModule, steps: list[Step], host: Joining) -> str:
+def carried_out(module: AnsibleModule, steps: list[MembershipChange], host: Joining) -> str:
     """Every step is done; the cluster is asked anew before each, since the one before has changed it."""
     heir = ""
     for step in steps:
@@ -238,10 +238,10 @@ def carried_out(module: AnsibleModule, steps: list[Step], host: Joining) -> str:
     return heir
 
 
-def planned(params: Mapping[str, Any], host: Joining) -> list[Step]:
+def planned(params: Mapping[str, Any], host: Joining) -> list[MembershipChange]:
     if params["state"] == "present":
-        return joining(view(read(params)), host.name, host.url, host.has_data)
-    return leaving(view(read(params)), params["member"])
+        return plan_join(view(read(params)), host.name, host.url, host.has_data)
+    return plan_removal(view(read(params)), params["member"])
 
 
 def mistakes(params: Mapping[str, Any], host: Joining) -> list[Problem]:
@@ -264,7 +264,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
         return result
     try:
         return {**result, "led_by": carried_out(module, steps, host)}
-    except StepError as error:
+    except RestartError as error:
         log = last_lines(module, params["name"], LINES) if params["state"] == "present" else []
         said = f"{params['own'] or params['member']}: {error}"
         return {**result, "failed": True, "msg": "\n".join([said, *log]), "log": log}

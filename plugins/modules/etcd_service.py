@@ -10,7 +10,7 @@ module: etcd_service
 short_description: A member of etcd that runs with the files that are on disk, and a cluster that did not notice
 description:
   - The member's unit is enabled, active, and has taken in its files as they are on disk.
-    What is to be done follows from the state of the host, as with M(quorum.kube.current_service).
+    What is to be done follows from the state of the host, as with M(quorum.kube.service_config).
   - A running member is restarted only while every other member is in health. When it leads, another takes over first.
     The module ends when every member is in health again and this one is in sync.
   - Run it on one host at a time (C(throttle) 1). When a member is not in health afterwards, the calls on the other
@@ -105,10 +105,10 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.etcd_cluster import OPTIONS, own_peer_url, read
-from ..module_utils._host.etcd_restart import LINES, StepError, Watch, begin, gate, hand_over
-from ..module_utils._host.files import write_own
+from ..module_utils._host.etcd_restart import LINES, RestartError, Watch, begin, gate, hand_over
+from ..module_utils._host.files import write_managed_file
 from ..module_utils._host.info import text_of
-from ..module_utils._host.services import carry_out, keep, last_lines, record, record_of, shown
+from ..module_utils._host.services import last_lines, record, record_of, run_systemctl, save_fingerprint, show_unit
 from ..module_utils._host.services import read as file_of
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
@@ -150,21 +150,21 @@ def roll(module: AnsibleModule, verbs: list[str]) -> list[str]:
     params = module.params
     name, taken = params["name"], record_of(params["name"])
     if pending(params):
-        write_own(params["unit"], text_of(params["staged"]))
-    complaint = carry_out(module, name, [verb for verb in verbs if verb not in MOVING])
+        write_managed_file(params["unit"], text_of(params["staged"]))
+    complaint = run_systemctl(module, name, [verb for verb in verbs if verb not in MOVING])
     if complaint:
-        raise StepError(complaint)
+        raise RestartError(complaint)
     missing = []
     moving = [verb for verb in verbs if verb in MOVING]
     for verb in moving:
         watch = Watch(module, name)
-        keep(taken, "")
+        save_fingerprint(taken, "")
         begin(module, name, verb)
         missing = watch.healthy(params["timeout"])
         if verb == "restart" and not missing:
             watch.whole(params["timeout"])
     if moving:
-        keep(taken, fingerprint_of(params))
+        save_fingerprint(taken, fingerprint_of(params))
     return missing
 
 
@@ -172,7 +172,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     name, params = module.params["name"], module.params
     if not own_peer_url(params):
         raise InputError([Problem("own", repr(params["own"]), "the name of one of the members")])
-    unit = shown(module, name)
+    unit = show_unit(module, name)
     verbs = steps_of(module, unit)
     result: dict[str, Any] = {"steps": verbs, "pid": unit.pid, "led_by": "", "waiting_for": []}
     if module.check_mode or not verbs:
@@ -180,14 +180,14 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     said = f"{params['own']}: {name} {verbs[-1]}"
     try:
         result["led_by"] = make_way(params, unit, verbs)
-    except StepError as error:
+    except RestartError as error:
         return {"failed": True, "msg": f"{said}: not begun: {error}", "log": [], **result, "steps": []}
     try:
         result["waiting_for"] = roll(module, verbs)
-    except StepError as error:
+    except RestartError as error:
         log = last_lines(module, name, LINES)
         return {"changed": True, "failed": True, "msg": "\n".join([f"{said}: {error}", *log]), "log": log, **result}
-    return {"changed": True, **result, "pid": shown(module, name).pid}
+    return {"changed": True, **result, "pid": show_unit(module, name).pid}
 
 
 def main() -> None:

@@ -149,9 +149,9 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.files import Edits, read_text
+from ..module_utils._host.files import FileChanges, read_text
 from ..module_utils._hosts import cloud_init
-from ..module_utils._hosts.entries import Entry, parse_entries, with_hostname
+from ..module_utils._hosts.entries import HostsEntry, parse_entries, with_hostname
 from ..module_utils._hosts.hosts_text import with_block, without_block
 from ..module_utils._hosts.managed_block import lines_of, owned
 from ..module_utils._module import run
@@ -168,7 +168,9 @@ def cloud_sources() -> list[cloud_init.Source]:
     return [cloud_init.Source(path, text, overrides) for path, text, overrides in texts if text]
 
 
-def keep_cloud_init_off(module: AnsibleModule, edits: Edits, entries: list[Entry]) -> Optional[dict[str, Any]]:
+def keep_cloud_init_off(
+    module: AnsibleModule, edits: FileChanges, entries: list[HostsEntry]
+) -> Optional[dict[str, Any]]:
     """Notes the drop-in that turns cloud-init's managing off, and its templates where a drop-in does not decide."""
     marker = module.params["marker"]
     drop_in = f"{CLOUD_DIR}/cloud.cfg.d/{cloud_init.DROP_IN}"
@@ -197,7 +199,7 @@ def keep_cloud_init_off(module: AnsibleModule, edits: Edits, entries: list[Entry
     }
 
 
-def release_cloud_init(edits: Edits, marker: str, rest: str) -> None:
+def release_cloud_init(edits: FileChanges, marker: str, rest: str) -> None:
     """Notes cloud-init's files without what the block brought; the drop-in stays while other blocks need it."""
     for template in sorted(glob(f"{CLOUD_DIR}/templates/hosts.*.tmpl")):
         edits.want(template, without_block(read_text(template) or "", marker, template))
@@ -211,7 +213,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     options = module.params
     path, marker = options["path"], options["marker"]
     text = read_text(path)
-    edits = Edits(module)
+    edits = FileChanges(module)
     result: dict[str, Any] = {"touched": []}
     if options["state"] == "present":
         entries = parse_entries(options["entries"], options["domain"])

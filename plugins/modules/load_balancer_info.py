@@ -58,7 +58,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.endpoint import is_local
-from ..module_utils._host.services import shown
+from ..module_utils._host.services import show_unit
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import run
 from ..module_utils._net.parameters import not_addresses
@@ -71,7 +71,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
         raise InputError(problems)
     units = {}
     for name in module.params["units"]:
-        unit = shown(module, name)
+        unit = show_unit(module, name)
         if unit.loaded:
             units[name] = {"active": unit.active, "sub": unit.sub, "text": str(unit)}
     return {"held": is_local(module.params["address"]), "units": units}

@@ -115,9 +115,9 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, secrets_of
-from ..module_utils._clients.kubelet import NodeState, ask_kubelets
+from ..module_utils._clients.kubelet import KubeletStats, ask_kubelets
 from ..module_utils._kube.api.quantity import parse
-from ..module_utils._kube.api.versions import Gates, gates_of
+from ..module_utils._kube.api.versions import FeatureGates, gates_of
 from ..module_utils._kube.kubelet.eviction import Layout
 from ..module_utils._kube.results.eviction import Running
 from ..module_utils._module import run
@@ -146,7 +146,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     }
 
 
-def told(state: NodeState, gates: Gates, signal: str, layout: Layout) -> dict[str, Any]:
+def told(state: KubeletStats, gates: FeatureGates, signal: str, layout: Layout) -> dict[str, Any]:
     """What comes of one node."""
     running = Running(gates)
     running.add_summarized([] if state.silent else state.pods, {"pods": [], **state.summary})

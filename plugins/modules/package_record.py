@@ -71,7 +71,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.files import write_own
+from ..module_utils._host.files import write_managed_file
 from ..module_utils._host.info import text_of
 from ..module_utils._module import run
 
@@ -99,7 +99,7 @@ def remember(module: AnsibleModule, path: str) -> dict[str, Any]:
     unknown = {name: text for name, text in texts.items() if text_of(os.path.join(path, name)) not in (text, ASKED_FOR)}
     if unknown and not module.check_mode:
         for name, text in unknown.items():
-            write_own(os.path.join(path, name), text)
+            write_managed_file(os.path.join(path, name), text)
     return {"changed": bool(unknown), "packages": sorted(texts)}
 
 

@@ -210,7 +210,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, byte_option, read_input
-from ..module_utils._kube.kubelet.cgroups import Node
+from ..module_utils._kube.kubelet.cgroups import NodeMemory
 from ..module_utils._kube.resources.limit_ranges import is_limit_range
 from ..module_utils._kube.results.qos import told_documents
 from ..module_utils._module import run
@@ -218,7 +218,7 @@ from ..module_utils._module import run
 
 def work(module: AnsibleModule) -> dict[str, Any]:
     found = read_input(module.params, is_limit_range)
-    node = Node(*(byte_option(module.params, name) for name in ("node_memory", "node_swap")))
+    node = NodeMemory(*(byte_option(module.params, name) for name in ("node_memory", "node_swap")))
     return told_documents(found.documents, found.gates, found.template_paths, found.namespace, node)
 
 

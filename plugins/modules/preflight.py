@@ -14,26 +14,26 @@ author:
 description:
   - Judges the groups C(kube_control_plane), C(kube_node), C(etcd), C(kube_load_balancer),
     the variables C(kube_*) of their hosts and those of the roles of this collection, together with what
-    M(quorum.kube.host_probe) told of each host.
+    M(quorum.kube.host_info) told of each host.
   - Shows one table of what is wrong, what is expected, and how to mend it, and returns the same as data.
   - Runs on the controller and contacts no host. One run judges the whole inventory, whatever C(--limit) says;
     of hosts without a probe only the inventory is judged.
   - Never fails because of what it finds; RV(error_count) tells whether the site can be set up.
-  - An error of a check that C(kube_preflight_accept) names becomes a warning, and a warning of it is left out.
+  - An error of a check that C(kube_preflight_ignore) names becomes a warning, and a warning of it is left out.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
 options:
   probe:
     description:
-      - The name of the variable in which each host's result of M(quorum.kube.host_probe) is registered.
+      - The name of the variable in which each host's result of M(quorum.kube.host_info) is registered.
       - Without it, only the inventory is judged.
     type: str
     default: ""
 notes:
   - Needs the Python package netaddr on the controller.
 seealso:
-  - module: quorum.kube.host_probe
+  - module: quorum.kube.host_info
   - plugin: quorum.kube.topology
     plugin_type: filter
 """

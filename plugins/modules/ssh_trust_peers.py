@@ -73,7 +73,7 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._host.files import Edits, acting_as, read_text
+from ..module_utils._host.files import FileChanges, acting_as, read_text
 from ..module_utils._host.ssh_trust import (
     IDENTITIES,
     MARKER,
@@ -84,7 +84,7 @@ from ..module_utils._host.ssh_trust import (
     trust_of,
     user_of,
 )
-from ..module_utils._hosts.managed_block import Fenced, Line, lines_of, put, take, text_of
+from ..module_utils._hosts.managed_block import Fenced, Line, insert_block, lines_of, remove_block, text_of
 from ..module_utils._hosts.ssh_lines import (
     authorized_keys,
     check_options,
@@ -105,18 +105,18 @@ INCLUDE = f"Include {DROP_INS}/*.conf"
 
 
 def fenced(path: str) -> Fenced:
-    return take(lines_of(read_text(path) or ""), MARKER, path)
+    return remove_block(lines_of(read_text(path) or ""), MARKER, path)
 
 
 def with_content(found: Fenced, content: list[str]) -> Optional[str]:
     """The file's text with the block, without it when there is nothing to say, or None when nothing is left."""
     lines: list[Line] = list(found.outside)
     if content:
-        lines = put(found.outside, MARKER, content, found.at)
+        lines = insert_block(found.outside, MARKER, content, found.at)
     return text_of(lines) or None
 
 
-def want_client_config(edits: Edits, lines: list[str]) -> None:
+def want_client_config(edits: FileChanges, lines: list[str]) -> None:
     """Notes the drop-in, and the line that has ssh read drop-ins where the distribution's file has none."""
     head = ["# Ansible managed: quorum.kube ssh_trust"]
     edits.want(DROP_IN, "\n".join([*head, *lines]) + "\n" if lines else None)
@@ -125,12 +125,12 @@ def want_client_config(edits: Edits, lines: list[str]) -> None:
         re.match(rf"\s*Include\s+.*{re.escape(DROP_INS)}/\*", line.text, re.IGNORECASE) for line in found.outside
     )
     needed = bool(lines) and not included
-    text = text_of(put(found.outside, MARKER, [INCLUDE], 0)) if needed else text_of(found.outside)
+    text = text_of(insert_block(found.outside, MARKER, [INCLUDE], 0)) if needed else text_of(found.outside)
     if text:
         edits.want(CLIENT_CONFIG, text)
 
 
-def apply(system: Edits, personal: Edits, user: pwd.struct_passwd) -> dict[str, Any]:
+def apply(system: FileChanges, personal: FileChanges, user: pwd.struct_passwd) -> dict[str, Any]:
     """Writes the files of the system as root and those of the user as that user."""
     if system.changed and any(path.startswith(DROP_INS) for path in system.changed) and not os.path.isdir(DROP_INS):
         system.make_folder(DROP_INS, 0o755)
@@ -160,7 +160,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     if path is None:
         where = " ".join(settings["authorizedkeysfile"])
         raise InputError([Problem("sshd: AuthorizedKeysFile", where, f"a file in the home folder of {user.pw_name}")])
-    system, personal = Edits(module), Edits(module)
+    system, personal = FileChanges(module), FileChanges(module)
     known = fenced(KNOWN_HOSTS)
     targets = trust.targets if trust else ()
     recalled = remembered(targets, identities, [line.body for line in known.inside])

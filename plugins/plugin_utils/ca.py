@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ..module_utils._etcd.certificates import Found, Wanted
+from ..module_utils._etcd.certificates import CurrentCertificate, DesiredCertificate
 from ..module_utils._kube.api.errors import Problem
 
 try:
@@ -31,7 +31,7 @@ else:
 BACKDATED = timedelta(hours=1)  # a host whose clock is behind takes a new certificate at once
 
 
-class Authority:
+class CertificateAuthority:
     """A certificate and its key, which is given as a file or as its text.
 
     In a bundle the certificate of the key signs, and the others are trusted besides.
@@ -52,22 +52,24 @@ class Authority:
             raise AnsibleActionFail(f"{_place(key)}: the key belongs to no certificate of {certificate}")
         self._certificate = own[0]
 
-    def found(self, certificate: str, public_key: str) -> Found | None:
+    def found(self, certificate: str, public_key: str) -> CurrentCertificate | None:
         """What a certificate says; None when the text holds none."""
         try:
             read = x509.load_pem_x509_certificate(certificate.encode())
         except ValueError:
             return None
         own = bool(public_key) and _public(read.public_key()) == public_key.strip()
-        said = Wanted(
+        said = DesiredCertificate(
             common_name=_attribute(read, NameOID.COMMON_NAME),
             organization=_attribute(read, NameOID.ORGANIZATION_NAME),
             **_subjects(read),
             usages=_usages(read),
         )
-        return Found(said, self._has_signed(read), own, read.not_valid_before_utc, read.not_valid_after_utc)
+        return CurrentCertificate(
+            said, self._has_signed(read), own, read.not_valid_before_utc, read.not_valid_after_utc
+        )
 
-    def sign(self, public_key: str, wanted: Wanted, days: int, now: datetime) -> tuple[str, datetime]:
+    def sign(self, public_key: str, wanted: DesiredCertificate, days: int, now: datetime) -> tuple[str, datetime]:
         """A certificate for the key that says what is wanted, and when it ends: not after the authority's own."""
         ends = min(now + timedelta(days=days), self._certificate.not_valid_after_utc)
         key = serialization.load_pem_public_key(public_key.encode())
@@ -177,14 +179,14 @@ def _usages(certificate: Any) -> frozenset[str]:
     return frozenset(usage for usage, oid in USAGES.items() if oid in told)
 
 
-def _name(wanted: Wanted) -> Any:
+def _name(wanted: DesiredCertificate) -> Any:
     entries = [x509.NameAttribute(NameOID.COMMON_NAME, wanted.common_name)]
     if wanted.organization:
         entries.insert(0, x509.NameAttribute(NameOID.ORGANIZATION_NAME, wanted.organization))
     return x509.Name(entries)
 
 
-def _alternatives(wanted: Wanted) -> list[Any]:
+def _alternatives(wanted: DesiredCertificate) -> list[Any]:
     names: Iterable[Any] = map(x509.DNSName, sorted(wanted.names))
     return [*names, *(x509.IPAddress(ipaddress.ip_address(address)) for address in sorted(wanted.addresses))]
 

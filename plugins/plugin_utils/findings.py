@@ -37,10 +37,10 @@ ACCEPTABLE = (
 """The checks whose errors a site may turn into warnings; without the others nothing can work."""
 
 
-class Finding(NamedTuple):
+class PreflightFinding(NamedTuple):
     """Where it stands, what was found, what is expected, and what the reader can do about it.
 
-    `check` names the check, so that a site can accept its findings by `kube_preflight_accept`.
+    `check` names the check, so that a site can accept its findings by `kube_preflight_ignore`.
     """
 
     check: str
@@ -58,18 +58,18 @@ def some_of(names: Sequence[str]) -> str:
     return shown if len(names) <= 3 else f"{shown} and {len(names) - 3} more"
 
 
-def told_once(findings: Iterable[Finding], everywhere: int) -> list[Finding]:
+def merge_duplicates(findings: Iterable[PreflightFinding], everywhere: int) -> list[PreflightFinding]:
     """A mistake that several of the hosts share is told once, since it mostly stands in the variables of a group.
 
     `everywhere` is how many hosts there are: what all of them have is the inventory's.
     """
-    holders: dict[Finding, list[str]] = {}
+    holders: dict[PreflightFinding, list[str]] = {}
     for finding in findings:
         holders.setdefault(finding._replace(host=INVENTORY), []).append(finding.host)
     return [_on_hosts(finding, hosts, everywhere) for finding, hosts in holders.items()]
 
 
-def _on_hosts(finding: Finding, hosts: Sequence[str], everywhere: int) -> Finding:
+def _on_hosts(finding: PreflightFinding, hosts: Sequence[str], everywhere: int) -> PreflightFinding:
     if len(hosts) == everywhere > 1:
         return finding
     more = f" (as on {len(hosts) - 1} more)" if len(hosts) > 1 else ""

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..module_utils._kube.api.template_paths import parsed_paths
-from ..module_utils._kube.api.versions import Gates, gates_of
+from ..module_utils._kube.api.versions import FeatureGates, gates_of
 from ..module_utils._kube.api.workloads import pods_of
 from ..module_utils._kube.resources.defaulting import default_pod_spec
 from ..module_utils._kube.resources.qos import qos_class
@@ -19,7 +19,7 @@ from .plain import plain
 
 def stored_pod(
     value: Any, kubernetes_version: Any = None, feature_gates: Any = None, pod_template_paths: Any = None
-) -> tuple[dict[str, Any], Gates]:
+) -> tuple[dict[str, Any], FeatureGates]:
     """The defaulted specification of the one pod or pod template that a pod or workload is."""
     gates = gates_of(kubernetes_version, plain(feature_gates))
     if not isinstance(value, Mapping):

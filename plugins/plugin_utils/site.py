@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from ..module_utils._etcd.urls import client_url
 from ..module_utils._net.vrrp import default_vrid
 from .addresses import parse_address, unfit
-from .findings import INVENTORY, Finding, some_of, told_once
+from .findings import INVENTORY, PreflightFinding, merge_duplicates, some_of
 from .inventory import FOLDER, Host, Inventory, Unreadable, cluster_hosts
 from .variables import VARIABLES, WrongValueError
 
@@ -19,7 +19,7 @@ API_PORT = 6443
 SHARED_PORT = 8443
 
 
-class Member(NamedTuple):
+class ClusterHost(NamedTuple):
     """A host with its addresses parsed; `addresses` is empty when the inventory gives it none that can be used."""
 
     name: str
@@ -30,21 +30,21 @@ class Member(NamedTuple):
     settings: Mapping[str, Any]
 
 
-class Site(NamedTuple):
+class Topology(NamedTuple):
     """The hosts in the order of the inventory, the members of each role, and one value for each setting.
 
     A setting that the inventory gets wrong is None, and has a finding; checks pass over it.
     """
 
     inventory: Inventory
-    members: tuple[Member, ...]
+    members: tuple[ClusterHost, ...]
     settings: Mapping[str, Any]
     control_plane: tuple[str, ...]
     load_balancers: tuple[str, ...]
     etcd: tuple[str, ...]
     nodes: tuple[str, ...]
 
-    def member(self, name: str) -> Member:
+    def member(self, name: str) -> ClusterHost:
         return next(member for member in self.members if member.name == name)
 
     @property
@@ -94,14 +94,14 @@ class Site(NamedTuple):
         return f"{name}.{domain}" if domain and "." not in name else name
 
 
-def parse(inventory: Inventory) -> tuple[Site, list[Finding]]:
+def parse(inventory: Inventory) -> tuple[Topology, list[PreflightFinding]]:
     """The site, and a finding for each value that could not be read, has a wrong form, or differs between hosts."""
-    findings: list[Finding] = []
+    findings: list[PreflightFinding] = []
     members = []
     for host in inventory.hosts:
         settings = {name: _parsed(host, name, findings) for name in VARIABLES if VARIABLES[name].of_host}
         members.append(_member(host, settings, findings))
-    findings = told_once(findings, len(members))
+    findings = merge_duplicates(findings, len(members))
     settings = {
         name: _common(inventory, name, findings) for name, variable in VARIABLES.items() if not variable.of_host
     }
@@ -109,10 +109,10 @@ def parse(inventory: Inventory) -> tuple[Site, list[Finding]]:
         tuple(cluster_hosts(inventory.groups, [group]))
         for group in ("kube_control_plane", "kube_load_balancer", "etcd", "kube_node")
     ]
-    return Site(inventory, tuple(members), settings, *roles), findings
+    return Topology(inventory, tuple(members), settings, *roles), findings
 
 
-def _parsed(host: Host, name: str, findings: list[Finding]) -> Any:
+def _parsed(host: Host, name: str, findings: list[PreflightFinding]) -> Any:
     if name not in host.variables:
         return VARIABLES[name].default
     value = host.variables[name]
@@ -121,11 +121,11 @@ def _parsed(host: Host, name: str, findings: list[Finding]) -> Any:
             raise WrongValueError(value.reason, "a value that the inventory alone gives")
         return VARIABLES[name].parse(value)
     except WrongValueError as mistake:
-        findings.append(Finding("value", host.name, name, mistake.found, mistake.expected, f"correct {name}"))
+        findings.append(PreflightFinding("value", host.name, name, mistake.found, mistake.expected, f"correct {name}"))
         return None
 
 
-def _common(inventory: Inventory, name: str, findings: list[Finding]) -> Any:
+def _common(inventory: Inventory, name: str, findings: list[PreflightFinding]) -> Any:
     """The one value that all hosts share. A mistake that many hosts share is told once."""
     values = {host.name: host.variables[name] for host in inventory.hosts if name in host.variables}
     if not values:
@@ -148,18 +148,18 @@ def _common(inventory: Inventory, name: str, findings: list[Finding]) -> Any:
     return _parsed(Host(place, (), {name: values[shared]}), name, findings)
 
 
-def _of_site(name: str, found: str, expected: str) -> Finding:
-    return Finding("value", INVENTORY, name, found, expected, f"set {name} once, in group_vars/all.yml")
+def _of_site(name: str, found: str, expected: str) -> PreflightFinding:
+    return PreflightFinding("value", INVENTORY, name, found, expected, f"set {name} once, in group_vars/all.yml")
 
 
-def _member(host: Host, settings: Mapping[str, Any], findings: list[Finding]) -> Member:
+def _member(host: Host, settings: Mapping[str, Any], findings: list[PreflightFinding]) -> ClusterHost:
     ssh_address = host.variables.get("ansible_host", host.name)
     if isinstance(ssh_address, Unreadable) or ssh_address in (None, ""):
         ssh_address = host.name
     addresses = settings["kube_node_ip"]
     if not is_place(ssh_address):
         findings.append(
-            Finding(
+            PreflightFinding(
                 "value", host.name, "ansible_host", repr(ssh_address), "one name or address", "correct ansible_host"
             )
         )
@@ -169,7 +169,7 @@ def _member(host: Host, settings: Mapping[str, Any], findings: list[Finding]) ->
     port = str(host.variables.get("ansible_port") or 22)
     if not port.isdecimal() or not 1 <= int(port) <= 65535:
         findings.append(
-            Finding(
+            PreflightFinding(
                 "value",
                 host.name,
                 "ansible_port",
@@ -179,7 +179,7 @@ def _member(host: Host, settings: Mapping[str, Any], findings: list[Finding]) ->
             )
         )
         port = "22"
-    return Member(host.name, host.groups, tuple(addresses or ()), str(ssh_address), int(port), settings)
+    return ClusterHost(host.name, host.groups, tuple(addresses or ()), str(ssh_address), int(port), settings)
 
 
 def is_place(value: Any) -> bool:
@@ -187,7 +187,7 @@ def is_place(value: Any) -> bool:
     return not isinstance(value, (list, Mapping))
 
 
-def _address_of_connection(host: Host, ssh_address: str, findings: list[Finding]) -> Iterator[Any]:
+def _address_of_connection(host: Host, ssh_address: str, findings: list[PreflightFinding]) -> Iterator[Any]:
     """The address under which Ansible reaches the host, when that is an address and no name."""
     address = parse_address(ssh_address)
     if address is None:
@@ -198,7 +198,7 @@ def _address_of_connection(host: Host, ssh_address: str, findings: list[Finding]
         yield address
         return
     findings.append(
-        Finding(
+        PreflightFinding(
             "node-address",
             host.name,
             "kube_node_ip",

@@ -19,7 +19,7 @@ LEFT_OUT = "left out of this run"
 NO_NODES = Nodes()
 
 
-class HostReport(NamedTuple):
+class HostStatus(NamedTuple):
     """What one host said; each part is empty when the host could not be asked or has nothing to say."""
 
     name: str
@@ -40,14 +40,14 @@ class HostReport(NamedTuple):
         return self.reason == LEFT_OUT
 
 
-def host_report(name: str, results: Mapping[str, Any], lost: bool = False) -> HostReport:
+def host_report(name: str, results: Mapping[str, Any], lost: bool = False) -> HostStatus:
     """The report of a host from the modules' results `host`, `haproxy`, `endpoint`, `logins`, any of them absent.
 
     `lost` says that the host has dropped out of the run before it could be asked.
     """
     host = results.get("host", {})
     haproxy = results.get("haproxy", {})
-    return HostReport(
+    return HostStatus(
         name=name,
         reason=_reason(host, lost),
         held=bool(host.get("held")),
@@ -77,7 +77,7 @@ def _first_line(text: Any) -> str:
     return " ".join(str(text).split("\n", maxsplit=1)[0].split())
 
 
-def problems(site: Mapping[str, Any], reports: Sequence[HostReport], nodes: Nodes = NO_NODES) -> list[str]:
+def problems(site: Mapping[str, Any], reports: Sequence[HostStatus], nodes: Nodes = NO_NODES) -> list[str]:
     """Everything that is not well, one line each; what several hosts say alike is one line. Empty when all is well."""
     found = [f"{report.name} is {report.reason}" for report in reports if not (report.reachable or report.left_out)]
     found += _holder_problems(site, reports)
@@ -109,7 +109,7 @@ def _alike(told: Iterable[tuple[str, str]], sentence: str) -> list[str]:
     return [sentence.format(text=text, names=", ".join(those)) for text, those in names.items()]
 
 
-def _unit_problems(site: Mapping[str, Any], report: HostReport) -> list[str]:
+def _unit_problems(site: Mapping[str, Any], report: HostStatus) -> list[str]:
     wanted = ("haproxy", "keepalived") if site["mode"] == "keepalived" and report.name in site["load_balancers"] else ()
     missing = [f"{unit} is not on {report.name}" for unit in wanted if report.reachable and unit not in report.units]
     return missing + [
@@ -119,19 +119,19 @@ def _unit_problems(site: Mapping[str, Any], report: HostReport) -> list[str]:
     ]
 
 
-def _backend_problems(report: HostReport) -> list[str]:
+def _backend_problems(report: HostStatus) -> list[str]:
     return [f"{backend} is {text}" for backend, (up, text) in report.backends.items() if not up]
 
 
-def _answers(report: HostReport) -> bool:
+def _answers(report: HostStatus) -> bool:
     return report.endpoint.get("verdict") == "fine"
 
 
-def _endpoint_text(report: HostReport) -> str:
+def _endpoint_text(report: HostStatus) -> str:
     return str(report.endpoint.get("text", "not counted"))
 
 
-def _holder_problems(site: Mapping[str, Any], reports: Sequence[HostReport]) -> list[str]:
+def _holder_problems(site: Mapping[str, Any], reports: Sequence[HostStatus]) -> list[str]:
     if site["mode"] != "keepalived":
         return []
     balancers = [report for report in reports if report.name in site["load_balancers"]]
@@ -148,7 +148,7 @@ def _holder_problems(site: Mapping[str, Any], reports: Sequence[HostReport]) -> 
     return []
 
 
-def render(site: Mapping[str, Any], reports: Sequence[HostReport], nodes: Nodes = NO_NODES) -> str:
+def render(site: Mapping[str, Any], reports: Sequence[HostStatus], nodes: Nodes = NO_NODES) -> str:
     """The whole summary."""
     told = problems(site, reports, nodes)
     well = "all is well" + (" on the hosts of this run" if any(report.left_out for report in reports) else "")
@@ -166,14 +166,14 @@ def render(site: Mapping[str, Any], reports: Sequence[HostReport], nodes: Nodes 
     return "\n\n".join("\n".join(lines) for lines in sections if lines)
 
 
-def _holder(site: Mapping[str, Any], reports: Sequence[HostReport]) -> list[str]:
+def _holder(site: Mapping[str, Any], reports: Sequence[HostStatus]) -> list[str]:
     if site["mode"] != "keepalived":
         return []
     holders = [report.name for report in reports if report.held and report.name in site["load_balancers"]]
     return [f"held by {' and '.join(holders) if holders else 'nobody that was asked'}"]
 
 
-def _row(report: HostReport) -> list[str]:
+def _row(report: HostStatus) -> list[str]:
     if not report.reachable:
         return [report.name, report.reason]
     median = report.endpoint.get("latency_ms", {}).get("median")
@@ -182,11 +182,11 @@ def _row(report: HostReport) -> list[str]:
     return [report.name, report.units.get("haproxy", NOTHING), report.units.get("keepalived", NOTHING), answers]
 
 
-def _states(report: HostReport) -> dict[str, str]:
+def _states(report: HostStatus) -> dict[str, str]:
     return {name: text.split(",")[0] if up else "DOWN" for name, (up, text) in report.backends.items()}
 
 
-def _logins(report: HostReport) -> dict[str, str]:
+def _logins(report: HostStatus) -> dict[str, str]:
     return {target: OK if text == OK else "FAIL" for target, text in report.logins.items()}
 
 

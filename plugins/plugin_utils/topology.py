@@ -15,7 +15,7 @@ from .findings import ERROR
 from .inventory import read
 from .preflight import judge_inventory
 from .roles import role_options
-from .site import API_PORT, Member, Site
+from .site import API_PORT, ClusterHost, Topology
 
 
 def topology(
@@ -38,7 +38,7 @@ def topology(
     return as_mapping(site)
 
 
-def as_mapping(site: Site) -> dict[str, Any]:
+def as_mapping(site: Topology) -> dict[str, Any]:
     """The site in plain values; the order of the hosts is the inventory's."""
     settings = site.settings
     return {
@@ -72,12 +72,12 @@ def as_mapping(site: Site) -> dict[str, Any]:
     }
 
 
-def _places(site: Site, names: Container[str]) -> list[dict[str, str]]:
+def _places(site: Topology, names: Container[str]) -> list[dict[str, str]]:
     """Name and address of these hosts, as the roles' variables take them."""
     return [{"name": one.name, "address": str(one.addresses[0])} for one in site.members if one.name in names]
 
 
-def _host(site: Site, member: Member) -> dict[str, Any]:
+def _host(site: Topology, member: ClusterHost) -> dict[str, Any]:
     return {
         "name": member.name,
         "short_name": member.name.split(".")[0],

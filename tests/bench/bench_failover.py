@@ -27,7 +27,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from adverts import Adverts
-from ansible_collections.quorum.kube.plugins.modules.endpoint_gap import Endpoint, Watch, context
+from ansible_collections.quorum.kube.plugins.modules.endpoint_downtime import Endpoint, Watch, context
 from quorum_lab.settings import read_settings
 
 LAB = Path(__file__).resolve().parents[2] / "molecule" / "lab" / "lab"

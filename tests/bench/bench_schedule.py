@@ -22,8 +22,8 @@ from typing import Any
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Judging
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Run
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Simulation
 
 Manifest = dict[str, Any]
 
@@ -125,7 +125,7 @@ def grown(nodes: int) -> dict[str, float]:
     chosen = random.Random(1)
     objects = [*map(node, range(nodes)), *(placed(number, chosen, nodes) for number in range(PODS_OF_A_NODE * nodes))]
     (ref,) = pods_of(large())
-    indexing, judging = seconds(lambda: Judging(Snapshot(objects), (), GATES))
+    indexing, judging = seconds(lambda: Scheduler(Snapshot(objects), (), GATES))
     asking, _told = seconds(lambda: [judging.told(found) for found in judging.each(ref)])
     return {"index": indexing, "index and one pod": indexing + asking}
 
@@ -149,16 +149,16 @@ def main() -> int:
     nodes = [node(number) for number in range(NODES)]
     chosen = random.Random(1)
     pods = [placed(number, chosen) for number in range(4 * NODES)]
-    took, judging = seconds(lambda: Judging(Snapshot([*nodes, *pods]), (), GATES))
+    took, judging = seconds(lambda: Scheduler(Snapshot([*nodes, *pods]), (), GATES))
     tell(f"index {NODES} nodes and {4 * NODES} pods", took, 5 * scale)
     (ref,) = pods_of(large())
     took, told = seconds(lambda: [judging.told(found) for found in judging.each(ref)])
     tell(f"one pod, a reason for each of {len(told[0]['reasons'])} nodes", took, 1 * scale)
     for what, manifests, bound in in_turn():
-        judging = Judging(Snapshot(nodes), (), GATES)
+        judging = Scheduler(Snapshot(nodes), (), GATES)
         refs = [ref for manifest in manifests for ref in pods_of(manifest)]
         took, count = seconds(
-            lambda refs=refs, judging=judging: sum(each.number is not None for each in Run(judging).all(refs))
+            lambda refs=refs, judging=judging: sum(each.number is not None for each in Simulation(judging).all(refs))
         )
         tell(f"{what} in turn ({count} placed)", took, bound * scale)
     largest = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024

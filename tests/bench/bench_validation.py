@@ -26,10 +26,10 @@ import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Documents, load
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import Shapes
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 
@@ -54,8 +54,8 @@ def loaded(folder: Path) -> Documents:
 
 def judge(found: Documents) -> int:
     """How many objects there were; their class and their validity are told as the modules tell them."""
-    shapes = Shapes()
-    told_documents(found, GATES, {}, "default", Node(), shapes)
+    shapes = SchemaCache()
+    told_documents(found, GATES, {}, "default", NodeMemory(), shapes)
     report = Report(GATES, {}, "default", shapes)
     return len([report.told(document) for document in found.documents])
 

@@ -12,8 +12,8 @@ from functools import cache
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, Documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
@@ -53,12 +53,12 @@ def judge_object(value: dict[str, Any], seed: int) -> bool:
     told = report.told(document)
     json.dumps(told, default=str)
     if value.get("kind") != "Node":
-        told_documents(Documents([document], [], {}), gates, {}, "default", Node())
+        told_documents(Documents([document], [], {}), gates, {}, "default", NodeMemory())
     return not told["valid"]
 
 
 @cache
-def _of_release(release: str) -> tuple[Gates, Report]:
+def _of_release(release: str) -> tuple[FeatureGates, Report]:
     gates = gates_of(release, None)
     return gates, Report(gates, {}, "default")
 

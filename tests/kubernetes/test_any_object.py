@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.rules import Rules
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import Shapes
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import server_lines
@@ -32,7 +32,7 @@ METADATA: dict[str, dict[str, Any]] = {
 
 def own_lines(release: str, value: dict[str, Any]) -> list[str]:
     rules = Rules(gates_of(release, None))
-    return [error.text for error in object_errors(rules, Shapes(), value, lambda _version, _kind: True)]
+    return [error.text for error in object_errors(rules, SchemaCache(), value, lambda _version, _kind: True)]
 
 
 @pytest.mark.parametrize("fault", METADATA)

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.quantity import parse
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaulting import default_pod_spec
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
@@ -25,7 +25,7 @@ ROLES = ("initContainers", "containers")
 
 
 @pytest.fixture(scope="module")
-def gates(release: str) -> Gates:
+def gates(release: str) -> FeatureGates:
     return gates_of(release, None)
 
 
@@ -57,7 +57,7 @@ def seen(spec: Any, found: str) -> dict[str, Any]:
     }
 
 
-def difference(client: Client, gates: Gates, pod: dict[str, Any]) -> str:
+def difference(client: Client, gates: FeatureGates, pod: dict[str, Any]) -> str:
     """How the stored pod differs from the gate's; empty where it doesn't or where the server refuses the pod."""
     answer = client.create(pod, dry_run=True)
     if not answer.accepted:
@@ -70,7 +70,7 @@ def difference(client: Client, gates: Gates, pod: dict[str, Any]) -> str:
     )
 
 
-def asked(client: Client, gates: Gates, pods: Iterable[tuple[str, dict[str, Any]]]) -> None:
+def asked(client: Client, gates: FeatureGates, pods: Iterable[tuple[str, dict[str, Any]]]) -> None:
     total, differing = 0, []
     for origin, pod in pods:
         total += 1
@@ -87,7 +87,7 @@ def asked(client: Client, gates: Gates, pods: Iterable[tuple[str, dict[str, Any]
     assert not differing, "\n".join(lines)
 
 
-def test_generated_pods(client: Client, gates: Gates, seed: int, count: int) -> None:
+def test_generated_pods(client: Client, gates: FeatureGates, seed: int, count: int) -> None:
     """Pods without mistakes, so that nearly all are accepted; resources of every style, pod level and sidecars too."""
     print(f"seeds {seed} to {seed + count - 1}")
     draws = ((number, Generator(number, mistakes=0.0)) for number in range(seed, seed + count))
@@ -110,7 +110,7 @@ def simple_pod(draw: Generator) -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "generated"}, "spec": spec}
 
 
-def test_real_manifests(client: Client, gates: Gates) -> None:
+def test_real_manifests(client: Client, gates: FeatureGates) -> None:
     found = [
         (f"{document.file} document {document.document}", pod)
         for document in corpus.documents(frozenset(WORKLOADS))
@@ -120,7 +120,7 @@ def test_real_manifests(client: Client, gates: Gates) -> None:
     asked(client, gates, found)
 
 
-def test_every_class_is_among_the_generated(client: Client, gates: Gates, seed: int, count: int) -> None:
+def test_every_class_is_among_the_generated(client: Client, gates: FeatureGates, seed: int, count: int) -> None:
     """The comparison above means something: no class is missing, and most pods are accepted."""
     classes: Counter[str] = Counter()
     for number in range(seed, seed + min(count, 300)):

@@ -12,14 +12,16 @@ from contextlib import contextmanager
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS, pods_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.configuration import Profile
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.explain import sentences
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Judging
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.explain import (
+    scheduling_failure_messages,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.scoring import scores_by_node
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -65,19 +67,19 @@ def oracle(programs: Programs) -> Iterator[Oracle]:
 
 
 @pytest.fixture(scope="module")
-def gates(oracle: Oracle) -> Gates:
+def gates(oracle: Oracle) -> FeatureGates:
     version = oracle.client.request("GET", "/version").body["gitVersion"]
     return gates_of(version, None)
 
 
 def difference(
-    snapshot: list[Manifest], pod: Manifest, decision: Decision, gates: Gates, profiles: Profiles
+    snapshot: list[Manifest], pod: Manifest, decision: Decision, gates: FeatureGates, profiles: Profiles
 ) -> dict[str, Any]:
     """Where the gate says otherwise than the scheduler; empty where both agree."""
-    judging = Judging(Snapshot(snapshot, complete=True), (), gates, profiles)
+    judging = Scheduler(Snapshot(snapshot, complete=True), (), gates, profiles)
     (found,) = (judged for ref in pods_of(pod) for judged in judging.each(ref))
     feasible = frozenset(names_of(found.answer.feasible, judging.cluster.names))
-    said = sentences(found.ask, found.answer, judging.budgets)
+    said = scheduling_failure_messages(found.ask, found.answer, judging.budgets)
     differs: dict[str, Any] = {}
     if feasible != decision.feasible:
         differs["feasible"] = {"scheduler": sorted(decision.feasible), "gate": sorted(feasible)}
@@ -90,7 +92,7 @@ def difference(
     return differs
 
 
-def compared(oracle: Oracle, gates: Gates, seed: int, count: int, profiles: Profiles) -> list[dict[str, Any]]:
+def compared(oracle: Oracle, gates: FeatureGates, seed: int, count: int, profiles: Profiles) -> list[dict[str, Any]]:
     """The differences on so many decisions about generated pods on generated clusters."""
     decided = scored = asked_again = 0
     differences = []
@@ -125,7 +127,7 @@ def compared(oracle: Oracle, gates: Gates, seed: int, count: int, profiles: Prof
 
 
 def asked_later(
-    oracle: Oracle, snapshot: list[Manifest], pod: Manifest, gates: Gates, profiles: Profiles
+    oracle: Oracle, snapshot: list[Manifest], pod: Manifest, gates: FeatureGates, profiles: Profiles
 ) -> dict[str, Any]:
     """The difference that is left when the scheduler has seen that the pod before is gone: its caches follow late."""
     until = time.monotonic() + SEEN_SECONDS
@@ -138,7 +140,7 @@ def asked_later(
             return found
 
 
-def test_generated_pods_on_generated_clusters(oracle: Oracle, gates: Gates, seed: int, count: int) -> None:
+def test_generated_pods_on_generated_clusters(oracle: Oracle, gates: FeatureGates, seed: int, count: int) -> None:
     differences = compared(oracle, gates, seed, count // SHARE, DEFAULT)
 
     assert differences == [], json.dumps(differences[:3], indent=1)
@@ -231,7 +233,7 @@ CONFIGURED = {
 
 
 @pytest.mark.parametrize("profile", CONFIGURED.values(), ids=CONFIGURED)
-def test_configured_profiles(programs: Programs, gates: Gates, seed: int, profile: dict[str, Any]) -> None:
+def test_configured_profiles(programs: Programs, gates: FeatureGates, seed: int, profile: dict[str, Any]) -> None:
     config = {"profiles": [{"schedulerName": "default-scheduler", **profile}]}
     with running(programs, config) as oracle:
         differences = compared(oracle, gates, seed, CONFIGURED_DECISIONS, profiles_of(config))
@@ -239,7 +241,7 @@ def test_configured_profiles(programs: Programs, gates: Gates, seed: int, profil
     assert differences == [], json.dumps(differences[:3], indent=1)
 
 
-def test_workloads_of_real_manifests(oracle: Oracle, gates: Gates) -> None:
+def test_workloads_of_real_manifests(oracle: Oracle, gates: FeatureGates) -> None:
     """Every workload of the corpus on a small cluster, without the claims it needs."""
     world = World(1)
     differences = []

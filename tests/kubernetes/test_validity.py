@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any, Optional
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS, Judge
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
@@ -24,12 +24,12 @@ SHOWN = 5
 
 
 @pytest.fixture(scope="module")
-def gates(release: str) -> Gates:
+def gates(release: str) -> FeatureGates:
     return gates_of(release, None)
 
 
 @pytest.fixture(scope="module")
-def judge(gates: Gates) -> Judge:
+def judge(gates: FeatureGates) -> Judge:
     return Judge(gates)
 
 

@@ -54,7 +54,7 @@ def test_the_inventory_says_how_many_hosts_go_at_a_time(playbook, variable):
     ],
 )
 def test_the_failover_test_tells_what_its_client_saw(seen, expected):
-    site = {"__site": {"address": "10.77.0.100"}, "__holders": ["m1"], "__new": ["m2"], "__client": "n1"}
+    site = {"__topology": {"address": "10.77.0.100"}, "__holders": ["m1"], "__new": ["m2"], "__client": "n1"}
     texts = plays("failover_test")[0]["tasks"][-1]["vars"]
     heard = trust_as_template(texts["__heard"])
 

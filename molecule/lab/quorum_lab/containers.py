@@ -91,7 +91,7 @@ def variables() -> dict[str, Any]:
         found |= {
             "container_runtime_systemd_cgroup": False,
             "kubeadm_kubelet_configuration": {"failCgroupV1": False, "cgroupDriver": "cgroupfs"},
-            "kubeadm_ignored_errors": ["SystemVerification"],
+            "kubeadm_ignore_preflight_errors": ["SystemVerification"],
         }
     if machine.has_fixed_limits():
         found["container_runtime_settings"] = {

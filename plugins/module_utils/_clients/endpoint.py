@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Opens one TLS connection and asks one question over it, in bounded time. Private to this collection."""
+"""Opens one TLS connection and asks one question over it, in bounded time."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ _KINDS = {
 }
 
 
-class Question(NamedTuple):
+class ProbeRequest(NamedTuple):
     """What is asked on every connection: `wanted` are the HTTP codes that count as an answer."""
 
     server_name: str
@@ -103,7 +103,7 @@ def names_of(certificate: Optional[dict[str, Any]]) -> list[str]:
     return [value for _kind, value in (certificate or {}).get("subjectAltName", ())]
 
 
-def ask(address: Address, question: Question) -> Reply:
+def ask(address: Address, question: ProbeRequest) -> Reply:
     """Opens a new connection and asks; every failure is a kind, none is raised."""
     start = time.monotonic()
     try:
@@ -113,7 +113,7 @@ def ask(address: Address, question: Question) -> Reply:
     return Reply(_judged(status, certificate, question, _since(start)), certificate)
 
 
-def probe_backend(backend: Mapping[str, Any], question: Question) -> tuple[Backend, Reply]:
+def probe_backend(backend: Mapping[str, Any], question: ProbeRequest) -> tuple[Backend, Reply]:
     """Asks one backend directly; its certificate must have the endpoint's name as well."""
     places, reason = resolve_or_say(backend["address"], backend["port"])
     reply = ask(places[0], question) if places else Reply(Attempt(RESOLVE, 0.0, None, reason))
@@ -136,7 +136,9 @@ def certificate_of(replies: Sequence[Reply], names: Sequence[str]) -> dict[str, 
     }
 
 
-def _judged(status: Optional[int], certificate: Optional[dict[str, Any]], question: Question, took: float) -> Attempt:
+def _judged(
+    status: Optional[int], certificate: Optional[dict[str, Any]], question: ProbeRequest, took: float
+) -> Attempt:
     names = names_of(certificate)
     if certificate and not covered(names, question.server_name):
         return Attempt(NAME, took, status, f"{question.server_name} is not among {', '.join(names) or 'no names'}")
@@ -147,7 +149,9 @@ def _judged(status: Optional[int], certificate: Optional[dict[str, Any]], questi
     return Attempt(OK, took, status)
 
 
-def _exchange(address: Address, question: Question, deadline: float) -> tuple[Optional[int], Optional[dict[str, Any]]]:
+def _exchange(
+    address: Address, question: ProbeRequest, deadline: float
+) -> tuple[Optional[int], Optional[dict[str, Any]]]:
     family, place = address
     with socket.socket(family, socket.SOCK_STREAM) as plain:
         plain.settimeout(_left(deadline))
@@ -160,7 +164,7 @@ def _exchange(address: Address, question: Question, deadline: float) -> tuple[Op
             return status_code(_head(secure, deadline)), certificate
 
 
-def _request(question: Question) -> bytes:
+def _request(question: ProbeRequest) -> bytes:
     named = f"Host: {bracketed(question.server_name)}"
     lines = (f"GET {question.path} HTTP/1.1", named, "User-Agent: quorum.kube", "Connection: close", "", "")
     return "\r\n".join(lines).encode("ascii")

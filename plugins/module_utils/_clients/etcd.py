@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Asks members over etcd's JSON gateway, with a client certificate. Private to this collection.
+"""Asks members over etcd's JSON gateway, with a client certificate.
 
 The gateway is part of every member (etcd v3.6 documentation, dev-guide/api_grpc_gateway.md), so no program is needed
 on the host, and each member's answer is its own.
@@ -18,7 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, Optional
 from urllib.parse import urlsplit
 
-from .._etcd.members import Members, Status, members, status
+from .._etcd.members import EndpointStatus, Members, members, status
 
 MEMBER_LIST = "/v3/cluster/member/list"
 STATUS = "/v3/maintenance/status"
@@ -92,25 +92,25 @@ class Endpoint:
         """The members as this one knows them; `linearizable` asks the quorum, and fails without one."""
         return members(self.call(MEMBER_LIST, {"linearizable": linearizable}))
 
-    def status(self) -> Status:
+    def status(self) -> EndpointStatus:
         return status(self.call(STATUS))
 
 
-class Answer(NamedTuple):
+class StatusResponse(NamedTuple):
     """One member's status, or why there is none."""
 
-    status: Optional[Status]
+    status: Optional[EndpointStatus]
     error: str
 
 
-def ask(endpoint: Endpoint) -> Answer:
+def ask(endpoint: Endpoint) -> StatusResponse:
     try:
-        return Answer(endpoint.status(), "")
+        return StatusResponse(endpoint.status(), "")
     except (NoAnswerError, RefusedError) as error:
-        return Answer(None, str(error))
+        return StatusResponse(None, str(error))
 
 
-def ask_all(endpoints: Sequence[Endpoint]) -> list[Answer]:
+def ask_all(endpoints: Sequence[Endpoint]) -> list[StatusResponse]:
     """Every member's answer, all asked at once: one that is down costs its time-out once."""
     if not endpoints:
         return []

@@ -1,16 +1,16 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A whole cluster as it answers at one moment. Private to this collection."""
+"""A whole cluster as it answers at one moment."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._etcd.members import Member, Members, Status, ailment, by_id, by_peer_url, leader_of
+from .._etcd.members import EndpointStatus, Member, Members, ailment, by_id, by_peer_url, leader_of
 from .._etcd.urls import client_url, peer_url
-from .etcd import Answer, Credentials, Endpoint, NoAnswerError, RefusedError, ask_all
+from .etcd import Credentials, Endpoint, NoAnswerError, RefusedError, StatusResponse, ask_all
 
 OPTIONS: Mapping[str, Any] = {
     "members": {
@@ -26,14 +26,14 @@ OPTIONS: Mapping[str, Any] = {
 }
 
 
-class Told(NamedTuple):
+class MemberStatus(NamedTuple):
     """A member with its own answer."""
 
     member: Member
-    answer: Answer
+    answer: StatusResponse
 
     @property
-    def status(self) -> Optional[Status]:
+    def status(self) -> Optional[EndpointStatus]:
         return self.answer.status
 
     @property
@@ -41,11 +41,11 @@ class Told(NamedTuple):
         return ailment(self.answer.status, self.answer.error)
 
 
-class Cluster(NamedTuple):
+class EtcdCluster(NamedTuple):
     """The members and their answers. `members` is None when nobody told who they are, and `reasons` says why."""
 
     members: Optional[Members]
-    told: tuple[Told, ...]
+    told: tuple[MemberStatus, ...]
     reasons: tuple[str, ...]
 
     @property
@@ -57,7 +57,7 @@ class Cluster(NamedTuple):
         """A sentence for each member that is not in health."""
         return [f"{label(one.member)}: {one.ailment}" for one in self.told if one.ailment]
 
-    def own(self, url: str) -> Optional[Told]:
+    def own(self, url: str) -> Optional[MemberStatus]:
         member = by_peer_url([one.member for one in self.told], url)
         return next((one for one in self.told if one.member == member), None)
 
@@ -77,23 +77,25 @@ def own_peer_url(params: Mapping[str, Any]) -> str:
     return peer_url(address) if address else ""
 
 
-def read(params: Mapping[str, Any], seconds: float = 3.0) -> Cluster:
+def read(params: Mapping[str, Any], seconds: float = 3.0) -> EtcdCluster:
     """Asks every member of the inventory, and those besides that the cluster knows."""
     access = credentials(params)
     known = [Endpoint(client_url(member["address"]), access, seconds) for member in params["members"]]
     answers = dict(zip([endpoint.url for endpoint in known], ask_all(known)))
     members, reasons = _members(known, answers)
     if members is None:
-        return Cluster(None, (), tuple(reasons))
+        return EtcdCluster(None, (), tuple(reasons))
     urls = {member.id: _url(member, answers) for member in members.members}
     further = [Endpoint(url, access, seconds) for url in urls.values() if url and url not in answers]
     answers.update(zip([endpoint.url for endpoint in further], ask_all(further)))
-    never = Answer(None, "it has never started")
-    told = tuple(Told(member, answers.get(urls[member.id], never)) for member in members.members)
-    return Cluster(members, told, tuple(reasons))
+    never = StatusResponse(None, "it has never started")
+    told = tuple(MemberStatus(member, answers.get(urls[member.id], never)) for member in members.members)
+    return EtcdCluster(members, told, tuple(reasons))
 
 
-def _members(endpoints: Sequence[Endpoint], answers: Mapping[str, Answer]) -> tuple[Optional[Members], list[str]]:
+def _members(
+    endpoints: Sequence[Endpoint], answers: Mapping[str, StatusResponse]
+) -> tuple[Optional[Members], list[str]]:
     """Who the members are, by one that has a leader if there is such a one: another may have been left behind."""
     reasons = [answers[endpoint.url].error for endpoint in endpoints if answers[endpoint.url].error]
     answering = [endpoint for endpoint in endpoints if answers[endpoint.url].status]
@@ -105,12 +107,12 @@ def _members(endpoints: Sequence[Endpoint], answers: Mapping[str, Answer]) -> tu
     return None, reasons
 
 
-def _url(member: Member, answers: Mapping[str, Answer]) -> str:
+def _url(member: Member, answers: Mapping[str, StatusResponse]) -> str:
     """The client URL to ask a member by: one that was asked, else its first; empty when it never told one."""
     return next((url for url in member.client_urls if url in answers), next(iter(member.client_urls), ""))
 
 
-def facts(cluster: Cluster) -> dict[str, Any]:
+def facts(cluster: EtcdCluster) -> dict[str, Any]:
     """The cluster as plain values."""
     members = cluster.members
     voters = [one for one in cluster.told if not one.member.learner]
@@ -131,7 +133,7 @@ def facts(cluster: Cluster) -> dict[str, Any]:
     }
 
 
-def _fact(one: Told, leader: str) -> dict[str, Any]:
+def _fact(one: MemberStatus, leader: str) -> dict[str, Any]:
     status = one.status
     state: dict[str, Any] = {}
     if status:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects of a running cluster, read through kubernetes.core. Private to this collection.
+"""The objects of a running cluster, read through kubernetes.core.
 
 Nothing but lists is asked for. kubernetes.core and its library are only needed by who asks: everything else of this
 collection works without them, and so the options stand here as well.
@@ -16,7 +16,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
-from .._kube.api.errors import InputError, Mistakes, Problem
+from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.api.interning import Sharing
 from .._kube.api.objects import text
 from .._kube.api.snapshot_fields import pruned, release_of
@@ -163,10 +163,10 @@ def _secrets(value: Any) -> Iterator[str]:
 
 def check_access(params: Mapping[str, Any]) -> None:
     """Raises one `InputError` with what keeps any cluster from being asked: libraries, the file of a kubeconfig."""
-    mistakes = Mistakes()
+    mistakes = ProblemCollector()
     mistakes.of(_needs_libraries, None)
     mistakes.of(lambda: _needs_files(params["kubeconfig"]), None)
-    mistakes.tell()
+    mistakes.raise_if_any()
 
 
 def _needs_libraries() -> None:

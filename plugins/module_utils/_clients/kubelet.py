@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the kubelets of a running cluster say of their pods, by way of the API server. Private to this collection."""
+"""What the kubelets of a running cluster say of their pods, by way of the API server."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from .kube_api import ApiError, cluster, objects_of
 SUMMARY = "/api/v1/nodes/{name}/proxy/stats/summary"
 
 
-class NodeState(NamedTuple):
+class KubeletStats(NamedTuple):
     """A node, its pods, and its kubelet's summary; `silent` says why there is none."""
 
     name: str
@@ -32,7 +32,7 @@ class NodeState(NamedTuple):
 class Kubelets(NamedTuple):
     """The nodes that were asked for, and the release of the cluster."""
 
-    nodes: list[NodeState]
+    nodes: list[KubeletStats]
     release: str
 
 
@@ -54,7 +54,7 @@ def ask_kubelets(params: Mapping[str, Any], wanted: list[str]) -> Kubelets:
         return Kubelets(states, release_of(client.client.version.get("kubernetes") or {}))
 
 
-def _state(client: Any, name: str, node: Mapping[str, Any]) -> NodeState:
+def _state(client: Any, name: str, node: Mapping[str, Any]) -> KubeletStats:
     pods = objects_of(client, "v1", "Pod", field_selector=f"spec.nodeName={name}")
     status = mapping(node.get("status"))
     memory = text(mapping(status.get("capacity")).get("memory"))
@@ -65,7 +65,7 @@ def _state(client: Any, name: str, node: Mapping[str, Any]) -> NodeState:
         summary, silent = {}, f"its kubelet does not answer: {error.status} {_reason(error)}"
     except ValueError:
         summary, silent = {}, "its kubelet answers with something else than a summary"
-    return NodeState(name, pods, memory, tuple(_pressures(status)), summary, silent)
+    return KubeletStats(name, pods, memory, tuple(_pressures(status)), summary, silent)
 
 
 def _pressures(status: Mapping[str, Any]) -> Iterator[str]:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The work of `node_labels`: options in, nodes made as declared, one result out. Private to this collection."""
+"""The work of `node_labels`: options in, nodes made as declared, one result out."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .._kube.api.versions import newest_gates
 from .._kube.nodes.declarations import NOTHING, Declarations
 from .._kube.nodes.ownership import is_recorded, plan
 from .kube_api import ACCESS_ARGUMENT_SPEC, cluster
-from .nodes import Nodes, Outcome, Terms, Wish, missing
+from .nodes import DesiredNode, NodeResult, Nodes, Terms, missing
 
 _DECLARATION: dict[str, dict[str, Any]] = {
     "labels": {"type": "dict"},
@@ -71,7 +71,9 @@ def label(params: Mapping[str, Any], check_mode: bool) -> Told:
             found = nodes.read([wish.name for wish in wishes])
             names = [wish.name for wish in wishes] if named else list(found)
             wishes = [
-                Wish(name, NOTHING) for name in names if name in found and is_recorded(found[name], terms.record_key)
+                DesiredNode(name, NOTHING)
+                for name in names
+                if name in found and is_recorded(found[name], terms.record_key)
             ]
         else:
             found = nodes.read_until_joined(wishes, 0 if check_mode else params["wait"])
@@ -86,7 +88,7 @@ def label(params: Mapping[str, Any], check_mode: bool) -> Told:
     return Told(_result(params, outcomes, absent), _warnings(outcomes, unjoined), _diff(params, outcomes))
 
 
-def _read(params: Mapping[str, Any], check_mode: bool) -> tuple[list[Wish], Terms]:
+def _read(params: Mapping[str, Any], check_mode: bool) -> tuple[list[DesiredNode], Terms]:
     """The declarations, one for each node, and how they are met."""
     declarations = Declarations(newest_gates())
     terms = Terms(
@@ -103,9 +105,9 @@ def _read(params: Mapping[str, Any], check_mode: bool) -> tuple[list[Wish], Term
                 problems.append(Problem(f"nodes[{index}].name", entry["name"], "each node once"))
             seen.add(entry["name"])
             declared = declarations.read(entry, f"nodes[{index}] ({entry['name']}).")
-            wishes.append(Wish(entry["name"], declared, entry["address"] or ""))
+            wishes.append(DesiredNode(entry["name"], declared, entry["address"] or ""))
     elif params["name"] is not None:
-        wishes.append(Wish(params["name"], declarations.read(params), params["address"] or ""))
+        wishes.append(DesiredNode(params["name"], declarations.read(params), params["address"] or ""))
     elif params["state"] == "present":
         problems.append(Problem("name", "neither name nor nodes is given", "one of them, or state: absent"))
     if problems:
@@ -114,7 +116,7 @@ def _read(params: Mapping[str, Any], check_mode: bool) -> tuple[list[Wish], Term
 
 
 def _refusals(
-    wishes: Sequence[Wish], found: Mapping[str, Mapping[str, Any]], terms: Terms, conflicts_fail: bool
+    wishes: Sequence[DesiredNode], found: Mapping[str, Mapping[str, Any]], terms: Terms, conflicts_fail: bool
 ) -> list[Problem]:
     """Records that cannot be read and, where that is a failure, keys that are someone else's."""
     problems: list[Problem] = []
@@ -131,7 +133,7 @@ def _refusals(
     return problems
 
 
-def _result(params: Mapping[str, Any], outcomes: Sequence[Outcome], unjoined: list[str]) -> dict[str, Any]:
+def _result(params: Mapping[str, Any], outcomes: Sequence[NodeResult], unjoined: list[str]) -> dict[str, Any]:
     problems = [outcome.problem for outcome in outcomes if outcome.problem]
     told = [_node(outcome) for outcome in outcomes]
     result = {
@@ -153,7 +155,7 @@ def _result(params: Mapping[str, Any], outcomes: Sequence[Outcome], unjoined: li
     return result
 
 
-def _node(outcome: Outcome) -> dict[str, Any]:
+def _node(outcome: NodeResult) -> dict[str, Any]:
     metadata, spec = mapping(outcome.node.get("metadata")), mapping(outcome.node.get("spec"))
     return {
         "name": outcome.name,
@@ -164,7 +166,7 @@ def _node(outcome: Outcome) -> dict[str, Any]:
     }
 
 
-def _warnings(outcomes: Sequence[Outcome], unjoined: Sequence[Problem]) -> list[str]:
+def _warnings(outcomes: Sequence[NodeResult], unjoined: Sequence[Problem]) -> list[str]:
     """One sentence for each key that was left to others, however many nodes have it, and one for each missing node."""
     holders: dict[tuple[str, str], list[str]] = {}
     for outcome in outcomes:
@@ -182,7 +184,7 @@ def _some(names: Sequence[str]) -> str:
     return shown if len(names) <= _SHOWN else f"{shown} and {len(names) - _SHOWN} more nodes"
 
 
-def _diff(params: Mapping[str, Any], outcomes: Sequence[Outcome]) -> Any:
+def _diff(params: Mapping[str, Any], outcomes: Sequence[NodeResult]) -> Any:
     entries = [
         {
             "before_header": outcome.name,

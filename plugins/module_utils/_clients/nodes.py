@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Makes the nodes of a running cluster as declared: one list, then one patch for each node that differs.
-
-Private to this collection.
-"""
+"""Makes the nodes of a running cluster as declared: one list, then one patch for each node that differs."""
 
 from __future__ import annotations
 
@@ -35,7 +32,7 @@ _LONGEST_PAUSE = 2.0
 _POLL = 1.0
 
 
-class Wish(NamedTuple):
+class DesiredNode(NamedTuple):
     """What is declared of one node; the address tells a node that goes by another name."""
 
     name: str
@@ -52,7 +49,7 @@ class Terms(NamedTuple):
     workers: int = 8
 
 
-class Outcome(NamedTuple):
+class NodeResult(NamedTuple):
     """A node as it is now, or in check mode as it would be, and what made it so."""
 
     name: str
@@ -82,7 +79,7 @@ class Nodes:
         listed = kube_api.objects_of(self._client, "v1", "Node")
         return {text(mapping(node.get("metadata")).get("name")): node for node in listed}
 
-    def read_until_joined(self, wishes: Sequence[Wish], seconds: float) -> dict[str, Mapping[str, Any]]:
+    def read_until_joined(self, wishes: Sequence[DesiredNode], seconds: float) -> dict[str, Mapping[str, Any]]:
         """The same, as soon as all of them are there, one turns out to be a wrong name, or the time is over."""
         end = time.monotonic() + seconds
         while True:
@@ -98,12 +95,14 @@ class Nodes:
     def patch(self, name: str, body: Mapping[str, Any]) -> dict[str, Any]:
         return dict(self._resource.patch(name=name, body=body, content_type=MERGE_PATCH).to_dict())
 
-    def settle_all(self, found: Mapping[str, Mapping[str, Any]], wishes: Iterable[Wish], terms: Terms) -> list[Outcome]:
+    def settle_all(
+        self, found: Mapping[str, Mapping[str, Any]], wishes: Iterable[DesiredNode], terms: Terms
+    ) -> list[NodeResult]:
         """Meets every wish whose node is among those found; refusals of single nodes are told in their outcomes."""
         with ThreadPoolExecutor(terms.workers) as pool:
             return list(pool.map(lambda wish: self._settle(found[wish.name], wish, terms), wishes))
 
-    def _settle(self, node: Mapping[str, Any], wish: Wish, terms: Terms) -> Outcome:
+    def _settle(self, node: Mapping[str, Any], wish: DesiredNode, terms: Terms) -> NodeResult:
         first = current = plan(node, wish.declared, terms.record_key, terms.take)
         if current.patch is None or terms.check_mode:
             return _outcome(wish, patched(node, current.patch), current, current.patch is not None)
@@ -133,7 +132,7 @@ class Nodes:
         return _refused(wish, node, first, Problem(f"node {wish.name}", found, expected))
 
     @staticmethod
-    def _proved(node: Mapping[str, Any], wish: Wish, done: Plan, terms: Terms) -> Outcome:
+    def _proved(node: Mapping[str, Any], wish: DesiredNode, done: Plan, terms: Terms) -> NodeResult:
         """The outcome of an accepted patch, once the server's answer holds what was asked for."""
         left = plan(node, wish.declared, terms.record_key, terms.take)
         outcome = _outcome(wish, node, done, True)
@@ -145,7 +144,9 @@ class Nodes:
         )
 
 
-def missing(wishes: Sequence[Wish], found: Mapping[str, Mapping[str, Any]]) -> tuple[list[Problem], list[Problem]]:
+def missing(
+    wishes: Sequence[DesiredNode], found: Mapping[str, Mapping[str, Any]]
+) -> tuple[list[Problem], list[Problem]]:
     """The wishes without a node: those whose node goes by another name, and those whose node has not joined yet."""
     wrong, unjoined = [], []
     wanted = {wish.name for wish in wishes}
@@ -179,13 +180,13 @@ def _stem(name: str) -> str:
     return name.partition(".")[0].lower().replace("_", "-")
 
 
-def _outcome(wish: Wish, node: Mapping[str, Any], made: Plan, changed: bool) -> Outcome:
+def _outcome(wish: DesiredNode, node: Mapping[str, Any], made: Plan, changed: bool) -> NodeResult:
     lines = (made.before, made.after) if changed else ((), ())
-    return Outcome(wish.name, node, changed, made.conflicts, *lines)
+    return NodeResult(wish.name, node, changed, made.conflicts, *lines)
 
 
-def _refused(wish: Wish, node: Mapping[str, Any], made: Plan, problem: Problem) -> Outcome:
-    return Outcome(wish.name, node, False, made.conflicts, problem=problem)
+def _refused(wish: DesiredNode, node: Mapping[str, Any], made: Plan, problem: Problem) -> NodeResult:
+    return NodeResult(wish.name, node, False, made.conflicts, problem=problem)
 
 
 def _said(error: Any) -> str:

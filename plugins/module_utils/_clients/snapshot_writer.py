@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster written into a file, page by page, so that its size does not matter. Private to this collection."""
+"""A cluster written into a file, page by page, so that its size does not matter."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One cause out of all that kubeadm, kubelet and the static pods have written. Private to this collection."""
+"""One cause out of all that kubeadm, kubelet and the static pods have written."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class Evidence(NamedTuple):
     endpoint: tuple[str, str]
 
 
-class Diagnosis(NamedTuple):
+class KubeadmFailure(NamedTuple):
     """The cause in one sentence with what mends it, and the last lines of the log that shows it."""
 
     text: str
@@ -54,12 +54,12 @@ class Diagnosis(NamedTuple):
     log: list[str]
 
 
-def hopeless(evidence: Evidence) -> Optional[Diagnosis]:
+def hopeless(evidence: Evidence) -> Optional[KubeadmFailure]:
     """The cause for which waiting is useless, seen while kubeadm still waits; None as long as there is none."""
     return next((one for one in (_crashing(evidence), _missing_image(evidence)) if one), None)
 
 
-def diagnose(evidence: Evidence) -> Diagnosis:
+def diagnose(evidence: Evidence) -> KubeadmFailure:
     """The first cause, the surest before the vaguest; without one, what kubeadm itself has said last."""
     for look in (
         _crashing,
@@ -76,10 +76,10 @@ def diagnose(evidence: Evidence) -> Diagnosis:
             return found
     said = [line for line in evidence.output if line.strip()]
     last = next((line for line in reversed(said) if line.startswith("error")), (said or ["nothing"])[-1])
-    return Diagnosis(f"kubeadm gave up: {last.strip()}", "kubeadm", said[-LAST:])
+    return KubeadmFailure(f"kubeadm gave up: {last.strip()}", "kubeadm", said[-LAST:])
 
 
-def _crashing(evidence: Evidence) -> Optional[Diagnosis]:
+def _crashing(evidence: Evidence) -> Optional[KubeadmFailure]:
     """A kubelet that systemd starts again and again. One that is stopped still has the restarts of before: kubelet has
     no configuration until kubeadm has stopped it, and the count begins anew when kubeadm starts it (systemd
     src/core/service.c, `flush_n_restarts`).
@@ -91,7 +91,7 @@ def _crashing(evidence: Evidence) -> Optional[Diagnosis]:
     fatal = list(dict.fromkeys(_fatal(evidence.journal)))
     reason = fatal[-1] if fatal else f"exit code {evidence.kubelet.get('ExecMainStatus', 'unknown')}"
     text = f"kubelet ends as soon as it is started ({restarts + 1} times): {reason}"
-    return Diagnosis(text, "kubelet", (fatal or list(evidence.journal))[-LAST:])
+    return KubeadmFailure(text, "kubelet", (fatal or list(evidence.journal))[-LAST:])
 
 
 def _fatal(journal: Sequence[str]) -> Iterator[str]:
@@ -102,7 +102,7 @@ def _fatal(journal: Sequence[str]) -> Iterator[str]:
             yield match.group(1).strip('"')
 
 
-def _missing_image(evidence: Evidence) -> Optional[Diagnosis]:
+def _missing_image(evidence: Evidence) -> Optional[KubeadmFailure]:
     for lines, log_name in ((evidence.output, "kubeadm"), (evidence.journal, "kubelet")):
         for line in lines:
             match = _IMAGE.search(line) or _NEVER.search(line) or re.search(r"failed to pull image (\S+): ", line)
@@ -112,20 +112,20 @@ def _missing_image(evidence: Evidence) -> Optional[Diagnosis]:
                     f"the image {match.group(1)} is not on the host and cannot be pulled "
                     "(expected it in containerd's namespace k8s.io, or a registry that the host reaches)"
                 )
-                return Diagnosis(text, log_name, told[-2:])
+                return KubeadmFailure(text, log_name, told[-2:])
     return None
 
 
-def _no_container(evidence: Evidence) -> Optional[Diagnosis]:
+def _no_container(evidence: Evidence) -> Optional[KubeadmFailure]:
     """What runc or crun says against every container; the last words count, as early ones may be of a start."""
     told = [line for line in evidence.journal if _RUNTIME.search(line)]
     match = _RUNTIME.search(told[-1]) if told else None
     if not match:
         return None
-    return Diagnosis(f"the container runtime starts no container: {match.group(1).strip()}", "kubelet", told[-2:])
+    return KubeadmFailure(f"the container runtime starts no container: {match.group(1).strip()}", "kubelet", told[-2:])
 
 
-def _wrong_name(evidence: Evidence) -> Optional[Diagnosis]:
+def _wrong_name(evidence: Evidence) -> Optional[KubeadmFailure]:
     for line in reversed([*evidence.journal, *evidence.output]):
         match = _NAMES.search(line + "\n")
         if match:
@@ -133,32 +133,32 @@ def _wrong_name(evidence: Evidence) -> Optional[Diagnosis]:
                 f"the API servers' certificate does not hold {match.group(2)} (it is valid for {match.group(1)}): "
                 "make kube_ha_name and kube_ha_address what the cluster was made with, or renew the certificate"
             )
-            return Diagnosis(text, "kubeadm", [line.strip()])
+            return KubeadmFailure(text, "kubeadm", [line.strip()])
     return None
 
 
-def _refused_token(evidence: Evidence) -> Optional[Diagnosis]:
+def _refused_token(evidence: Evidence) -> Optional[KubeadmFailure]:
     told = [line for line in evidence.output if _TOKEN.search(line)]
     if not told:
         return None
     text = (
         "the cluster does not take the token of this join: it has expired, or was taken back; run again for a new one"
     )
-    return Diagnosis(text, "kubeadm", told[-LAST:])
+    return KubeadmFailure(text, "kubeadm", told[-LAST:])
 
 
-def _preflight(evidence: Evidence) -> Optional[Diagnosis]:
+def _preflight(evidence: Evidence) -> Optional[KubeadmFailure]:
     """What kubeadm's own checks found; each with the name under which it can be ignored."""
     errors = [match.groups() for match in map(_ERROR.search, evidence.output) if match]
     if not errors:
         return None
     text = "; ".join(f"{told.strip()} [{name}]" for name, told in errors)
-    return Diagnosis(
+    return KubeadmFailure(
         f"kubeadm refuses the host: {text}", "kubeadm", [f"{name}: {told}" for name, told in errors][-LAST:]
     )
 
 
-def _endpoint(evidence: Evidence) -> Optional[Diagnosis]:
+def _endpoint(evidence: Evidence) -> Optional[KubeadmFailure]:
     place, reason = evidence.endpoint
     told = [line for line in evidence.output if place in line and _UNREACHED.search(line)]
     if not reason and not told:
@@ -167,14 +167,14 @@ def _endpoint(evidence: Evidence) -> Optional[Diagnosis]:
         f"the endpoint {place} is not reached from this host: {reason or 'it takes connections and answers none'} "
         "(expected a balancer that leads to a control plane)"
     )
-    return Diagnosis(text, "kubeadm", (told or list(evidence.output))[-LAST:])
+    return KubeadmFailure(text, "kubeadm", (told or list(evidence.output))[-LAST:])
 
 
-def _dead_pod(evidence: Evidence) -> Optional[Diagnosis]:
+def _dead_pod(evidence: Evidence) -> Optional[KubeadmFailure]:
     waited = any("health" in line or "timed out" in line or "deadline" in line for line in evidence.output)
     for name in ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"):
         lines = list(evidence.pods.get(name, ()))
         fatal = [line for line in lines if re.match(r'[EF]\d{4} |Error:|.*"level":"(?:error|fatal)"', line)]
         if waited and fatal:
-            return Diagnosis(f"{name} does not run: {fatal[-1].strip()}", name, lines[-LAST:])
+            return KubeadmFailure(f"{name} does not run: {fatal[-1].strip()}", name, lines[-LAST:])
     return None

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The documents that kubeadm is given, in the configuration API of the releases we make. Private to this collection.
+"""The documents that kubeadm is given, in the configuration API of the releases we make.
 
 kubeadm.k8s.io/v1beta4 is what 1.34 to 1.37 read (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4).
 """

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is to be done with a host, from what is on it and who serves. Private to this collection."""
+"""What is to be done with a host, from what is on it and who serves."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ENDPOINT = ""
 """Stands for the endpoint among those that serve, whose answer comes from one of the control planes."""
 
 
-class Found(NamedTuple):
+class HostState(NamedTuple):
     """A host as it is.
 
     Attributes:
@@ -38,7 +38,7 @@ class Found(NamedTuple):
     record: Optional[Mapping[str, Any]]
 
 
-class Serving(NamedTuple):
+class ApiServer(NamedTuple):
     """An API server that answers: its host, its version, and the pin of its cluster's CA, empty when untold."""
 
     name: str
@@ -46,7 +46,7 @@ class Serving(NamedTuple):
     authority: str
 
 
-class Course(NamedTuple):
+class NextStep(NamedTuple):
     """What is to be done, why, and through which control plane."""
 
     action: str
@@ -55,7 +55,7 @@ class Course(NamedTuple):
     through: str = ""
 
 
-def stage(found: Found, serving: Sequence[Serving]) -> str:
+def stage(found: HostState, serving: Sequence[ApiServer]) -> str:
     """Whether the host is blank, half made by us, a member of the cluster, or somebody else's.
 
     Without a record of ours a host is a member only when its CA is the one that the API servers tell: nothing else
@@ -68,7 +68,7 @@ def stage(found: Found, serving: Sequence[Serving]) -> str:
     return MEMBER if found.authority and found.authority in [one.authority for one in serving] else FOREIGN
 
 
-def course(name: str, control_plane: Sequence[str], found: Found, serving: Sequence[Serving]) -> Course:
+def next_step(name: str, control_plane: Sequence[str], found: HostState, serving: Sequence[ApiServer]) -> NextStep:
     """The next step for one host.
 
     Only the first control plane makes a cluster, and only while no other one serves; all others join, or wait for it.
@@ -80,17 +80,17 @@ def course(name: str, control_plane: Sequence[str], found: Found, serving: Seque
     strangers = [one for one in serving if found.authority and one.authority not in ("", found.authority)]
     if now == FOREIGN:
         text = f"has {', '.join(found.traces)}, which is not of this cluster as far as can be told"
-        return Course(REFUSE, now, text)
+        return NextStep(REFUSE, now, text)
     if now == MEMBER and strangers:
         text = f"is of the cluster {found.authority}, and {strangers[0].name} serves {strangers[0].authority}"
-        return Course(REFUSE, now, text)
+        return NextStep(REFUSE, now, text)
     if now == MEMBER:
-        return Course(NOTHING, now, "is a member", others[0].name if others else name)
+        return NextStep(NOTHING, now, "is a member", others[0].name if others else name)
     if now == HALF and found.record and found.record.get("action") == INIT:
-        return Course(INIT, now, "has a half done init, which is gone through again")
+        return NextStep(INIT, now, "has a half done init, which is gone through again")
     if others:
         text = "has a half done join, which is taken back and done anew" if now == HALF else "joins"
-        return Course(JOIN, now, text, others[0].name)
+        return NextStep(JOIN, now, text, others[0].name)
     if now == BLANK and not serving and name == control_plane[0]:
-        return Course(INIT, now, "is the first control plane, and no other one serves")
-    return Course(WAIT, now, f"waits until one of {', '.join(control_plane)} serves")
+        return NextStep(INIT, now, "is the first control plane, and no other one serves")
+    return NextStep(WAIT, now, f"waits until one of {', '.join(control_plane)} serves")

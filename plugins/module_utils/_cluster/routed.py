@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The network `routed`: a bridge on each host, and a route to the pods of every other. Private to this collection."""
+"""The network `routed`: a bridge on each host, and a route to the pods of every other."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The two things that joining a cluster asks of a certificate, read from its DER. Private to this collection.
+"""The two things that joining a cluster asks of a certificate, read from its DER.
 
 Hosts have Python and often no openssl.
 """

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When a certificate is made anew. Private to this collection."""
+"""When a certificate is made anew."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ USAGES = ("server", "client")
 _PEM = re.compile("-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
 
 
-class Wanted(NamedTuple):
+class DesiredCertificate(NamedTuple):
     """What a certificate shall say. The order of names and addresses means nothing."""
 
     common_name: str
@@ -25,10 +25,10 @@ class Wanted(NamedTuple):
     usages: frozenset[str]
 
 
-class Found(NamedTuple):
+class CurrentCertificate(NamedTuple):
     """What a certificate on a host says, who signed it, and whether the key beside it is its own."""
 
-    wanted: Wanted
+    wanted: DesiredCertificate
     signed: bool
     key_fits: bool
     begins: datetime
@@ -41,8 +41,8 @@ def foreign(trusted: str, authority: str) -> bool:
     return bool(ours) and ours.isdisjoint(_PEM.findall(authority))
 
 
-def wanted(entry: Mapping[str, Any]) -> Wanted:
-    return Wanted(
+def wanted(entry: Mapping[str, Any]) -> DesiredCertificate:
+    return DesiredCertificate(
         entry["common_name"],
         entry.get("organization") or "",
         frozenset(name for name in entry.get("names") or () if name),
@@ -51,7 +51,7 @@ def wanted(entry: Mapping[str, Any]) -> Wanted:
     )
 
 
-def reasons(found: Optional[Found], want: Wanted, now: datetime, renew_days: int) -> list[str]:
+def reasons(found: Optional[CurrentCertificate], want: DesiredCertificate, now: datetime, renew_days: int) -> list[str]:
     """Why the certificate is made anew; nothing when it serves on."""
     if found is None:
         return ["there is none"]
@@ -67,7 +67,7 @@ def reasons(found: Optional[Found], want: Wanted, now: datetime, renew_days: int
     return why + _differences(found.wanted, want)
 
 
-def _differences(found: Wanted, want: Wanted) -> list[str]:
+def _differences(found: DesiredCertificate, want: DesiredCertificate) -> list[str]:
     why = []
     if (found.common_name, found.organization) != (want.common_name, want.organization):
         why.append(f"it is {found.common_name}'s, not {want.common_name}'s")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is wrong with the members that the inventory declares. Private to this collection."""
+"""What is wrong with the members that the inventory declares."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def problems(
     ]
     if own not in names:
         found.append(
-            Problem("etcd_node_name", repr(own), f"one of etcd_members ({', '.join(names) or 'which is empty'})")
+            Problem("etcd_member_name", repr(own), f"one of etcd_members ({', '.join(names) or 'which is empty'})")
         )
     return found + size_problems(len(set(names)), even_members) + release_problems(version, extra_flags or {})
 
@@ -101,7 +101,7 @@ def restore_problems(
         return []
     found = f"{told['cluster']} {', '.join(urls)}".strip()
     wanted = f"{cluster} with {', '.join(names)}"
-    return [f"it is of the cluster {found} (expected one of {wanted}, or etcd_restore_foreign: true)"]
+    return [f"it is of the cluster {found} (expected one of {wanted}, or etcd_restore_other_cluster: true)"]
 
 
 def site_members(site: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The flags of a member, by etcd's release. Private to this collection.
+"""The flags of a member, by etcd's release.
 
 Names follow CHANGELOG-3.5.md, CHANGELOG-3.6.md and the upgrade guide to 3.7: what 3.5 calls `experimental-…` is a flag
 without the prefix or a feature gate from 3.6 on, and 3.7 does not start with the old names.

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What stands on a host against a member of ours. Private to this collection."""
+"""What stands on a host against a member of ours."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from .versions import parse_version
 PORTS = (CLIENT_PORT, PEER_PORT, METRICS_PORT)
 
 
-class Look(NamedTuple):
+class EtcdHostState(NamedTuple):
     """The host as it was found.
 
     `ours` tells whether this collection has prepared a first start here before, `packaged` whether the programs shall
@@ -38,7 +38,7 @@ class Look(NamedTuple):
     foreign: bool
 
 
-def obstacles(look: Look, settings: Mapping[str, Any]) -> list[str]:
+def obstacles(look: EtcdHostState, settings: Mapping[str, Any]) -> list[str]:
     """Everything that must be cleared away before a member of ours may start here; nothing when it may."""
     return [
         *_programs(look),
@@ -51,7 +51,7 @@ def obstacles(look: Look, settings: Mapping[str, Any]) -> list[str]:
     ]
 
 
-def _programs(look: Look) -> list[str]:
+def _programs(look: EtcdHostState) -> list[str]:
     """Two programs of one name in the path end in a member that runs one version and is asked by another."""
     return [
         f"{path} {version or 'of an unknown version'} is installed by the distribution "
@@ -60,14 +60,14 @@ def _programs(look: Look) -> list[str]:
     ]
 
 
-def _unit(look: Look, path: str) -> list[str]:
+def _unit(look: EtcdHostState, path: str) -> list[str]:
     if look.unit_path in ("", path) or (look.packaged and not look.unit_pid):
         return []
     state = f"and runs (pid {look.unit_pid})" if look.unit_pid else "and does not run"
     return [f"etcd.service is {look.unit_path} {state} (expected none, or ours at {path})"]
 
 
-def _data(look: Look, folder: str) -> list[str]:
+def _data(look: EtcdHostState, folder: str) -> list[str]:
     """Data that a member of ours did not write: with it, etcd ignores which cluster it was told to make."""
     if look.ours or not look.data:
         return []
@@ -76,7 +76,7 @@ def _data(look: Look, folder: str) -> list[str]:
     return [f"{folder} holds {what}, which this role did not start ({expected})"]
 
 
-def _log(look: Look, data: str, folder: str) -> list[str]:
+def _log(look: EtcdHostState, data: str, folder: str) -> list[str]:
     """With data and without its log, or the other way round, etcd starts as the member of another time."""
     if "member" not in look.data:
         expected = "expected both, or neither: move it aside"
@@ -92,7 +92,7 @@ def _log(look: Look, data: str, folder: str) -> list[str]:
     ]
 
 
-def _ports(look: Look) -> list[str]:
+def _ports(look: EtcdHostState) -> list[str]:
     taken = sorted(
         {
             (socket["port"], socket["process"] or "an unseen process", socket["pid"])
@@ -105,7 +105,7 @@ def _ports(look: Look) -> list[str]:
     return [f"port {port} is taken by {process}, pid {pid} (expected free)" for port, process, pid in taken]
 
 
-def _authority(look: Look) -> list[str]:
+def _authority(look: EtcdHostState) -> list[str]:
     """A member reads its authorities when it starts: with certificates of another one it would lose the others."""
     if not (look.ours and look.unit_pid and look.foreign):
         return []
@@ -113,7 +113,7 @@ def _authority(look: Look) -> list[str]:
     return [f"the member runs with another authority than that of etcd_ca_dir ({expected})"]
 
 
-def _version(look: Look, wanted: str, allowed: bool) -> list[str]:
+def _version(look: EtcdHostState, wanted: str, allowed: bool) -> list[str]:
     """Another minor release needs the order, the checks and the snapshot of an upgrade (etcd's docs, upgrades/)."""
     running, target = parse_version(look.running), parse_version(wanted)
     if allowed or not look.ours or not look.data or not running or not target or running.line == target.line:

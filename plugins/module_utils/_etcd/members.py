@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The members of a cluster and their state, from the JSON of etcd's gateway. Private to this collection.
+"""The members of a cluster and their state, from the JSON of etcd's gateway.
 
 The gateway (etcd v3.6 documentation, dev-guide/api_grpc_gateway.md) writes 64-bit numbers as decimal strings and leaves
 out fields that are zero, false or empty. Identities are told in hexadecimal, as etcdctl and etcd's log tell them.
@@ -39,7 +39,7 @@ class Members(NamedTuple):
         return len(self.voters) // 2 + 1
 
 
-class Status(NamedTuple):
+class EndpointStatus(NamedTuple):
     """What one member says of itself. `leader` is empty while it knows none, `downgrade` where no line is announced."""
 
     id: str
@@ -85,10 +85,10 @@ def members(answer: Mapping[str, Any]) -> Members:
     )
 
 
-def status(answer: Mapping[str, Any]) -> Status:
+def status(answer: Mapping[str, Any]) -> EndpointStatus:
     """The answer to /v3/maintenance/status."""
     header = answer.get("header", {})
-    return Status(
+    return EndpointStatus(
         id=identity(header.get("member_id")),
         cluster_id=identity(header.get("cluster_id")),
         version=str(answer.get("version", "")),
@@ -120,7 +120,7 @@ def by_id(found: Iterable[Member], wanted: str) -> Optional[Member]:
     return next((member for member in found if member.id == wanted), None)
 
 
-def ailment(answer: Optional[Status], why: str = "") -> str:
+def ailment(answer: Optional[EndpointStatus], why: str = "") -> str:
     """Why a member that was asked for its status cannot be relied on; empty when it can.
 
     Alarms (NOSPACE, CORRUPT) appear among a member's errors; a learner is in health without a vote.
@@ -134,13 +134,13 @@ def ailment(answer: Optional[Status], why: str = "") -> str:
     return ""
 
 
-def leader_of(answers: Sequence[Optional[Status]]) -> str:
+def leader_of(answers: Sequence[Optional[EndpointStatus]]) -> str:
     """The identity that members of the highest term call leader; empty when nobody knows one."""
     known = [answer for answer in answers if answer is not None and answer.leader]
     return max(known, key=lambda answer: answer.term).leader if known else ""
 
 
-def behind(answers: Sequence[Optional[Status]], own: Status) -> int:
+def behind(answers: Sequence[Optional[EndpointStatus]], own: EndpointStatus) -> int:
     """How many entries of the log the member has not applied that another has."""
     newest = max((answer.applied for answer in answers if answer is not None), default=own.applied)
     return max(0, newest - own.applied)

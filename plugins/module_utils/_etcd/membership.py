@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What it takes to bring a host into a cluster, or a member out of it. Private to this collection."""
+"""What it takes to bring a host into a cluster, or a member out of it."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from .versions import Version, add_problem
 START = "start"
 
 
-class Step(NamedTuple):
+class MembershipChange(NamedTuple):
     """One change of the cluster: `remove` and `promote` name an identity, `add` and `start` a peer URL."""
 
     verb: str
     what: str
 
 
-class View(NamedTuple):
+class MembershipView(NamedTuple):
     """The members, the identities of those in health, of those that answer at all, and the oldest release that runs."""
 
     members: Members
@@ -36,12 +36,12 @@ class View(NamedTuple):
         voters = self.members.voters
         return Voters(len(voters), sum(member.id in self.healthy for member in voters))
 
-    def without(self, member: Member) -> View:
+    def without(self, member: Member) -> MembershipView:
         left = tuple(one for one in self.members.members if one.id != member.id)
         return self._replace(members=self.members._replace(members=left))
 
 
-def joining(view: View, name: str, url: str, has_data: bool) -> list[Step]:
+def plan_join(view: MembershipView, name: str, url: str, has_data: bool) -> list[MembershipChange]:
     """The steps until the host with this name and peer URL is a voting member, in their order.
 
     The dead are removed before the new is added (etcd's op-guide/runtime-configuration.md), and the new one has no vote
@@ -55,18 +55,18 @@ def joining(view: View, name: str, url: str, has_data: bool) -> list[Step]:
         problem = removal_problem(view, old, has_data)
         if problem:
             raise InputError([problem])
-        steps.append(Step(REMOVE, old.id))
+        steps.append(MembershipChange(REMOVE, old.id))
         view = view.without(old)
     problems = add_problems(view, name)
     if problems:
         raise InputError(problems)
-    return [*steps, Step(ADD, url), Step(START, url), Step("promote", url)]
+    return [*steps, MembershipChange(ADD, url), MembershipChange(START, url), MembershipChange("promote", url)]
 
 
-def resumed(own: Member, url: str, has_data: bool) -> list[Step]:
+def resumed(own: Member, url: str, has_data: bool) -> list[MembershipChange]:
     """What is left of a join that the cluster knows of already."""
-    steps = [] if has_data and own.client_urls else [Step(START, url)]
-    return [*steps, Step("promote", url)] if own.learner else steps
+    steps = [] if has_data and own.client_urls else [MembershipChange(START, url)]
+    return [*steps, MembershipChange("promote", url)] if own.learner else steps
 
 
 def earlier(members: Sequence[Member], name: str, url: str) -> list[Member]:
@@ -74,7 +74,7 @@ def earlier(members: Sequence[Member], name: str, url: str) -> list[Member]:
     return [member for member in members if url in member.peer_urls or (member.name == name and name)]
 
 
-def removal_problem(view: View, old: Member, has_data: bool) -> Optional[Problem]:
+def removal_problem(view: MembershipView, old: Member, has_data: bool) -> Optional[Problem]:
     if old.id in view.answering:
         where = ", ".join(old.peer_urls)
         return Problem(
@@ -90,7 +90,7 @@ def removal_problem(view: View, old: Member, has_data: bool) -> Optional[Problem
     return refusal(view.voters, REMOVE, old.name, healthy=False)
 
 
-def add_problems(view: View, name: str) -> list[Problem]:
+def add_problems(view: MembershipView, name: str) -> list[Problem]:
     learners = [member for member in view.members.members if member.learner]
     down = [
         member.name or ", ".join(member.peer_urls) for member in view.members.voters if member.id not in view.healthy
@@ -106,7 +106,7 @@ def add_problems(view: View, name: str) -> list[Problem]:
     return [problem for problem in problems if problem]
 
 
-def leaving(view: View, wanted: str) -> list[Step]:
+def plan_removal(view: MembershipView, wanted: str) -> list[MembershipChange]:
     """The steps until nobody with this name, exact peer URL or identity is a member; none when nobody is."""
     found = named(view.members.members, wanted)
     if len(found) > 1:
@@ -116,7 +116,7 @@ def leaving(view: View, wanted: str) -> list[Step]:
         problem = None if member.learner else refusal(view.voters, REMOVE, wanted, member.id in view.healthy)
         if problem:
             raise InputError([problem])
-    return [Step(REMOVE, member.id) for member in found]
+    return [MembershipChange(REMOVE, member.id) for member in found]
 
 
 def named(members: Sequence[Member], wanted: str) -> list[Member]:

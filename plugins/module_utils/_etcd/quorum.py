@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How many members a cluster can lose, and which changes it would not survive. Private to this collection."""
+"""How many members a cluster can lose, and which changes it would not survive."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a member's log still holds for its next start. Private to this collection.
+"""What a member's log still holds for its next start.
 
 A start replays the entries behind the newest snapshot of the log. etcd 3.5 wrote members' attributes and the cluster's
 version as requests of the v2 store (etcdserverpb.Request, whose second field is the method). 3.6 reads them; 3.7 does

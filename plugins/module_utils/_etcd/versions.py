@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Releases of etcd: which are trusted with data, what is known against the others. Private to this collection."""
+"""Releases of etcd: which are trusted with data, what is known against the others."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class Version(NamedTuple):
         return f"{self.major}.{self.minor}.{self.patch}"
 
 
-class Flaw(NamedTuple):
+class KnownIssue(NamedTuple):
     """What is wrong with the releases of a line from `first` to before `fixed`."""
 
     line: tuple[int, int]
@@ -55,9 +55,9 @@ LINES = ", ".join(f"{major}.{minor}" for major, minor in NEWEST)
 
 # etcd's CHANGELOG-3.5.md to CHANGELOG-3.7.md and what each names; a line's flaws in the order of their cure.
 FLAWS = (
-    Flaw((3, 5), 0, 3, DATA, "members hold different data after a crash", "etcd#13766"),
-    Flaw((3, 5), 0, 5, DATA, "a single member acknowledges writes before they are on disk", "etcd#14424"),
-    Flaw(
+    KnownIssue((3, 5), 0, 3, DATA, "members hold different data after a crash", "etcd#13766"),
+    KnownIssue((3, 5), 0, 5, DATA, "a single member acknowledges writes before they are on disk", "etcd#14424"),
+    KnownIssue(
         (3, 5),
         0,
         6,
@@ -65,21 +65,21 @@ FLAWS = (
         "a crash during defragmentation leaves another revision than the other members'",
         "etcd#14733",
     ),
-    Flaw((3, 5), 0, 14, DATA, "the revision goes back after a crash during compaction", "etcd#17865"),
-    Flaw((3, 5), 1, 20, MEMBERS, "a promoted learner is a learner again after an upgrade", "etcd#19557"),
-    Flaw((3, 5), 0, 23, DATA, "a snapshot that arrives during defragmentation corrupts the member", "etcd#20653"),
-    Flaw((3, 5), 0, 26, MEMBERS, "removed members come back after the upgrade to 3.6", "etcd#20967"),
-    Flaw((3, 5), 0, 28, ADVICE, "a member that was paused serves stale reads", "etcd#21417"),
-    Flaw((3, 5), 0, 30, MEMBERS, "no member can be added while another is down", "etcd#21669"),
-    Flaw((3, 5), 0, 31, MEMBERS, "an update of a member's URL may promote a learner", "etcd#21737"),
-    Flaw((3, 5), 0, 33, ADVICE, "the right to read one key shows the changes of later keys", "CHANGELOG-3.5"),
-    Flaw((3, 6), 0, 4, DATA, "a learner cannot start, so no member can be added safely", "CHANGELOG-3.6"),
-    Flaw((3, 6), 0, 5, DATA, "a snapshot that arrives during defragmentation corrupts the member", "etcd#20650"),
-    Flaw((3, 6), 0, 9, ADVICE, "a member that was paused serves stale reads", "etcd#21421"),
-    Flaw((3, 6), 0, 11, MEMBERS, "no member can be added while another is down", "etcd#21667"),
-    Flaw((3, 6), 0, 12, MEMBERS, "an update of a member's URL may promote a learner", "etcd#21736"),
-    Flaw((3, 6), 0, 14, ADVICE, "the right to read one key shows the changes of later keys", "CHANGELOG-3.6"),
-    Flaw((3, 7), 0, 1, ADVICE, "a TLS handshake can take the server down", "GHSA-6vch-q96h-7gc3"),
+    KnownIssue((3, 5), 0, 14, DATA, "the revision goes back after a crash during compaction", "etcd#17865"),
+    KnownIssue((3, 5), 1, 20, MEMBERS, "a promoted learner is a learner again after an upgrade", "etcd#19557"),
+    KnownIssue((3, 5), 0, 23, DATA, "a snapshot that arrives during defragmentation corrupts the member", "etcd#20653"),
+    KnownIssue((3, 5), 0, 26, MEMBERS, "removed members come back after the upgrade to 3.6", "etcd#20967"),
+    KnownIssue((3, 5), 0, 28, ADVICE, "a member that was paused serves stale reads", "etcd#21417"),
+    KnownIssue((3, 5), 0, 30, MEMBERS, "no member can be added while another is down", "etcd#21669"),
+    KnownIssue((3, 5), 0, 31, MEMBERS, "an update of a member's URL may promote a learner", "etcd#21737"),
+    KnownIssue((3, 5), 0, 33, ADVICE, "the right to read one key shows the changes of later keys", "CHANGELOG-3.5"),
+    KnownIssue((3, 6), 0, 4, DATA, "a learner cannot start, so no member can be added safely", "CHANGELOG-3.6"),
+    KnownIssue((3, 6), 0, 5, DATA, "a snapshot that arrives during defragmentation corrupts the member", "etcd#20650"),
+    KnownIssue((3, 6), 0, 9, ADVICE, "a member that was paused serves stale reads", "etcd#21421"),
+    KnownIssue((3, 6), 0, 11, MEMBERS, "no member can be added while another is down", "etcd#21667"),
+    KnownIssue((3, 6), 0, 12, MEMBERS, "an update of a member's URL may promote a learner", "etcd#21736"),
+    KnownIssue((3, 6), 0, 14, ADVICE, "the right to read one key shows the changes of later keys", "CHANGELOG-3.6"),
+    KnownIssue((3, 7), 0, 1, ADVICE, "a TLS handshake can take the server down", "GHSA-6vch-q96h-7gc3"),
 )
 
 
@@ -89,7 +89,7 @@ def parse_version(text: str) -> Optional[Version]:
     return Version(*map(int, match.groups())) if match else None
 
 
-def flaws(version: Version, *effects: str) -> tuple[Flaw, ...]:
+def flaws(version: Version, *effects: str) -> tuple[KnownIssue, ...]:
     """What is known against a release, all of it or with these effects only."""
     return tuple(flaw for flaw in FLAWS if flaw.hits(version) and (not effects or flaw.effect in effects))
 
@@ -115,7 +115,7 @@ def advice(version: Version) -> list[str]:
     return [f"{version}: {flaw}" for flaw in flaws(version)]
 
 
-def joined(found: Sequence[Flaw]) -> str:
+def joined(found: Sequence[KnownIssue]) -> str:
     return "; ".join(map(str, found))
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whose data a data directory holds, from its write-ahead log. Private to this collection.
+"""Whose data a data directory holds, from its write-ahead log.
 
 A WAL file is a row of frames: eight bytes little-endian, whose low 56 bits are the length of the record behind them and
 whose top byte tells the padding, then a protobuf record {1: type, 2: crc, 3: data}. The record of type 1 holds

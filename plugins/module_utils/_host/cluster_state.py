@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host has of a cluster, and which API servers it reaches. Private to this collection."""
+"""What a host has of a cluster, and which API servers it reaches."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Optional
 
-from .._cluster.next_step import ENDPOINT, Found, Serving
+from .._cluster.next_step import ENDPOINT, ApiServer, HostState
 from .._cluster.x509 import public_key_hash
 from .._net.urls import host_port
-from .files import write_own
+from .files import write_managed_file
 
 LOCK = "/run/lock/quorum.kube-kubeadm"
 RECORD = Path("/var/lib/quorum.kube/kubeadm.json")
@@ -44,13 +44,13 @@ def alone() -> Iterator[None]:
         yield
 
 
-def found() -> Found:
+def found() -> HostState:
     """The host as it is on disk."""
     traces = [str(KUBERNETES / name) for name in TRACES if (KUBERNETES / name).exists()]
-    return Found(traces, pin(AUTHORITY), read_record())
+    return HostState(traces, pin(AUTHORITY), read_record())
 
 
-def found_at_rest() -> Found:
+def found_at_rest() -> HostState:
     """The host when nothing is at work there: what a run that was killed has begun goes on without it."""
     host = found()
     if host.record is None or host.record.get("done"):
@@ -70,7 +70,7 @@ def read_record() -> Optional[dict[str, Any]]:
 
 def write_record(record: Mapping[str, Any]) -> None:
     """Keeps what has been begun or done."""
-    write_own(str(RECORD), json.dumps(record))
+    write_managed_file(str(RECORD), json.dumps(record))
 
 
 def begin(cluster: str, action: str) -> dict[str, Any]:
@@ -104,7 +104,9 @@ def pin(path: Path) -> str:
         return ""
 
 
-def serving(control_plane: Sequence[Mapping[str, Any]], port: int, endpoint: str, endpoint_port: int) -> list[Serving]:
+def serving(
+    control_plane: Sequence[Mapping[str, Any]], port: int, endpoint: str, endpoint_port: int
+) -> list[ApiServer]:
     """The control planes whose API server is ready, in their order, and the endpoint last where it leads to one."""
     places = [(str(one["name"]), str(one["address"]), port) for one in control_plane]
     places.append((ENDPOINT, endpoint, endpoint_port))
@@ -112,11 +114,11 @@ def serving(control_plane: Sequence[Mapping[str, Any]], port: int, endpoint: str
         return [one for one in pool.map(lambda place: _served(*place), places) if one is not None]
 
 
-def _served(name: str, host: str, port: int) -> Optional[Serving]:
+def _served(name: str, host: str, port: int) -> Optional[ApiServer]:
     if get(host, port, "/readyz") is None:
         return None
     version = json.loads(get(host, port, "/version") or b"{}").get("gitVersion", "")
-    return Serving(name, version, _told_authority(get(host, port, _CLUSTER_INFO) or b""))
+    return ApiServer(name, version, _told_authority(get(host, port, _CLUSTER_INFO) or b""))
 
 
 def _told_authority(cluster_info: bytes) -> str:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Starts and restarts a member of a cluster that must not notice. Private to this collection."""
+"""Starts and restarts a member of a cluster that must not notice."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._clients.etcd import Endpoint, NoAnswerError, RefusedError, ask, until
-from .._clients.etcd_cluster import Cluster, Told, credentials, label, own_peer_url, read
+from .._clients.etcd_cluster import EtcdCluster, MemberStatus, credentials, label, own_peer_url, read
 from .._etcd.members import ailment, behind
 from .._etcd.urls import PEER_PORT, client_url
-from .services import shown
+from .services import show_unit
 
 TRANSFER = "/v3/maintenance/transfer-leadership"
 LINES = 20
@@ -24,11 +24,11 @@ LAG = 1000  # entries of the log that a member in sync may be behind while other
 ALONE_SECONDS = 10
 
 
-class StepError(Exception):
+class RestartError(Exception):
     """Why a member was not started or restarted, or is not in health afterwards."""
 
 
-def gate(cluster: Cluster, url: str, members: int) -> Optional[Told]:
+def gate(cluster: EtcdCluster, url: str, members: int) -> Optional[MemberStatus]:
     """The host's own member, when every other one is in health.
 
     Raises:
@@ -37,15 +37,15 @@ def gate(cluster: Cluster, url: str, members: int) -> Optional[Told]:
     if cluster.members is None:
         if members == 1:
             return None
-        raise StepError(f"nobody tells who the members are: {'; '.join(cluster.reasons)}")
+        raise RestartError(f"nobody tells who the members are: {'; '.join(cluster.reasons)}")
     own = cluster.own(url)
     ill = [f"{label(one.member)}: {one.ailment}" for one in cluster.told if one is not own and one.ailment]
     if ill:
-        raise StepError(f"{'; '.join(ill)} (expected every other member in health)")
+        raise RestartError(f"{'; '.join(ill)} (expected every other member in health)")
     return own
 
 
-def hand_over(params: Mapping[str, Any], cluster: Cluster, own: Optional[Told]) -> str:
+def hand_over(params: Mapping[str, Any], cluster: EtcdCluster, own: Optional[MemberStatus]) -> str:
     """Another member leads after the call; returns its name when it was this one that led.
 
     Raises:
@@ -59,9 +59,9 @@ def hand_over(params: Mapping[str, Any], cluster: Cluster, own: Optional[Told]) 
     try:
         endpoint.call(TRANSFER, {"targetID": str(int(heir.member.id, 16))}, seconds=10)
     except (NoAnswerError, RefusedError) as error:
-        raise StepError(f"the leadership was not handed over to {label(heir.member)}: {error}") from error
+        raise RestartError(f"the leadership was not handed over to {label(heir.member)}: {error}") from error
     if not until(lambda: _leader(endpoint) not in ("", own.member.id), 10):
-        raise StepError(f"{label(own.member)} still leads 10 s after the leadership was handed over")
+        raise RestartError(f"{label(own.member)} still leads 10 s after the leadership was handed over")
     return label(heir.member)
 
 
@@ -75,7 +75,7 @@ def begin(module: AnsibleModule, name: str, verb: str) -> None:
     module.run_command(["systemctl", "reset-failed", name])
     code, out, err = module.run_command(["systemctl", verb, "--no-block", name])
     if code:
-        raise StepError(f"systemctl {verb}: {(err or out).strip()}")
+        raise RestartError(f"systemctl {verb}: {(err or out).strip()}")
 
 
 class Watch:
@@ -101,16 +101,16 @@ class Watch:
             why = self._ailment()
             if not why:
                 return []
-            unit = shown(self._module, self._name)
+            unit = show_unit(self._module, self._name)
             if unit.ended:
-                raise StepError(f"the process ended: {unit}")
+                raise RestartError(f"the process ended: {unit}")
             missing = [member["name"] for member in self._others if not _listens(member["address"])]
             if not self._too_few(missing):
                 alone_since = time.monotonic()
             elif time.monotonic() - alone_since > ALONE_SECONDS:
                 return missing
             if time.monotonic() > end:
-                raise StepError(f"{why}, {seconds:.0f} s after its start")
+                raise RestartError(f"{why}, {seconds:.0f} s after its start")
             time.sleep(0.2)
 
     def whole(self, seconds: float) -> None:
@@ -127,7 +127,7 @@ class Watch:
             if cluster.members is not None and not ill:
                 return
             if time.monotonic() > end:
-                raise StepError("; ".join(ill or cluster.reasons) + " (expected every member in health)")
+                raise RestartError("; ".join(ill or cluster.reasons) + " (expected every member in health)")
             time.sleep(0.2)
 
     def _ailment(self) -> str:
@@ -139,7 +139,7 @@ class Watch:
         return there < (len(self._others) + 1) // 2 + 1
 
 
-def _lag(cluster: Cluster, url: str) -> list[str]:
+def _lag(cluster: EtcdCluster, url: str) -> list[str]:
     own = cluster.own(url)
     if own is None or own.status is None:
         return ["this member is not among those that the cluster knows"]

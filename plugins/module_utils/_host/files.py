@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files of the host, replaced as a whole or not at all. Private to this collection."""
+"""Files of the host, replaced as a whole or not at all."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def replacing(path: str, mode: int = 0o644) -> Iterator[IO[bytes]]:
                 os.unlink(file.name)
 
 
-def write_own(path: str, text: str, mode: int = 0o644) -> None:
+def write_managed_file(path: str, text: str, mode: int = 0o644) -> None:
     """The text in a file that is this collection's alone."""
     with replacing(path, mode) as file:
         file.write(text.encode("utf-8"))
@@ -80,7 +80,7 @@ def write_text(module: AnsibleModule, path: str, text: str, mode: int = 0o644) -
     return "in_place" if before is not None and os.stat(target).st_ino == before.st_ino else "renamed"
 
 
-class Edits:
+class FileChanges:
     """Files on their way to a new text: what differs is told at once and written by `apply`."""
 
     def __init__(self, module: AnsibleModule) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs kubeadm, ends it when waiting is useless, takes back what it has made. Private to this collection."""
+"""Runs kubeadm, ends it when waiting is useless, takes back what it has made."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple, Optional
 
-from .._cluster.diagnosis import Diagnosis, Evidence, diagnose, hopeless
+from .._cluster.diagnosis import Evidence, KubeadmFailure, diagnose, hopeless
 from .._cluster.kubeadm_config import external_etcd
 from .._kube.api.errors import Problem
 from .cluster_state import KUBERNETES, etcd_holds_cluster, new_networks, unreached
@@ -42,7 +42,7 @@ class Run(NamedTuple):
     """How kubeadm ended: all that it has written, and the cause when it failed."""
 
     output: list[str]
-    failure: Optional[Diagnosis]
+    failure: Optional[KubeadmFailure]
 
 
 def run_kubeadm(command: Sequence[str], endpoint: Endpoint, seconds: float) -> Run:
@@ -67,7 +67,9 @@ def run_kubeadm(command: Sequence[str], endpoint: Endpoint, seconds: float) -> R
     return Run(lines, useless or diagnose(evidence(lines, began, endpoint)))
 
 
-def _watch(process: subprocess.Popen[str], output: Sequence[str], began: float, seconds: float) -> Optional[Diagnosis]:
+def _watch(
+    process: subprocess.Popen[str], output: Sequence[str], began: float, seconds: float
+) -> Optional[KubeadmFailure]:
     """Waits for the end; kills the process when it is hopeless, or when the time is over."""
     while not _ended(process):
         found = hopeless(evidence(list(output), began, None))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Private keys of this host, made by ssh-keygen: every host that Ansible reaches has it. Private to this collection."""
+"""Private keys of this host, made by ssh-keygen: every host that Ansible reaches has it."""
 
 from __future__ import annotations
 

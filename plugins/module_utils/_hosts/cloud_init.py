@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether cloud-init renders the hosts file anew at each boot, and what turns that off. Private to this collection."""
+"""Whether cloud-init renders the hosts file anew at each boot, and what turns that off."""
 
 from __future__ import annotations
 

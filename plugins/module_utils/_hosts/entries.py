@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who is known by which names at which addresses, and the hosts(5) lines that say so. Private to this collection."""
+"""Who is known by which names at which addresses, and the hosts(5) lines that say so."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from .._kube.api.errors import InputError, Problem
 from .names import NAME_RULE, is_host_name, parse_address
 
 
-class Entry(NamedTuple):
+class HostsEntry(NamedTuple):
     """A host or an endpoint: its names, the canonical one first, and its addresses in canonical form."""
 
     key: str
@@ -25,12 +25,12 @@ class Entry(NamedTuple):
         return [" ".join((address, *self.names)) for address in self.addresses]
 
 
-def parse_entries(items: Sequence[Mapping[str, Any]], domain: Optional[str]) -> tuple[Entry, ...]:
+def parse_entries(items: Sequence[Mapping[str, Any]], domain: Optional[str]) -> tuple[HostsEntry, ...]:
     """The entries in the order given, one a name; everything that is wrong with them is refused at once."""
     problems: list[Problem] = []
     if domain and not is_host_name(domain):
         problems.append(Problem("domain", repr(domain), NAME_RULE))
-    entries: dict[str, Entry] = {}
+    entries: dict[str, HostsEntry] = {}
     for index, item in enumerate(items):
         entry = _entry(item, domain, f"entries[{index}]", problems)
         known = entries.setdefault(entry.key, entry)
@@ -44,7 +44,7 @@ def parse_entries(items: Sequence[Mapping[str, Any]], domain: Optional[str]) -> 
     return tuple(entries.values())
 
 
-def with_hostname(entries: Sequence[Entry], own: str, hostname: str) -> tuple[Entry, ...]:
+def with_hostname(entries: Sequence[HostsEntry], own: str, hostname: str) -> tuple[HostsEntry, ...]:
     """The entries in which the host `own` is also known by the name that its own system has.
 
     A name that another entry has is left alone.
@@ -57,7 +57,7 @@ def with_hostname(entries: Sequence[Entry], own: str, hostname: str) -> tuple[En
     )
 
 
-def _entry(item: Mapping[str, Any], domain: Optional[str], place: str, problems: list[Problem]) -> Entry:
+def _entry(item: Mapping[str, Any], domain: Optional[str], place: str, problems: list[Problem]) -> HostsEntry:
     name = str(item["name"])
     endpoint = item.get("type") == "endpoint"
     aliases = tuple(str(alias) for alias in item.get("aliases") or ())
@@ -68,7 +68,7 @@ def _entry(item: Mapping[str, Any], domain: Optional[str], place: str, problems:
     if not addresses:
         problems.append(Problem(f"{place}.addresses", f"no address for {name!r}", "at least one IPv4 or IPv6 address"))
     parsed = [_address(address, f"{place}.addresses", problems) for address in addresses]
-    return Entry(name, _names(name, domain, endpoint, aliases), _unique(parsed), endpoint)
+    return HostsEntry(name, _names(name, domain, endpoint, aliases), _unique(parsed), endpoint)
 
 
 def _names(name: str, domain: Optional[str], endpoint: bool, aliases: Sequence[str]) -> tuple[str, ...]:
@@ -86,7 +86,7 @@ def _address(text: str, place: str, problems: list[Problem]) -> str:
     return text if address is None else str(address)
 
 
-def _clashes(entries: Sequence[Entry]) -> list[Problem]:
+def _clashes(entries: Sequence[HostsEntry]) -> list[Problem]:
     """Names that two entries claim, and addresses that two hosts claim."""
     names: dict[str, str] = {}
     addresses: dict[str, str] = {}

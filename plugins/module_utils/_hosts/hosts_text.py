@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A hosts(5) file with our block in it and nothing outside that contradicts it. Private to this collection."""
+"""A hosts(5) file with our block in it and nothing outside that contradicts it."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from collections.abc import Sequence
 from typing import NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem
-from .entries import Entry
-from .managed_block import OWNER, Line, lines_of, owned, printable, put, take, text_of
+from .entries import HostsEntry
+from .managed_block import OWNER, Line, insert_block, lines_of, owned, printable, remove_block, text_of
 from .names import parse_address
 
 Known = dict[str, tuple[str, ...]]
@@ -44,7 +44,7 @@ class Outcome(NamedTuple):
 def with_block(
     text: str,
     what: str,
-    entries: Sequence[Entry],
+    entries: Sequence[HostsEntry],
     own: Optional[str] = None,
     place: str = "hosts",
     comment: bool = False,
@@ -57,7 +57,7 @@ def with_block(
     that the host's name resolves to (kubernetes/kubeadm#1987). What a line was stays above it as a comment,
     from which `without_block` restores it. In a template, `placeholders` stand for names of the host `own`.
     """
-    fenced = take(lines_of(text), what, place)
+    fenced = remove_block(lines_of(text), what, place)
     outside, at = _restored(fenced.outside, what, fenced.at)
     known = {name: entry.addresses for entry in entries for name in entry.names}
     own_names = {name for entry in entries if entry.key == own for name in entry.names}.union(placeholders)
@@ -80,13 +80,13 @@ def with_block(
     if problems:
         raise InputError(problems)
     content = [row for entry in entries for row in entry.lines()]
-    result = put(lines, what, content, _position(lines, position, known))
+    result = insert_block(lines, what, content, _position(lines, position, known))
     return Outcome(text_of(result), tuple(touched), tuple(_warnings(lines, known, place)))
 
 
 def without_block(text: str, what: str, place: str = "hosts") -> str:
     """The file as it was before `with_block`, with whatever others have changed since."""
-    fenced = take(lines_of(text), what, place)
+    fenced = remove_block(lines_of(text), what, place)
     return text_of(_restored(fenced.outside, what, None)[0])
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fenced blocks of ours in files of other people. Private to this collection.
+"""Fenced blocks of ours in files of other people.
 
 Text is what `bytes.decode("utf-8", "surrogateescape")` gives, so that odd bytes outside the block survive;
 lines end at a line feed only and keep their endings, so that a carriage return survives too.
@@ -63,7 +63,7 @@ def text_of(lines: Sequence[Line]) -> str:
     return "".join(line.text for line in lines)
 
 
-def take(lines: Sequence[Line], what: str, place: str) -> Fenced:
+def remove_block(lines: Sequence[Line], what: str, place: str) -> Fenced:
     """The file without the block `what`.
 
     A fence without its counterpart is refused, for nobody knows what is ours then.
@@ -103,7 +103,7 @@ def take(lines: Sequence[Line], what: str, place: str) -> Fenced:
     return Fenced(tuple(outside), at, tuple(inside))
 
 
-def put(outside: Sequence[Line], what: str, content: Sequence[str], at: Optional[int]) -> list[Line]:
+def insert_block(outside: Sequence[Line], what: str, content: Sequence[str], at: Optional[int]) -> list[Line]:
     """The file with one block `what` at index `at` (None: at its end), in the line ending that the file itself has.
 
     A file whose last line is unfinished gets a block whose last line is unfinished: `take` gives the very bytes back.

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Host names and addresses: which are right, and how they are written. Private to this collection."""
+"""Host names and addresses: which are right, and how they are written."""
 
 from __future__ import annotations
 

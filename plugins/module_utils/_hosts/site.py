@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The site's topology in the words of the roles `hosts` and `ssh_trust`. Private to this collection."""
+"""The site's topology in the words of the roles `hosts` and `ssh_trust`."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def hosts_entries(topology: Mapping[str, Any]) -> list[dict[str, Any]]:
     return entries
 
 
-def trust_hosts(topology: Mapping[str, Any]) -> list[dict[str, Any]]:
+def ssh_trust_hosts(topology: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Every host with the names and addresses under which the others log in to it."""
     hosts: list[dict[str, Any]] = []
     for host in topology["hosts"]:

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the modules that judge manifests have in common: their options. Private to this collection."""
+"""What the modules that judge manifests have in common: their options."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
-from .._kube.api.errors import InputError, Mistakes, Problem
+from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.api.names import dns_label
 from .._kube.api.quantity import QuantityError, parse
 from .._kube.api.template_paths import Path, parsed_paths
-from .._kube.api.versions import Gates, gates_of, newest_gates
+from .._kube.api.versions import FeatureGates, gates_of, newest_gates
 from .._kube.api.workloads import TemplatePaths, is_workload
 from .manifests import Documents, Understood, load
 
@@ -27,29 +27,29 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 REQUIRED_ONE_OF = [("src", "definition")]
 
 
-class Input(NamedTuple):
+class ManifestInput(NamedTuple):
     """The manifests of a module run and the release that they are judged by."""
 
     documents: Documents
-    gates: Gates
+    gates: FeatureGates
     template_paths: TemplatePaths
     namespace: str
 
 
-def read_input(params: Mapping[str, Any], understood: Understood = lambda document: False) -> Input:
+def read_input(params: Mapping[str, Any], understood: Understood = lambda document: False) -> ManifestInput:
     """The input behind a module's parameters; kinds that are `understood` count beside those that hold pods.
 
     The mistakes of all of them raise one `InputError`.
     """
-    mistakes, namespace = Mistakes(), params["namespace"]
+    mistakes, namespace = ProblemCollector(), params["namespace"]
     if dns_label(namespace):
         mistakes.problems.append(Problem("namespace", f'"{namespace}"', "the name of a namespace, such as shop-2"))
     gates = mistakes.of(lambda: gates_of(params["kubernetes_version"], params["feature_gates"]), newest_gates())
     none: dict[str, tuple[Path, ...]] = {}
     paths = mistakes.of(lambda: parsed_paths(params["pod_template_paths"]), none)
     documents = mistakes.of(lambda: _loaded(params, paths, understood), Documents([], [], {}))
-    mistakes.tell()
-    return Input(documents, gates, paths, namespace)
+    mistakes.raise_if_any()
+    return ManifestInput(documents, gates, paths, namespace)
 
 
 def _loaded(params: Mapping[str, Any], paths: TemplatePaths, understood: Understood) -> Documents:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The one loader of manifests: paths, texts and values to documents that know their place. Private to this collection.
+"""The one loader of manifests: paths, texts and values to documents that know their place.
 
 Whatever can't be read becomes one entry of `unreadable` each; everything else is there all the same.
 """

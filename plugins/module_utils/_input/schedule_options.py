@@ -1,16 +1,16 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The options with which a schedule is asked for, and the answer to them. Private to this collection."""
+"""The options with which a schedule is asked for, and the answer to them."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
 
-from .._kube.results.schedule import Question, is_around_pods, told_schedule
+from .._kube.results.schedule import ScheduleRequest, is_around_pods, schedule_report
 from .manifest_options import REQUIRED_ONE_OF as MANIFESTS_REQUIRED
-from .manifest_options import Input, read_input
+from .manifest_options import ManifestInput, read_input
 from .snapshot import SNAPSHOT_ARGUMENT_SPEC, SNAPSHOT_REQUIRED_ONE_OF, ClusterInput, read_snapshot
 
 SCHEDULE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
@@ -24,9 +24,9 @@ SCHEDULE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 REQUIRED_ONE_OF = [*MANIFESTS_REQUIRED, *SNAPSHOT_REQUIRED_ONE_OF]
 
 
-def asked(params: Mapping[str, Any], manifests: Input, cluster: ClusterInput) -> Question:
+def asked(params: Mapping[str, Any], manifests: ManifestInput, cluster: ClusterInput) -> ScheduleRequest:
     """The question that these options ask of the manifests and the cluster."""
-    return Question(
+    return ScheduleRequest(
         manifests=manifests.documents,
         snapshot=cluster.snapshot,
         gates=manifests.gates,
@@ -46,5 +46,5 @@ def schedule(params: Mapping[str, Any]) -> dict[str, Any]:
     cluster = read_snapshot(params)
     found = read_input(params, is_around_pods)
     documents = found.documents._replace(unreadable=[*cluster.unreadable, *found.documents.unreadable])
-    told = told_schedule(asked(params, found._replace(documents=documents), cluster))
+    told = schedule_report(asked(params, found._replace(documents=documents), cluster))
     return {**told, "warnings": cluster.warnings} if cluster.warnings else told

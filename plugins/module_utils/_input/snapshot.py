@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the modules that know a cluster from its objects have in common. Private to this collection."""
+"""What the modules that know a cluster from its objects have in common."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._clients.kube_api import ACCESS_ARGUMENT_SPEC, check_access, is_asked, live_objects
-from .._kube.api.errors import InputError, Mistakes, Problem
+from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
 from .._kube.scheduling.configuration import Profile
 from .._kube.scheduling.profiles import profiles_of
@@ -51,7 +51,7 @@ def read_snapshot(params: Mapping[str, Any]) -> ClusterInput:
 
 def read_given(params: Mapping[str, Any]) -> Given:
     """What can be known without asking anyone; all mistakes raise one `InputError`."""
-    mistakes = Mistakes()
+    mistakes = ProblemCollector()
     profiles = mistakes.of(lambda: _profiles(params["scheduler_config"]), None)
     found = mistakes.of(lambda: _loaded(params["snapshot"], "snapshot"), Documents([], [], {}))
     live = mistakes.of(lambda: _is_live(params), False)
@@ -61,7 +61,7 @@ def read_given(params: Mapping[str, Any]) -> Given:
     snapshot = Snapshot(objects, complete=params["snapshot_complete"])
     if not snapshot.of("Node"):
         mistakes.problems += [_unread(entry) for entry in found.unreadable]
-    mistakes.tell()
+    mistakes.raise_if_any()
     return Given(snapshot, profiles, found.unreadable, live)
 
 

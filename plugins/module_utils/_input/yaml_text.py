@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""YAML text to values, as the Kubernetes tools read it. Private to this collection.
+"""YAML text to values, as the Kubernetes tools read it.
 
 Plain scalars get the values that sigs.k8s.io/yaml (go.yaml.in/yaml/v2 resolve.go) gives them and that reach the API as
 JSON: `yes`, `on` and `y` are true, `1e3` and `1_000` are 1000, `0755` is octal, dates stay text, keys become text.

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a series of connections to one endpoint says: counts, the certificate's names, whether the balancer loops back.
-
-Private to this collection.
-"""
+"""Evaluate a series of connections to an API endpoint."""
 
 from __future__ import annotations
 
@@ -52,7 +49,7 @@ class Backend(NamedTuple):
     detail: str = ""
 
 
-class Judgement(NamedTuple):
+class ProbeResult(NamedTuple):
     """What the counts mean, in one word and in one sentence."""
 
     verdict: str
@@ -114,7 +111,7 @@ def latency(attempts: Sequence[Attempt]) -> dict[str, float]:
     return {"min": round(min(times), 1), "median": round(median(times), 1), "max": round(max(times), 1)}
 
 
-def judge(attempts: Sequence[Attempt], backends: Sequence[Backend]) -> Judgement:
+def judge(attempts: Sequence[Attempt], backends: Sequence[Backend]) -> ProbeResult:
     """Says what the failures mean, and calls time-outs a hairpin only where nothing else explains them.
 
     A hairpin is a balancer that hands a host's own connection back to it with the source address unchanged: the kernel
@@ -125,23 +122,23 @@ def judge(attempts: Sequence[Attempt], backends: Sequence[Backend]) -> Judgement
     failures = errors(attempts)
     failed, total = sum(failures.values()), len(attempts)
     if not failed:
-        return Judgement(FINE, f"{total} of {total} answer")
+        return ProbeResult(FINE, f"{total} of {total} answer")
     alive = [backend for backend in backends if backend.kind == OK]
     silent = [backend for backend in backends if backend.kind != OK]
     if backends and not alive:
-        return Judgement(UNREADY, f"{failed} of {total} fail: no API server answers{_directly(backends)}")
+        return ProbeResult(UNREADY, f"{failed} of {total} fail: no API server answers{_directly(backends)}")
     own = next((backend for backend in alive if backend.own), None)
     timeouts = failures.pop(TIMEOUT, 0)
     if own and timeouts and not _explained(silent) and (timeouts < total or len(alive) == 1):
         besides = f"; besides, {_kinds(failures)}" if failures else ""
-        return Judgement(
+        return ProbeResult(
             HAIRPIN,
             f"{timeouts} of {total} fail: hairpin. {_hairpin_reason(own, alive)}{besides}{_directly(silent)}",
         )
     verdict = DOWN if failed == total else PARTIAL
     pinned = " (or the balancer pins all connections of this host to itself)" if own and timeouts == total else ""
     kinds = _kinds(errors(attempts))
-    return Judgement(verdict, f"{failed} of {total} fail: {kinds}{_directly(backends)}{pinned}")
+    return ProbeResult(verdict, f"{failed} of {total} fail: {kinds}{_directly(backends)}{pinned}")
 
 
 def _explained(silent: Sequence[Backend]) -> bool:

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What one host needs to reach the API although the provider's balancer may send its connections back to it.
-
-Private to this collection.
-"""
+"""What one host needs to reach the API although the provider's balancer may send its connections back to it."""
 
 from __future__ import annotations
 

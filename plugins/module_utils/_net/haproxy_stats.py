@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What haproxy tells of its servers by `show stat`. Private to this collection.
+"""What haproxy tells of its servers by `show stat`.
 
 The columns are those of haproxy's management guide, "Statistics and monitoring", 2.6 to 3.0.
 """

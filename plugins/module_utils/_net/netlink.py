@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Interfaces and their addresses from the kernel's own messages. Private to this collection.
+"""Interfaces and their addresses from the kernel's own messages.
 
 Layouts and numbers: Linux include/uapi/linux/netlink.h, rtnetlink.h, if_link.h, if_addr.h and if.h.
 """

@@ -26,7 +26,7 @@ _ETCD_AWAY = "rpc error: code = Unavailable"
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
-class Refusal(NamedTuple):
+class ApiError(NamedTuple):
     """Why the API server does not take an object: its sentence, HTTP code, and what it says of the kind of mistake.
 
     `of_change` says that the object is there, and only its change is refused.
@@ -43,7 +43,7 @@ class Refusal(NamedTuple):
         return self.code in _UNANSWERED or _ETCD_AWAY in self.message
 
 
-class Answer(NamedTuple):
+class ObjectResult(NamedTuple):
     """What became of one object, or would in check mode.
 
     `needs` is the object of the same input without which the API server could not take this one, or took it only when
@@ -56,7 +56,7 @@ class Answer(NamedTuple):
     result: Mapping[str, Any]
     diff: Mapping[str, Any] | None
     warnings: tuple[str, ...]
-    refusal: Refusal | None
+    refusal: ApiError | None
     needs: str = ""
 
     def subject(self, namespace: str) -> Subject:
@@ -64,7 +64,7 @@ class Answer(NamedTuple):
         value = self.document.value
         return Subject.of(value, self.document.source, "" if value.get("kind") in CLUSTER_WIDE else namespace)
 
-    def as_new(self, document: Document) -> Answer:
+    def as_new(self, document: Document) -> ObjectResult:
         """The same answer as that of an object that is not there yet."""
         return self._replace(document=document, changed=True, method=CREATED, diff=_of_new(document))
 
@@ -79,7 +79,7 @@ class Answer(NamedTuple):
         }
 
 
-def answers_of(documents: Sequence[Document], returned: Mapping[str, Any]) -> list[Answer]:
+def answers_of(documents: Sequence[Document], returned: Mapping[str, Any]) -> list[ObjectResult]:
     """One answer for each document, in their order; a module that failed as a whole raises its message."""
     if returned.get("failed"):
         raise CallFailedError(str(returned.get("msg") or returned.get("module_stderr") or "no message"))
@@ -91,9 +91,9 @@ class CallFailedError(Exception):
     """kubernetes.core.k8s could not begin: no library, no configuration, no connection."""
 
 
-def _answer(document: Document, entry: Mapping[str, Any]) -> Answer:
+def _answer(document: Document, entry: Mapping[str, Any]) -> ObjectResult:
     error = entry.get("error")
-    return Answer(
+    return ObjectResult(
         document=document,
         changed=bool(entry.get("changed")),
         method=str(entry.get("method") or ""),
@@ -104,16 +104,16 @@ def _answer(document: Document, entry: Mapping[str, Any]) -> Answer:
     )
 
 
-def refusal_of(error: Mapping[str, Any]) -> Refusal:
+def refusal_of(error: Mapping[str, Any]) -> ApiError:
     """The API server's Status out of kubernetes.core's message, which carries it as JSON or as the literal of bytes."""
     message = str(error.get("msg") or error.get("reason") or "refused without a word")
     if missing := _NO_KIND.match(message):
-        return Refusal(f'no matches for kind "{missing["kind"]}" in version "{missing["version"]}"', 404)
+        return ApiError(f'no matches for kind "{missing["kind"]}" in version "{missing["version"]}"', 404)
     status = _status_in(message)
     if not isinstance(status, Mapping) or "message" not in status:
-        return Refusal(message)
+        return ApiError(message)
     of_change = message.startswith(_CHANGING)
-    return Refusal(str(status["message"]), int(status.get("code") or 0), status.get("details") or {}, of_change)
+    return ApiError(str(status["message"]), int(status.get("code") or 0), status.get("details") or {}, of_change)
 
 
 def _status_in(message: str) -> Any:
@@ -163,7 +163,7 @@ def _of_new(document: Document) -> Mapping[str, Any]:
     return {"before": {}, "after": without_secrets(document.value)}
 
 
-def diffs_of(answers: Iterable[Answer], namespace: str) -> list[dict[str, Any]]:
+def diffs_of(answers: Iterable[ObjectResult], namespace: str) -> list[dict[str, Any]]:
     """Ansible's diffs of what changed, one for each object."""
     found = []
     for answer in answers:

@@ -13,7 +13,7 @@ from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifests import Document
 from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
 from ...module_utils._kube.api.objects import mapping, text
-from .answers import Answer, CallFailedError, Refusal, answers_of
+from .answers import ApiError, CallFailedError, ObjectResult, answers_of
 from .needs import name_of, needed_of
 from .reading import PASSED_THROUGH, Request
 from .steps import DEFINITIONS, Step, steps_of
@@ -41,10 +41,10 @@ classes, limits, quotas and definitions from caches; the one that is asked may k
 took them."""
 
 
-class Outcome(NamedTuple):
+class ApplyResult(NamedTuple):
     """What became of every object that was tried, in order, and the objects that were not begun."""
 
-    answers: list[Answer]
+    answers: list[ObjectResult]
     left: list[Document]
 
     @property
@@ -52,7 +52,7 @@ class Outcome(NamedTuple):
         return any(answer.changed for answer in self.answers)
 
 
-def dry_run(request: Request, execute: Execute) -> Outcome:
+def dry_run(request: Request, execute: Execute) -> ApplyResult:
     """Every object as the API server would take it now; nothing is stored.
 
     What needs a namespace of the same input is tried in another one, where only what is wrong with the object itself
@@ -61,22 +61,22 @@ def dry_run(request: Request, execute: Execute) -> Outcome:
     documents = [document for step in _steps(request) for document in step.documents]
     answers = _call(request, documents, execute, check=True)
     if request.state == ABSENT:
-        return Outcome([_gone_already(answer) for answer in answers], [])
+        return ApplyResult([_gone_already(answer) for answer in answers], [])
     homeless = [index for index, answer in enumerate(answers) if _waits_for_namespace(answer.refusal, documents)]
     again = [_moved(documents[index]) for index in homeless]
     for index, answer in zip(homeless, _call(request, again, execute, check=True), strict=True):
         answers[index] = _in_stand_in(answer, documents[index])
     new = [answer.document for answer in answers if answer.changed or answer.refusal]
     told = [_with_needs(answer, new, request) for answer in answers]
-    return Outcome([answer.as_new(answer.document) if answer.needs else answer for answer in told], [])
+    return ApplyResult([answer.as_new(answer.document) if answer.needs else answer for answer in told], [])
 
 
-def apply(request: Request, execute: Execute, pause: Pause = time.sleep) -> Outcome:
+def apply(request: Request, execute: Execute, pause: Pause = time.sleep) -> ApplyResult:
     """Step after step for good. A step is finished whatever happens in it; after a refusal no other is begun.
 
     What is refused for the sake of an object that was applied before is asked for again, `TIMES` at most.
     """
-    done = Outcome([], [])
+    done = ApplyResult([], [])
     for step in _steps(request):
         if any(answer.refusal for answer in done.answers):
             done.left.extend(step.documents)
@@ -90,18 +90,18 @@ def apply(request: Request, execute: Execute, pause: Pause = time.sleep) -> Outc
     return done
 
 
-def _tried(request: Request, step: Step, execute: Execute) -> list[Answer]:
+def _tried(request: Request, step: Step, execute: Execute) -> list[ObjectResult]:
     """A step's answers; when the call itself fails, what became of its objects is not known, and each says so."""
     try:
         return _call(request, step.documents, execute, defines=step.name == DEFINITIONS)
     except CallFailedError as error:
-        refusal = Refusal(f"the call ended without an answer, the object may or may not be there: {error}")
-        return [Answer(document, False, "", {}, None, (), refusal) for document in step.documents]
+        refusal = ApiError(f"the call ended without an answer, the object may or may not be there: {error}")
+        return [ObjectResult(document, False, "", {}, None, (), refusal) for document in step.documents]
 
 
 def _asked_again(
-    request: Request, answers: Sequence[Answer], new: Sequence[Document], execute: Execute, pause: Pause
-) -> list[Answer]:
+    request: Request, answers: Sequence[ObjectResult], new: Sequence[Document], execute: Execute, pause: Pause
+) -> list[ObjectResult]:
     """The answers once the API server knows what it was given before, or refuses for the last time."""
     found = [_with_needs(answer, new, request) for answer in answers]
     for dummy in range(TIMES - 1):
@@ -116,21 +116,21 @@ def _asked_again(
     return [_refused_for_good(answer) for answer in found]
 
 
-def _with_needs(answer: Answer, new: Sequence[Document], request: Request) -> Answer:
+def _with_needs(answer: ObjectResult, new: Sequence[Document], request: Request) -> ObjectResult:
     if answer.refusal is None:
         return answer
     needs = needed_of(answer.refusal, answer.document.value, new, request.manifests.namespace)
     return answer._replace(needs=needs)
 
 
-def _refused_for_good(answer: Answer) -> Answer:
+def _refused_for_good(answer: ObjectResult) -> ObjectResult:
     if answer.refusal is None or not answer.needs:
         return answer
     told = ASKED_AGAIN.format(sentence=answer.refusal.message, times=TIMES, needed=answer.needs)
     return answer._replace(refusal=answer.refusal._replace(message=told), needs="")
 
 
-def findings_of(outcome: Outcome, request: Request) -> Iterator[Finding]:
+def findings_of(outcome: ApplyResult, request: Request) -> Iterator[Finding]:
     """What the API server has against the objects, what it could not be asked, and what it learned late."""
     for answer in outcome.answers:
         subject = answer.subject(request.manifests.namespace)
@@ -151,7 +151,7 @@ def _steps(request: Request) -> list[Step]:
 
 def _call(
     request: Request, documents: Sequence[Document], execute: Execute, *, check: bool = False, defines: bool = False
-) -> list[Answer]:
+) -> list[ObjectResult]:
     if not documents:
         return []
     params = request.params
@@ -180,13 +180,13 @@ def _call(
     return answers
 
 
-def _gone_already(answer: Answer) -> Answer:
+def _gone_already(answer: ObjectResult) -> ObjectResult:
     """A kind that is not served has no objects left to remove."""
     gone = answer.refusal is not None and answer.refusal.message.startswith("no matches for kind")
     return answer._replace(refusal=None) if gone else answer
 
 
-def _waits_for_namespace(refusal: Refusal | None, documents: Iterable[Document]) -> bool:
+def _waits_for_namespace(refusal: ApiError | None, documents: Iterable[Document]) -> bool:
     if refusal is None or refusal.code != 404 or refusal.details.get("kind") != "namespaces":
         return False
     return any(_is(document, ("Namespace",), text(refusal.details.get("name"))) for document in documents)
@@ -197,7 +197,7 @@ def _moved(document: Document) -> Document:
     return document._replace(value={**document.value, "metadata": metadata})
 
 
-def _in_stand_in(answer: Answer, document: Document) -> Answer:
+def _in_stand_in(answer: ObjectResult, document: Document) -> ObjectResult:
     """The answer of another namespace: what is refused for its sake, or for that of an object there, says nothing."""
     refusal = answer.refusal
     if refusal is not None and refusal.code in INVALID and not refusal.of_change:

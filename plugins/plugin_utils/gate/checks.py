@@ -14,10 +14,10 @@ from typing import Any, NamedTuple
 from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifests import Document
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject, worst_first
-from ...module_utils._kube.lint.context import View
+from ...module_utils._kube.lint.context import CheckContext
 from ...module_utils._kube.lint.engine import judge as judge_relations
 from ...module_utils._kube.resources.qos import CLASSES
-from ...module_utils._kube.validation.schema.check import Shapes
+from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..policy import CaseResult, Policy, counted, run_cases
 from ..policy import judge as judge_policy
 from . import findings as verdicts
@@ -28,7 +28,7 @@ from .target import ABSENT, GATED, NEEDS_CLUSTER
 Entry = Mapping[str, Any]
 
 
-class Judgement(NamedTuple):
+class GateResult(NamedTuple):
     """The gate's whole result, and its findings as values."""
 
     result: dict[str, Any]
@@ -39,15 +39,15 @@ class Judgement(NamedTuple):
         """Whether an error stands against the input."""
         return bool(self.result["summary"]["errors"])
 
-    def with_findings(self, more: Iterable[Finding]) -> Judgement:
+    def with_findings(self, more: Iterable[Finding]) -> GateResult:
         """The same judgement with what was found later, counted anew."""
         findings = worst_first(chain(self.findings, more))
         summary = {**self.result["summary"], **counted(findings)}
         told = {"findings": [each.as_dict() for each in findings], "summary": summary}
-        return Judgement({**self.result, **told}, findings)
+        return GateResult({**self.result, **told}, findings)
 
 
-def judge(request: Request, today: date) -> Judgement:
+def judge(request: Request, today: date) -> GateResult:
     """What every judge says of the input."""
     policy = request.policy
     told, documents = _judged(request, policy)
@@ -66,12 +66,12 @@ def judge(request: Request, today: date) -> Judgement:
                 "unexpected": sum(not case.passed for case in cases),
             }
     result = {**told, "findings": [], "summary": summary, "applied": None, "hanging": []}
-    return Judgement(result, ()).with_findings(findings)
+    return GateResult(result, ()).with_findings(findings)
 
 
 def _judged(request: Request, policy: Policy) -> tuple[dict[str, Any], Sequence[Document]]:
     """Everything but the policy."""
-    shapes = Shapes()
+    shapes = SchemaCache()
     told = told_by_engine(request, policy.losses, shapes)
     told["findings"] = [*_of_engine(told), *_of_relations(request, told, shapes)]
     return told, request.manifests.documents.documents
@@ -83,11 +83,11 @@ def _of_engine(told: Entry) -> Iterator[Finding]:
     yield from verdicts.of_schedule(told["results"])
 
 
-def _of_relations(request: Request, told: Entry, shapes: Shapes) -> Iterable[Finding]:
+def _of_relations(request: Request, told: Entry, shapes: SchemaCache) -> Iterable[Finding]:
     if request.state == ABSENT:
         return ()
     manifests = request.manifests
-    view = View(
+    view = CheckContext(
         documents=manifests.documents.documents,
         snapshot=request.cluster.snapshot if request.cluster else None,
         gates=manifests.gates,

@@ -12,9 +12,9 @@ from ...module_utils._input.manifests import Document, Documents
 from ...module_utils._input.snapshot import read_snapshot
 from ...module_utils._kube.api.findings import Subject
 from ...module_utils._kube.api.objects import mapping, mappings, text
-from ...module_utils._kube.results.schedule import Question, told_schedule
+from ...module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from .own_pods import owners_of
-from .progress import Progress, progress_of
+from .progress import RolloutStatus, progress_of
 from .reading import Request
 
 Object = Mapping[str, Any]
@@ -56,11 +56,11 @@ class PodState(NamedTuple):
         }
 
 
-class Diagnosis(NamedTuple):
+class RolloutFailure(NamedTuple):
     """A workload that hangs, with everything that tells why."""
 
     subject: Subject
-    progress: Progress
+    progress: RolloutStatus
     conditions: tuple[str, ...]
     events: tuple[str, ...]
     pods: tuple[PodState, ...]
@@ -88,15 +88,15 @@ class Diagnosis(NamedTuple):
 
 
 def diagnose(
-    subject: Subject, progress: Progress, value: Object, listed: Callable[[str, str, str], list[dict[str, Any]]]
-) -> Diagnosis:
+    subject: Subject, progress: RolloutStatus, value: Object, listed: Callable[[str, str, str], list[dict[str, Any]]]
+) -> RolloutFailure:
     """What the cluster itself says of a workload that hangs."""
     own = (subject.kind, subject.namespace, subject.name)
     all_pods = listed("v1", "Pod", subject.namespace)
     pods = [pod for pod in all_pods if _is_of(pod, own) and not progress_of({**pod, "kind": "Pod"}).done]
     names = {subject.name, *(text(pod["metadata"]["name"]) for pod in pods)}
     events = _events(listed("v1", "Event", subject.namespace), names, subject)
-    return Diagnosis(
+    return RolloutFailure(
         subject=subject,
         progress=progress,
         conditions=tuple(_conditions(value)),
@@ -105,7 +105,7 @@ def diagnose(
     )
 
 
-def question_of(request: Request, hanging: Sequence[Diagnosis]) -> list[Diagnosis]:
+def question_of(request: Request, hanging: Sequence[RolloutFailure]) -> list[RolloutFailure]:
     """The same with our own explanation of each pod that has no node, in the cluster as it is now."""
     pending = [pod.value for each in hanging for pod in each.pods if not pod.node]
     if not pending:
@@ -114,7 +114,7 @@ def question_of(request: Request, hanging: Sequence[Diagnosis]) -> list[Diagnosi
     params = {**request.params, "snapshot": [], "cluster_objects": [], "live": True}
     now = read_snapshot(params)
     documents = [Document({**pod, "apiVersion": "v1", "kind": "Pod"}, "the cluster", 1, None) for pod in pending]
-    question = Question(
+    question = ScheduleRequest(
         manifests=Documents(documents, [], {}),
         snapshot=now.snapshot,
         gates=manifests.gates,
@@ -122,7 +122,7 @@ def question_of(request: Request, hanging: Sequence[Diagnosis]) -> list[Diagnosi
         namespace=manifests.namespace,
         profiles=now.profiles,
     )
-    told = {(entry["namespace"], entry["name"]): entry for entry in told_schedule(question)["results"]}
+    told = {(entry["namespace"], entry["name"]): entry for entry in schedule_report(question)["results"]}
     return [each._replace(pods=tuple(_explained(pod, told) for pod in each.pods)) for each in hanging]
 
 

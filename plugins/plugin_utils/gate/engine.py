@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._input.manifest_options import Input
+from ...module_utils._input.manifest_options import ManifestInput
 from ...module_utils._input.manifests import Document, Documents
 from ...module_utils._input.schedule_options import asked
 from ...module_utils._kube.api.objects import HOSTNAME, mapping, text
@@ -17,10 +17,10 @@ from ...module_utils._kube.api.workloads import is_workload
 from ...module_utils._kube.lint.catalog import PATCH
 from ...module_utils._kube.resources.limit_ranges import is_limit_range
 from ...module_utils._kube.results.qos import told_documents
-from ...module_utils._kube.results.schedule import is_around_pods, told_schedule
+from ...module_utils._kube.results.schedule import is_around_pods, schedule_report
 from ...module_utils._kube.results.validity import Report
 from ...module_utils._kube.validation.objects.any_object import is_checked
-from ...module_utils._kube.validation.schema.check import Shapes
+from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..reports.eviction_order import eviction
 from .priorities import with_priorities
 from .reading import Request
@@ -57,7 +57,7 @@ WHOLE_GROUPS: Mapping[str, frozenset[str]] = {
 SCHEDULE = ("results", "survival", "rollouts")
 
 
-def told_by_engine(request: Request, losses: Iterable[int], shapes: Shapes) -> dict[str, Any]:
+def told_by_engine(request: Request, losses: Iterable[int], shapes: SchemaCache) -> dict[str, Any]:
     """Every list of the contract that the engine fills; `losses` are numbers of nodes whose loss is looked at as well.
 
     Of objects that are to be removed only whether they can be read counts.
@@ -83,7 +83,7 @@ def told_by_engine(request: Request, losses: Iterable[int], shapes: Shapes) -> d
     }
 
 
-def is_judged(document: Document, manifests: Input) -> bool:
+def is_judged(document: Document, manifests: ManifestInput) -> bool:
     """Whether the API server's rules for the object are known, be it that there is no such kind."""
     value = document.value
     if is_workload(value, manifests.template_paths) or value.get("kind") == "Node":
@@ -92,7 +92,7 @@ def is_judged(document: Document, manifests: Input) -> bool:
     return version in WHOLE_GROUPS and kind not in WHOLE_GROUPS[version] and not kind.endswith("List")
 
 
-def _objects(request: Request, shapes: Shapes) -> Iterator[tuple[Document, dict[str, Any]]]:
+def _objects(request: Request, shapes: SchemaCache) -> Iterator[tuple[Document, dict[str, Any]]]:
     """Every object of a judged kind, and those of other kinds that are refused whatever their kind."""
     manifests = request.manifests
     report = Report(manifests.gates, manifests.template_paths, manifests.namespace, shapes)
@@ -113,7 +113,7 @@ def _without(request: Request, refused: Container[int]) -> Request:
     return request._replace(manifests=manifests._replace(documents=manifests.documents._replace(documents=kept)))
 
 
-def _classes(request: Request, shapes: Shapes) -> dict[str, Any]:
+def _classes(request: Request, shapes: SchemaCache) -> dict[str, Any]:
     """The classes, with the LimitRanges of the cluster, which change them as well."""
     documents, manifests = request.manifests.documents, request.manifests
     found = request.cluster.snapshot.of("LimitRange") if request.cluster else ()
@@ -128,14 +128,14 @@ def _schedule(request: Request, losses: Iterable[int]) -> dict[str, Any]:
         return {}
     cluster = request.cluster._replace(snapshot=request.cluster.snapshot.copy())
     question = asked(request.params, request.manifests, cluster)
-    told = told_schedule(question)
+    told = schedule_report(question)
     survival = list(told["survival"])
     nodes = len(request.cluster.snapshot.of("Node"))
     done = question.survive if question.survive_key == HOSTNAME else None
     for count in sorted(set(losses) - {done}):
         if count < nodes:
             more = question._replace(survive=count, survive_key=HOSTNAME, rollout=False, scores=False)
-            survival += told_schedule(more)["survival"]
+            survival += schedule_report(more)["survival"]
     return {"results": told["results"], "survival": survival, "rollouts": told["rollouts"]}
 
 

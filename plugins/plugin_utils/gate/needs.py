@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from ...module_utils._input.manifests import Document
 from ...module_utils._kube.api.objects import mapping, text
 from ...module_utils._kube.api.scopes import CLUSTER_WIDE
-from .answers import Refusal
+from .answers import ApiError
 
 FORBIDDEN, NOT_FOUND = 403, 404
 
@@ -41,7 +41,7 @@ REASONS = (
 )
 
 
-def needed_of(refusal: Refusal, value: Mapping[str, Any], others: Iterable[Document], namespace: str) -> str:
+def needed_of(refusal: ApiError, value: Mapping[str, Any], others: Iterable[Document], namespace: str) -> str:
     """Which of the other objects, new or changed, would be needed first; empty where none can be the reason.
 
     `namespace` is that of objects that name none.

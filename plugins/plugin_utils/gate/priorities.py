@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ...module_utils._input.manifest_options import Input
+from ...module_utils._input.manifest_options import ManifestInput
 from ...module_utils._input.snapshot import ClusterInput
-from ...module_utils._kube.api.objects import integer, text, whole
+from ...module_utils._kube.api.objects import int_or_default, integer, text
 from ...module_utils._kube.api.workloads import pods_of
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ...module_utils._kube.scheduling.results.admission import Admission
@@ -19,7 +19,7 @@ CLASS = "PriorityClass"
 
 
 def with_priorities(
-    pods: Iterable[Mapping[str, Any]], manifests: Input, cluster: ClusterInput | None
+    pods: Iterable[Mapping[str, Any]], manifests: ManifestInput, cluster: ClusterInput | None
 ) -> list[dict[str, Any]]:
     """The entries of `pods[]` with the `priority` that admission gives; 0 where the class is not known."""
     documents = manifests.documents.documents
@@ -32,7 +32,7 @@ def with_priorities(
             stated = _stated(ref.spec)
             key = tuple(stated.items())
             if key not in known:
-                known[key] = whole(admission.admit(stated, ref.namespace)[0].get("priority"))
+                known[key] = int_or_default(admission.admit(stated, ref.namespace)[0].get("priority"))
             found[_place(document.source, ref.path)] = known[key]
     return [{**pod, "priority": found.get(_place(pod["source"], pod["template"]), 0)} for pod in pods]
 
@@ -41,7 +41,7 @@ def _stated(spec: Mapping[str, Any]) -> dict[str, Any]:
     """What a pod says of its priority; a value of a wrong type says nothing, and validation refuses it."""
     name, priority = spec.get("priorityClassName"), spec.get("priority")
     stated: dict[str, Any] = {"priorityClassName": name} if isinstance(name, str) else {}
-    return stated if integer(priority) is None else {**stated, "priority": whole(priority)}
+    return stated if integer(priority) is None else {**stated, "priority": int_or_default(priority)}
 
 
 def _place(source: Mapping[str, Any], template: str) -> tuple[Any, ...]:

@@ -11,13 +11,13 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ...module_utils._input.manifest_options import ARGUMENT_SPEC, Input, byte_option, read_input
+from ...module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestInput, byte_option, read_input
 from ...module_utils._input.manifests import Documents
 from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC
 from ...module_utils._input.snapshot import ClusterInput
-from ...module_utils._kube.api.errors import InputError, Mistakes, Problem
+from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.versions import newest_gates
-from ...module_utils._kube.kubelet.cgroups import Node
+from ...module_utils._kube.kubelet.cgroups import NodeMemory
 from ..option_values import value_mistakes
 from ..policy import Policy
 from ..policy import read as read_policy
@@ -53,16 +53,16 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 }
 
 MEMORIES = ("node_memory", "node_swap")
-NOTHING = Input(Documents([], [], {}), newest_gates(), {}, "")
+NOTHING = ManifestInput(Documents([], [], {}), newest_gates(), {}, "")
 
 
 class Request(NamedTuple):
     """What is to be judged, the cluster that it is for (None: none was given), and what it is judged by."""
 
     params: Mapping[str, Any]
-    manifests: Input
+    manifests: ManifestInput
     cluster: ClusterInput | None
-    node: Node
+    node: NodeMemory
     policy: Policy
     reports: tuple[WantedReport, ...] = ()
 
@@ -85,14 +85,14 @@ def read_request(params: Mapping[str, Any], known: Iterable[Problem] = ()) -> Re
     The mistakes of all options, with those that are `known`, raise one `InputError` before a cluster is asked. The
     rules are those of the release that the cluster tells, unless the options name one.
     """
-    mistakes = Mistakes()
+    mistakes = ProblemCollector()
     mistakes.problems += known
-    node = Node(*[mistakes.of(partial(byte_option, params, name), None) for name in MEMORIES])
+    node = NodeMemory(*[mistakes.of(partial(byte_option, params, name), None) for name in MEMORIES])
     policy = mistakes.of(lambda: _policy(params), Policy())
     target = mistakes.of(lambda: read_target(params), None)
     manifests = mistakes.of(lambda: _manifests(offline(params, target)), NOTHING)
     reports = wanted_reports(params["report"], _read(params, manifests.documents), mistakes)
-    mistakes.tell()
+    mistakes.raise_if_any()
     cluster = None
     if target is not None:
         cluster, manifests = asked(params, target, manifests)
@@ -106,7 +106,7 @@ def _policy(params: Mapping[str, Any]) -> Policy:
     return policy
 
 
-def _manifests(params: Mapping[str, Any]) -> Input:
+def _manifests(params: Mapping[str, Any]) -> ManifestInput:
     """An input without any object is a mistake on the way to the gate; only cases of a policy need none."""
     manifests = read_input(params, lambda document: True)
     documents = manifests.documents

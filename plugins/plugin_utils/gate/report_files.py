@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.api.errors import InputError, Mistakes, Problem
+from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ..reports import FORMATS, render
 
 FORMAT_OF_SUFFIX = {".html": "html", ".json": "json", ".sarif": "sarif", ".txt": "text", ".xml": "junit"}
@@ -27,7 +27,7 @@ class WantedReport(NamedTuple):
     place: str
 
 
-def wanted_reports(entries: Sequence[Any], read: Iterable[str], mistakes: Mistakes) -> tuple[WantedReport, ...]:
+def wanted_reports(entries: Sequence[Any], read: Iterable[str], mistakes: ProblemCollector) -> tuple[WantedReport, ...]:
     """Formats and paths; an entry that is only a path has the format of its suffix. Nothing is made yet.
 
     A report never takes the place of what the gate reads, nor of another report.
@@ -63,10 +63,10 @@ def _wanted(place: str, entry: Any) -> WantedReport | Problem:
 
 def prepare(reports: Iterable[WantedReport]) -> None:
     """Makes the folders of the reports; those that cannot be made raise one `InputError`."""
-    mistakes = Mistakes()
+    mistakes = ProblemCollector()
     for report in reports:
         mistakes.of(partial(_make_folder, report), None)
-    mistakes.tell()
+    mistakes.raise_if_any()
 
 
 def _make_folder(report: WantedReport) -> None:

@@ -13,10 +13,10 @@ from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ..reports import located, render, tally, told_cases
 from .answers import diffs_of
+from .applying import ApplyResult as Changes
 from .applying import Execute, apply, dry_run, findings_of
-from .applying import Outcome as Changes
-from .checks import Judgement, judge
-from .diagnosis import Diagnosis
+from .checks import GateResult, judge
+from .diagnosis import RolloutFailure
 from .reading import Request, read_request
 from .report_files import prepare, write
 from .target import GATED
@@ -34,12 +34,12 @@ class Outcome(NamedTuple):
     text: str
 
 
-class Course(NamedTuple):
+class GateRun(NamedTuple):
     """How far it came: the judgement, what was or would be changed, and what hangs after that."""
 
-    judgement: Judgement
+    judgement: GateResult
     changes: Changes | None = None
-    hanging: Sequence[Diagnosis] = ()
+    hanging: Sequence[RolloutFailure] = ()
 
 
 def run_gate(
@@ -58,13 +58,13 @@ def run_gate(
     prepare(request.reports)
     judged = judge(request, date.today())
     if request.state == GATED or judged.stands:
-        return _outcome(request, Course(judged), check, screen)
+        return _outcome(request, GateRun(judged), check, screen)
     asked = dry_run(request, execute)
     judgement = judged.with_findings(findings_of(asked, request))
     if judgement.stands:
-        return _outcome(request, Course(judgement), check, screen)
+        return _outcome(request, GateRun(judgement), check, screen)
     if check:
-        return _outcome(request, Course(judgement, asked), check, screen)
+        return _outcome(request, GateRun(judgement, asked), check, screen)
     done = apply(request, execute) if asked.changed else asked
     try:
         hanging = watch(request, done)
@@ -72,10 +72,10 @@ def run_gate(
     except InputError as error:
         hanging, found = [], [Finding("rollout-unknown", ERROR, NOWHERE, UNWATCHED.format(error=error))]
     judgement = judged.with_findings([*findings_of(done, request), *found])
-    return _outcome(request, Course(judgement, done, hanging), check, screen)
+    return _outcome(request, GateRun(judgement, done, hanging), check, screen)
 
 
-def _outcome(request: Request, course: Course, check: bool, screen: Mapping[str, Any]) -> Outcome:
+def _outcome(request: Request, course: GateRun, check: bool, screen: Mapping[str, Any]) -> Outcome:
     namespace = request.manifests.namespace
     judgement, changes, hanging = course
     told = {"state": request.state, "hanging": [each.as_dict() for each in hanging]}

@@ -10,9 +10,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils._clients.kube_api import is_asked
-from ...module_utils._input.manifest_options import Input
+from ...module_utils._input.manifest_options import ManifestInput
 from ...module_utils._input.snapshot import ClusterInput, Given, read_given, with_live
-from ...module_utils._kube.api.errors import InputError, Mistakes, Problem
+from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, gates_of
 from .own_pods import without_own_pods
 
@@ -35,10 +35,10 @@ def read_target(params: Mapping[str, Any]) -> Given | None:
         return None
     given = params["snapshot"] or params["cluster_objects"]
     live = params["live"] or (params["live"] is None and (is_asked(params) or params["state"] == PRESENT))
-    mistakes = Mistakes()
+    mistakes = ProblemCollector()
     mistakes.problems += _of_options(params, bool(given or live))
     found = mistakes.of(lambda: read_given(params if given else {**params, "live": live}), None)
-    mistakes.tell()
+    mistakes.raise_if_any()
     return found if given or live else None
 
 
@@ -63,7 +63,7 @@ def offline(params: Mapping[str, Any], target: Given | None) -> dict[str, Any]:
     return {**params, "feature_gates": _hopeless(params["feature_gates"])}
 
 
-def asked(params: Mapping[str, Any], target: Given, manifests: Input) -> tuple[ClusterInput, Input]:
+def asked(params: Mapping[str, Any], target: Given, manifests: ManifestInput) -> tuple[ClusterInput, ManifestInput]:
     """The cluster as it is, without the pods that the input's own workloads run there, and the input by its release."""
     cluster = with_live(target, params)
     if target.live and not params["kubernetes_version"]:

@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 from ...module_utils._clients.kube_api import cluster, objects_of
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.api.objects import mapping, text
-from .applying import Outcome
-from .diagnosis import Diagnosis, diagnose, question_of
-from .progress import WATCHED, Progress, progress_of
+from .applying import ApplyResult
+from .diagnosis import RolloutFailure, diagnose, question_of
+from .progress import WATCHED, RolloutStatus, progress_of
 from .reading import Request
 from .target import PRESENT
 
@@ -33,7 +33,7 @@ class Watched(NamedTuple):
         return self.subject.api_version, self.subject.kind, self.subject.namespace
 
 
-def watch(request: Request, changes: Outcome) -> list[Diagnosis]:
+def watch(request: Request, changes: ApplyResult) -> list[RolloutFailure]:
     """The workloads that have not come to their end within `wait_timeout`, each with why; none without `wait`."""
     workloads = list(_workloads(request, changes))
     params = request.params
@@ -49,7 +49,7 @@ def watch(request: Request, changes: Outcome) -> list[Diagnosis]:
     return question_of(request, found) if found else []
 
 
-def findings_of_hanging(hanging: Iterable[Diagnosis], seconds: int) -> Iterator[Finding]:
+def findings_of_hanging(hanging: Iterable[RolloutFailure], seconds: int) -> Iterator[Finding]:
     """One error for each workload that hangs."""
     for each in hanging:
         after = "" if each.progress.failed else f" after {seconds} s"
@@ -57,7 +57,7 @@ def findings_of_hanging(hanging: Iterable[Diagnosis], seconds: int) -> Iterator[
         yield Finding("rollout-hangs", ERROR, each.subject, f"{each.progress.text}{after}{reasons}", each.fix())
 
 
-def _workloads(request: Request, changes: Outcome) -> Iterator[Watched]:
+def _workloads(request: Request, changes: ApplyResult) -> Iterator[Watched]:
     """What was applied and has a rollout, by the name that the API server gave it."""
     for answer in changes.answers:
         subject = answer.subject(request.manifests.namespace)
@@ -68,7 +68,7 @@ def _workloads(request: Request, changes: Outcome) -> Iterator[Watched]:
 
 def _wait(
     workloads: Sequence[Watched], listed: List, timeout: float, pause: float
-) -> list[tuple[Subject, Progress, Object]]:
+) -> list[tuple[Subject, RolloutStatus, Object]]:
     """What is left when all others are ready, or the time is over; what has failed is not waited for."""
     until = time.monotonic() + timeout
     while True:
@@ -79,12 +79,12 @@ def _wait(
         time.sleep(min(pause, max(0.0, until - time.monotonic())))
 
 
-def _looked_at(workloads: Sequence[Watched], listed: List) -> Iterator[tuple[Subject, Progress, Object]]:
+def _looked_at(workloads: Sequence[Watched], listed: List) -> Iterator[tuple[Subject, RolloutStatus, Object]]:
     """Each workload as it is now; one list for all of a kind in a namespace."""
     lists: dict[tuple[str, str, str], dict[str, Object]] = {}
     for workload in workloads:
         if workload.place not in lists:
             lists[workload.place] = {text(value["metadata"]["name"]): value for value in listed(*workload.place)}
         value = lists[workload.place].get(workload.subject.name)
-        progress = progress_of(value) if value else Progress(False, "it has been removed meanwhile", True)
+        progress = progress_of(value) if value else RolloutStatus(False, "it has been removed meanwhile", True)
         yield workload.subject, progress, value or {}

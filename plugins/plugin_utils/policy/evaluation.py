@@ -17,7 +17,7 @@ from ...module_utils._kube.api.findings import NOTE, SEVERITIES, Finding, Subjec
 from ...module_utils._kube.api.scopes import CLUSTER_WIDE
 from ...module_utils._kube.api.workloads import PodTemplateRef, TemplatePaths, pods_of
 from .model import Policy, Rule
-from .requirements.requirement import Losses, Stuck, Workload
+from .requirements.requirement import Losses, Stuck, WorkloadReport
 from .rules import UNBENDING
 from .waivers import Waivers
 
@@ -97,7 +97,7 @@ class _View:
             self._results.setdefault((_place(entry), entry["template"]), []).append(entry)
         self._survival = _losses(result.get("survival", ()))
 
-    def workload(self, ref: PodTemplateRef, subject: Subject) -> Workload:
+    def workload(self, ref: PodTemplateRef, subject: Subject) -> WorkloadReport:
         """A pod template with all of it."""
         place = (ref.kind, ref.namespace, ref.name, subject.file, subject.document, subject.line)
         pod = self._pods.get((place, ref.path))
@@ -110,7 +110,7 @@ class _View:
             "replicas": ref.replicas,
         }
         labels = ref.metadata.get("labels")
-        return Workload(
+        return WorkloadReport(
             value=value,
             key=(ref.kind, ref.namespace, ref.name),
             spec=ref.spec,
@@ -139,7 +139,7 @@ def _losses(survival: Iterable[Entry]) -> dict[int, Losses]:
     return {count: Losses(total, stuck.get(count, {})) for count, total in totals.items()}
 
 
-def _of_workload(rules: Sequence[Rule], workload: Workload, subject: Subject) -> Iterator[Opinion]:
+def _of_workload(rules: Sequence[Rule], workload: WorkloadReport, subject: Subject) -> Iterator[Opinion]:
     for rule in rules:
         try:
             holds = rule.match is None or rule.match.search(workload.value)

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ..findings import ACCEPTABLE, ERROR, VAULTED, WARNING, Finding
+from ..findings import ACCEPTABLE, ERROR, VAULTED, WARNING, PreflightFinding
 from ..inventory import Inventory
-from ..site import Site, parse
+from ..site import Topology, parse
 from . import (
     addressing,
     cluster,
@@ -29,9 +29,9 @@ from . import (
     spelling,
     vip,
 )
-from .context import Found, View
+from .context import Findings, PreflightContext
 
-OF_INVENTORY: tuple[Callable[[View], Found], ...] = (
+OF_INVENTORY: tuple[Callable[[PreflightContext], Findings], ...] = (
     membership.control_plane,
     membership.empty_groups,
     membership.etcd_size,
@@ -60,7 +60,7 @@ OF_INVENTORY: tuple[Callable[[View], Found], ...] = (
 )
 """Checks that need nothing but the inventory, and what the controller keeps for it."""
 
-OF_HOSTS: tuple[Callable[[View], Found], ...] = (
+OF_HOSTS: tuple[Callable[[PreflightContext], Findings], ...] = (
     reach.unreachable,
     reach.unaskable,
     placement.addresses_on_host,
@@ -95,21 +95,21 @@ LISTEN_AGAIN_SECONDS = 1.2
 """How long it listens when it is one: longer than an advertisement's interval, a second by default (RFC 9568, 6.1)."""
 
 
-def judge_inventory(inventory: Inventory) -> tuple[Site, list[Finding]]:
+def judge_inventory(inventory: Inventory) -> tuple[Topology, list[PreflightFinding]]:
     """The site, and everything that is wrong with the inventory by itself."""
     site, findings = parse(inventory)
-    return site, _told(site, findings + _run(OF_INVENTORY, View(site, {})))
+    return site, _told(site, findings + _run(OF_INVENTORY, PreflightContext(site, {})))
 
 
-def judge(inventory: Inventory, probes: Mapping[str, Mapping[str, Any]]) -> list[Finding]:
+def judge(inventory: Inventory, probes: Mapping[str, Mapping[str, Any]]) -> list[PreflightFinding]:
     """Everything that is wrong, errors first; `probes` holds the result of each host that was asked."""
     site, findings = judge_inventory(inventory)
-    findings = findings + _told(site, _run(OF_HOSTS, View(site, probes)))
+    findings = findings + _told(site, _run(OF_HOSTS, PreflightContext(site, probes)))
     return sorted(findings, key=lambda finding: finding.severity != ERROR)
 
 
 def questions(inventory: Inventory) -> dict[str, dict[str, Any]]:
-    """What each host is asked by M(quorum.kube.host_probe): whether it reaches the ports of others that it will need.
+    """What each host is asked by M(quorum.kube.host_info): whether it reaches the ports of others that it will need.
 
     Balancers also listen to the wire of the virtual address; for less time where they run as its router already, unless
     the inventory says how long.
@@ -136,7 +136,7 @@ def questions(inventory: Inventory) -> dict[str, dict[str, Any]]:
     }
 
 
-def _listening(site: Site) -> dict[str, Any]:
+def _listening(site: Topology) -> dict[str, Any]:
     seconds = site.settings["kube_preflight_listen_seconds"]
     if seconds is not None or site.settings["kube_ha_address"] is None:
         return {"vrrp_seconds": LISTEN_SECONDS if seconds is None else seconds}
@@ -144,16 +144,16 @@ def _listening(site: Site) -> dict[str, Any]:
     return {"vrrp_seconds": LISTEN_SECONDS, "vrrp_own": own}
 
 
-def _run(checks: tuple[Callable[[View], Found], ...], view: View) -> list[Finding]:
+def _run(checks: tuple[Callable[[PreflightContext], Findings], ...], view: PreflightContext) -> list[PreflightFinding]:
     return [finding for check in checks for finding in check(view)]
 
 
-def _told(site: Site, findings: list[Finding]) -> list[Finding]:
+def _told(site: Topology, findings: list[PreflightFinding]) -> list[PreflightFinding]:
     """The same findings without secrets, and without what the site accepts.
 
     An error of a check that is accepted is a warning then, and a warning of it is left out.
     """
-    accept = set(site.settings["kube_preflight_accept"] or ()) & set(ACCEPTABLE)
+    accept = set(site.settings["kube_preflight_ignore"] or ()) & set(ACCEPTABLE)
     vaulted = site.inventory.vaulted()
     return [
         finding._replace(

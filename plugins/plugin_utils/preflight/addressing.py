@@ -5,18 +5,18 @@
 
 from __future__ import annotations
 
-from ..findings import INVENTORY, Finding
-from .context import Found, View
+from ..findings import INVENTORY, PreflightFinding
+from .context import Findings, PreflightContext
 
 
-def duplicate_addresses(view: View) -> Found:
+def duplicate_addresses(view: PreflightContext) -> Findings:
     """Each address belongs to one host, and each place to log in to as well."""
     owners: dict[object, str] = {}
     for member in view.site.members:
         for address in member.addresses:
             other = owners.setdefault(address, member.name)
             if other != member.name:
-                yield Finding(
+                yield PreflightFinding(
                     "duplicate-address",
                     member.name,
                     "kube_node_ip",
@@ -27,7 +27,7 @@ def duplicate_addresses(view: View) -> Found:
     yield from _duplicate_logins(view)
 
 
-def _duplicate_logins(view: View) -> Found:
+def _duplicate_logins(view: PreflightContext) -> Findings:
     logins: dict[tuple[str, int], str] = {}
     for member, host in zip(view.site.members, view.site.inventory.hosts, strict=True):
         if "ansible_host" not in host.variables or host.variables.get("ansible_connection", "ssh") not in (
@@ -38,7 +38,7 @@ def _duplicate_logins(view: View) -> Found:
             continue
         other = logins.setdefault((member.ssh_address, member.ssh_port), member.name)
         if other != member.name and "kube_node_ip" in host.variables:
-            yield Finding(
+            yield PreflightFinding(
                 "duplicate-address",
                 member.name,
                 "ansible_host",
@@ -48,14 +48,14 @@ def _duplicate_logins(view: View) -> Found:
             )
 
 
-def mixed_families(view: View) -> Found:
+def mixed_families(view: PreflightContext) -> Findings:
     """The first address of every host is of the family of the endpoint's address."""
     endpoint = view.site.settings["kube_ha_address"]
     if endpoint is None:
         return
     for member in view.site.members:
         if member.addresses and member.addresses[0].version != endpoint.version:
-            yield Finding(
+            yield PreflightFinding(
                 "address-family",
                 member.name,
                 "kube_node_ip",
@@ -65,12 +65,12 @@ def mixed_families(view: View) -> Found:
             )
 
 
-def endpoint_is_a_host(view: View) -> Found:
+def endpoint_is_a_host(view: PreflightContext) -> Findings:
     """The endpoint's address is nobody's own."""
     endpoint = view.site.settings["kube_ha_address"]
     for member in view.site.members:
         if endpoint is not None and endpoint in member.addresses:
-            yield Finding(
+            yield PreflightFinding(
                 "endpoint-address",
                 INVENTORY,
                 "kube_ha_address",

@@ -12,9 +12,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from ...module_utils._cluster.versions import parse_release
-from ..findings import INVENTORY, Finding
-from ..site import Site
-from .context import Found, View
+from ..findings import INVENTORY, PreflightFinding
+from ..site import Topology
+from .context import Findings, PreflightContext
 
 NODE_PREFIX = {4: 24, 6: 64}
 """The size of each node's share of the pods' subnet (kube-controller-manager, --node-cidr-mask-size)."""
@@ -28,20 +28,20 @@ CONTROLLERS = ("cpu", "cpuset", "memory", "pids")
 """What kubeadm asks of cgroup v2 (k8s.io/system-validators, cgroup_validator_linux.go), which freezes without one."""
 
 
-def makes_cluster(site: Site) -> bool:
+def makes_cluster(site: Topology) -> bool:
     return bool(site.settings["kube_bootstrap"] == "kubeadm")
 
 
-def programs_folder(view: View) -> Found:
+def programs_folder(view: PreflightContext) -> Findings:
     """Programs that lie ready have a folder; the roles that install them would each ask for it."""
     settings = view.site.settings
     wanted = makes_cluster(view.site) or view.site.etcd_mode == "external"
     if wanted and settings["kube_source"] == "local" and settings["kube_source_dir"] == "":
         expected = "the folder of the programs, because kube_source is local"
-        yield Finding("value", INVENTORY, "kube_source_dir", "''", expected, "set kube_source_dir")
+        yield PreflightFinding("value", INVENTORY, "kube_source_dir", "''", expected, "set kube_source_dir")
 
 
-def network_manifests(view: View) -> Found:
+def network_manifests(view: PreflightContext) -> Findings:
     """The manifests of a network lie on the controller; kubeadm's role would miss them when the cluster stands.
 
     Other playbooks do without them, and may run where they are not: only preflight reads that role's variables.
@@ -50,7 +50,7 @@ def network_manifests(view: View) -> Found:
         return
     for path in view.site.settings["kube_network_manifests"] or ():
         if not os.path.isfile(os.path.expanduser(path)):
-            yield Finding(
+            yield PreflightFinding(
                 "value",
                 INVENTORY,
                 "kube_network_manifests",
@@ -60,7 +60,7 @@ def network_manifests(view: View) -> Found:
             )
 
 
-def overlapping_subnets(view: View) -> Found:
+def overlapping_subnets(view: PreflightContext) -> Findings:
     """The addresses of pods, of services and of the hosts are three worlds: a packet belongs to one of them."""
     site = view.site
     subnets = _subnets(site)
@@ -77,11 +77,11 @@ def overlapping_subnets(view: View) -> Found:
             yield _subnet_finding(name, f"{subnet}, in which is {inside[0]}", "a subnet without any address of a host")
 
 
-def _subnets(site: Site) -> dict[str, Any]:
+def _subnets(site: Topology) -> dict[str, Any]:
     return {name: site.settings[name] for name in ("kube_pod_subnet", "kube_service_subnet")}
 
 
-def _addresses(site: Site) -> Iterator[tuple[str, Any]]:
+def _addresses(site: Topology) -> Iterator[tuple[str, Any]]:
     if site.settings["kube_ha_address"] is not None:
         yield "the endpoint", ipaddress.ip_address(str(site.settings["kube_ha_address"]))
     for member in site.members:
@@ -89,11 +89,11 @@ def _addresses(site: Site) -> Iterator[tuple[str, Any]]:
             yield member.name, ipaddress.ip_address(str(address))
 
 
-def _subnet_finding(name: str, found: str, expected: str) -> Finding:
-    return Finding("subnet", INVENTORY, name, found, expected, f"choose another {name}")
+def _subnet_finding(name: str, found: str, expected: str) -> PreflightFinding:
+    return PreflightFinding("subnet", INVENTORY, name, found, expected, f"choose another {name}")
 
 
-def unfit_subnets(view: View) -> Found:
+def unfit_subnets(view: PreflightContext) -> Findings:
     """Pods and services have the hosts' family, each node gets its share, and services are not too many."""
     site = view.site
     if not makes_cluster(site):
@@ -115,54 +115,56 @@ def unfit_subnets(view: View) -> Found:
         yield _subnet_finding("kube_service_subnet", str(services), f"a prefix of /{smallest} or longer")
 
 
-def swap(view: View) -> Found:
+def swap(view: PreflightContext) -> Findings:
     """kubelet does not start while the host swaps, unless it is told to (failSwapOn)."""
     for member, probe in view.answered():
         if _becomes_node(view, member.name) and probe.get("swap"):
-            yield Finding(
+            yield PreflightFinding(
                 "swap",
                 member.name,
                 "swap",
                 "on",
                 "off",
                 "swapoff --all and take it out of /etc/fstab, or set failSwapOn: false in "
-                "kubeadm_kubelet_configuration and kube_preflight_accept: [swap]",
+                "kubeadm_kubelet_configuration and kube_preflight_ignore: [swap]",
             )
 
 
-def cgroups(view: View) -> Found:
+def cgroups(view: PreflightContext) -> Findings:
     """kubelet of 1.35 and later refuses cgroup v1 by default (failCgroupV1)."""
     release = parse_release(str(view.site.settings["kube_version"]))
     for member, probe in view.answered():
         old = probe["cgroup"] in ("v1", "hybrid") and release is not None and release[:2] > CGROUP_V1_UNTIL
         if _becomes_node(view, member.name) and old:
-            yield Finding(
+            yield PreflightFinding(
                 "cgroup",
                 member.name,
                 "kube_version",
                 f"{release} on a host with cgroup {probe['cgroup']}",
                 "cgroup v2",
                 "boot with systemd.unified_cgroup_hierarchy=1, or set failCgroupV1: false in "
-                "kubeadm_kubelet_configuration and kube_preflight_accept: [cgroup]",
+                "kubeadm_kubelet_configuration and kube_preflight_ignore: [cgroup]",
             )
 
 
-def controllers(view: View) -> Found:
+def controllers(view: PreflightContext) -> Findings:
     """kubeadm refuses a host whose kernel gives cgroup v2 too little, unless that check is ignored."""
     for member, probe in view.answered():
         missing = [name for name in CONTROLLERS if name not in probe["cgroup_controllers"]]
-        ignored = {"SystemVerification", "all"}.intersection(view.variable(member.name, "kubeadm_ignored_errors") or [])
+        ignored = {"SystemVerification", "all"}.intersection(
+            view.variable(member.name, "kubeadm_ignore_preflight_errors") or []
+        )
         if _becomes_node(view, member.name) and probe["cgroup"] == "v2" and missing and not ignored:
-            yield Finding(
+            yield PreflightFinding(
                 "cgroup",
                 member.name,
                 "kube_bootstrap",
                 f"cgroup v2 without {', '.join(missing)}",
                 f"the controllers {', '.join(CONTROLLERS)}",
                 "boot without a part of the controllers in cgroup v1, and with cgroup_enable=memory where it is off, "
-                "or set kubeadm_ignored_errors: [SystemVerification]",
+                "or set kubeadm_ignore_preflight_errors: [SystemVerification]",
             )
 
 
-def _becomes_node(view: View, name: str) -> bool:
+def _becomes_node(view: PreflightContext, name: str) -> bool:
     return makes_cluster(view.site) and name in (*view.site.control_plane, *view.site.nodes)

@@ -8,20 +8,20 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ..findings import Finding
+from ..findings import PreflightFinding
 from ..inventory import Unreadable
-from ..site import Member, Site
+from ..site import ClusterHost, Topology
 
-Found = Iterator[Finding]
+Findings = Iterator[PreflightFinding]
 
 
-class View(NamedTuple):
+class PreflightContext(NamedTuple):
     """The site, and what the hosts told: for each host that was asked, the result of its probe."""
 
-    site: Site
+    site: Topology
     probes: Mapping[str, Mapping[str, Any]]
 
-    def answered(self) -> Iterator[tuple[Member, Mapping[str, Any]]]:
+    def answered(self) -> Iterator[tuple[ClusterHost, Mapping[str, Any]]]:
         """The hosts whose probe came back whole, in the order of the inventory."""
         for member in self.site.members:
             probe = self.probes.get(member.name)

@@ -5,19 +5,19 @@
 
 from __future__ import annotations
 
-from ..findings import INVENTORY, Finding
+from ..findings import INVENTORY, PreflightFinding
 from ..site import API_PORT
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 
-def shared_port(view: View) -> Found:
+def shared_port(view: PreflightContext) -> Findings:
     """haproxy and kube-apiserver cannot both have port 6443 of all addresses of one host."""
     site = view.site
     shared = sorted(set(site.load_balancers) & set(site.control_plane))
     if site.settings["kube_ha_mode"] != "keepalived" or site.settings["kube_ha_address_only"] or not shared:
         return
     if site.port == API_PORT:
-        yield Finding(
+        yield PreflightFinding(
             "shared-port",
             INVENTORY,
             "kube_ha_port",
@@ -28,13 +28,13 @@ def shared_port(view: View) -> Found:
         )
 
 
-def two_balancers(view: View) -> Found:
+def two_balancers(view: PreflightContext) -> Findings:
     """Settings of an address of our own mean nothing, or a loop of traffic, where the provider balances."""
     if view.site.settings["kube_ha_mode"] != "external":
         return
     for host in view.site.inventory.hosts:
         if host.variables.get("keepalived_virtual_address"):
-            yield Finding(
+            yield PreflightFinding(
                 "mode",
                 host.name,
                 "keepalived_virtual_address",
@@ -45,7 +45,7 @@ def two_balancers(view: View) -> Found:
             break
     for name in ("kube_ha_vrid", "kube_ha_address_only"):
         if view.site.settings[name]:
-            yield Finding(
+            yield PreflightFinding(
                 "mode",
                 INVENTORY,
                 name,

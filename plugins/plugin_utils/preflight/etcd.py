@@ -14,16 +14,16 @@ from jinja2 import Template
 from ...module_utils._etcd.declared import keeper_problems, release_problems
 from ...module_utils._kube.api.errors import Problem
 from ..ca import key_problems
-from ..findings import INVENTORY, Finding, told_once
+from ..findings import INVENTORY, PreflightFinding, merge_duplicates
 from ..inventory import FOLDER, Host
 from ..roles import role_options
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 RELEASE = {"etcd_version": (str, int, float), "etcd_extra_flags": Mapping}
 AUTHORITY = {"etcd_ca_dir": str, "etcd_ca_host": str, "etcd_ca_key_dir": str, "etcd_ca_passphrase": str}
 
 
-def unfit_releases(view: View) -> Found:
+def unfit_releases(view: PreflightContext) -> Findings:
     """Each member's release may run, with the flags that it is given."""
     findings = [
         _finding(host.name, problem)
@@ -31,10 +31,10 @@ def unfit_releases(view: View) -> Found:
         for values in _values(host, RELEASE, {})
         for problem in release_problems(str(values["etcd_version"]), values["etcd_extra_flags"])
     ]
-    yield from told_once(findings, len(view.site.etcd))
+    yield from merge_duplicates(findings, len(view.site.etcd))
 
 
-def unusable_authority(view: View) -> Found:
+def unusable_authority(view: PreflightContext) -> Findings:
     """Who keeps the authority's key may do so, and a key that the controller keeps opens.
 
     Left to the role: a key on another host, and everything where the variables of the role have not been read.
@@ -48,7 +48,7 @@ def unusable_authority(view: View) -> Found:
                 yield _finding(INVENTORY, problem)
 
 
-def _keeper(view: View, keeper: str) -> list[Problem]:
+def _keeper(view: PreflightContext, keeper: str) -> list[Problem]:
     members = [
         {"name": name, "address": str(address)}
         for name in view.site.etcd
@@ -72,7 +72,7 @@ def _key(values: Mapping[str, Any]) -> list[Problem]:
     return key_problems(str(place), key, unread, certificate, values["etcd_ca_passphrase"])
 
 
-def _members(view: View) -> list[Host]:
+def _members(view: PreflightContext) -> list[Host]:
     if view.site.etcd_mode != "external":
         return []
     return [host for host in view.site.inventory.hosts if host.name in view.site.etcd]
@@ -96,5 +96,5 @@ def _default(name: str, known: Mapping[str, Any]) -> Any:
     return Template(default).render(known) if isinstance(default, str) else default
 
 
-def _finding(host: str, problem: Problem) -> Finding:
-    return Finding("value", host, problem.place, problem.found, problem.expected, f"correct {problem.place}")
+def _finding(host: str, problem: Problem) -> PreflightFinding:
+    return PreflightFinding("value", host, problem.place, problem.found, problem.expected, f"correct {problem.place}")

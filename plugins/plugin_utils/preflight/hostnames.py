@@ -5,31 +5,31 @@
 
 from __future__ import annotations
 
-from ..findings import INVENTORY, Finding
+from ..findings import INVENTORY, PreflightFinding
 from ..names import name_mistake, suggested_name
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 RULE = "lower-case letters, digits, '-' and '.' (RFC 1123), not digits alone"
 
 
-def invalid_names(view: View) -> Found:
+def invalid_names(view: PreflightContext) -> Findings:
     """Each host's name must be one that kube-apiserver accepts for a node."""
     for member in view.site.members:
         mistake = name_mistake(member.name)
         if mistake:
             near = suggested_name(member.name)
             mend = "rename the host in the inventory" + (f", e.g. {near}" if near else "")
-            yield Finding("host-name", member.name, "inventory_hostname", mistake, RULE, mend)
+            yield PreflightFinding("host-name", member.name, "inventory_hostname", mistake, RULE, mend)
 
 
-def shared_names(view: View) -> Found:
+def shared_names(view: PreflightContext) -> Findings:
     """No two hosts may have one full or short name, and the endpoint's name may be no host's."""
     first: dict[str, str] = {}
     for member in view.site.members:
         for name in sorted({member.name, view.site.fqdn(member.name), member.name.split(".")[0]}):
             other = first.setdefault(name, member.name)
             if other != member.name:
-                yield Finding(
+                yield PreflightFinding(
                     "host-name",
                     member.name,
                     "inventory_hostname",
@@ -39,7 +39,7 @@ def shared_names(view: View) -> Found:
                 )
     endpoint = view.site.settings["kube_ha_name"]
     if endpoint in first:
-        yield Finding(
+        yield PreflightFinding(
             "host-name",
             INVENTORY,
             "kube_ha_name",

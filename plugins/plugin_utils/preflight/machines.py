@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import ipaddress
 
-from ..findings import ERROR, WARNING, Finding
-from ..site import Member
+from ..findings import ERROR, WARNING, PreflightFinding
+from ..site import ClusterHost
 from .cluster import makes_cluster
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 TESTED = (("debian", "12"), ("debian", "13"))
 MIB = 1024 * 1024
@@ -20,32 +20,32 @@ CONTROL_PLANE_MEMORY_MIB, CONTROL_PLANE_PROCESSORS = 1700, 2
 """Below these kubeadm makes no control plane (kubernetes/kubernetes cmd/kubeadm/app/constants, 1.37)."""
 
 
-def systems(view: View) -> Found:
+def systems(view: PreflightContext) -> Findings:
     """Distributions of the Debian and Red Hat families have the packages and paths that the roles use."""
     tested = " or ".join(f"{name.capitalize()} {version}" for name, version in TESTED)
     for member, probe in view.answered():
         system = probe["os"]
         if (system["id"], system["version"]) in TESTED:
             continue
-        yield Finding(
+        yield PreflightFinding(
             "machine",
             member.name,
             "operating system",
             system["name"],
             tested if system["family"] else f"{tested}, or another of the Debian or Red Hat family",
-            "use a tested system, or accept this one: kube_preflight_accept: [machine]",
+            "use a tested system, or accept this one: kube_preflight_ignore: [machine]",
             WARNING if system["family"] else ERROR,
         )
 
 
-def memory(view: View) -> Found:
+def memory(view: PreflightContext) -> Findings:
     """All memory of the host, in MiB, is at least `kube_preflight_memory_mib`, or else what the host's parts need."""
     for member, probe in view.answered():
         needed = CONTROL_PLANE_MEMORY_MIB if _becomes_control_plane(view, member) else MEMORY_MIB
         given = member.settings["kube_preflight_memory_mib"]
         wanted = needed if given is None else given
         if probe["memory_bytes"] < wanted * MIB:
-            yield Finding(
+            yield PreflightFinding(
                 "memory",
                 member.name,
                 "kube_preflight_memory_mib",
@@ -55,25 +55,26 @@ def memory(view: View) -> Found:
             )
 
 
-def processors(view: View) -> Found:
+def processors(view: PreflightContext) -> Findings:
     """A control plane has the processors that kubeadm asks for."""
     for member, probe in view.answered():
         if _becomes_control_plane(view, member) and probe["processors"] < CONTROL_PLANE_PROCESSORS:
-            yield Finding(
+            yield PreflightFinding(
                 "processors",
                 member.name,
                 "kube_bootstrap",
                 f"{probe['processors']} processor",
                 f"{CONTROL_PLANE_PROCESSORS} or more for a control plane",
-                "give the host more, or set kubeadm_ignored_errors: [NumCPU] and kube_preflight_accept: [processors]",
+                "give the host more, or set kubeadm_ignore_preflight_errors: [NumCPU] "
+                "and kube_preflight_ignore: [processors]",
             )
 
 
-def _becomes_control_plane(view: View, member: Member) -> bool:
+def _becomes_control_plane(view: PreflightContext, member: ClusterHost) -> bool:
     return makes_cluster(view.site) and member.name in view.site.control_plane
 
 
-def clocks(view: View) -> Found:
+def clocks(view: PreflightContext) -> Findings:
     """The clocks agree, as far as can be told: what a probe took is counted as doubt, never as a difference.
 
     A probe that the controller sent at S and had back at E, and that read the host's clock as s at its start and as e
@@ -93,7 +94,7 @@ def clocks(view: View) -> Found:
         ahead, behind = least - middle[1], middle[0] - most
         if max(ahead, behind) > limit:
             found = f"at least {max(ahead, behind):.0f} s {'ahead of' if ahead > behind else 'behind'} {middle[2]}"
-            yield Finding(
+            yield PreflightFinding(
                 "clock",
                 name,
                 "kube_preflight_clock_seconds",
@@ -103,14 +104,14 @@ def clocks(view: View) -> Found:
             )
 
 
-def local_names(view: View) -> Found:
+def local_names(view: PreflightContext) -> Findings:
     """`localhost` is this host, and the host's own name leads to no other host of the inventory."""
     owners = {str(address): member.name for member in view.site.members for address in member.addresses}
     for member, probe in view.answered():
         local = probe["resolution"]["localhost"]
         foreign = [text for text in local or () if not ipaddress.ip_address(text.partition("%")[0]).is_loopback]
         if not local or foreign:
-            yield Finding(
+            yield PreflightFinding(
                 "local-names",
                 member.name,
                 "/etc/hosts",
@@ -121,7 +122,7 @@ def local_names(view: View) -> Found:
             )
         strangers = {owners[text] for text in probe["resolution"]["hostname"] or () if text in owners} - {member.name}
         for stranger in sorted(strangers):
-            yield Finding(
+            yield PreflightFinding(
                 "local-names",
                 member.name,
                 "/etc/hosts",
@@ -132,13 +133,13 @@ def local_names(view: View) -> Found:
             )
 
 
-def swapped_machines(view: View) -> Found:
+def swapped_machines(view: PreflightContext) -> Findings:
     """A host that calls itself by another host's name is most likely that other host."""
     names = {name: member.name for member in view.site.members for name in (member.name, view.site.fqdn(member.name))}
     for member, probe in view.answered():
         other = names.get(probe["hostname"], member.name)
         if other != member.name:
-            yield Finding(
+            yield PreflightFinding(
                 "local-names",
                 member.name,
                 "ansible_host",
@@ -149,7 +150,7 @@ def swapped_machines(view: View) -> Found:
             )
 
 
-def root_login(view: View) -> Found:
+def root_login(view: PreflightContext) -> Findings:
     """Where SSH trust is made for root, sshd must let root log in with a key."""
     for member, probe in view.answered():
         sshd = probe["sshd"]
@@ -162,7 +163,7 @@ def root_login(view: View) -> Found:
                 if denied
                 else f"PermitRootLogin {sshd['permit_root_login']}"
             )
-            yield Finding(
+            yield PreflightFinding(
                 "root-login",
                 member.name,
                 "ssh_trust_user",

@@ -8,14 +8,14 @@ from __future__ import annotations
 import difflib
 
 from ...module_utils._etcd.declared import MOST, size_problems
-from ..findings import INVENTORY, WARNING, Finding
+from ..findings import INVENTORY, WARNING, PreflightFinding
 from ..inventory import GROUPS
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 _ANSIBLES_OWN = ("all", "ungrouped")
 
 
-def control_plane(view: View) -> Found:
+def control_plane(view: PreflightContext) -> Findings:
     """There must be a control plane; one host alone is told."""
     members = view.site.control_plane
     if not members:
@@ -23,7 +23,7 @@ def control_plane(view: View) -> Found:
         near = difflib.get_close_matches("kube_control_plane", others, n=1)
         seen = ", ".join(near or others[:5]) or "none"
         state = "is empty" if "kube_control_plane" in view.site.inventory.groups else "is missing"
-        yield Finding(
+        yield PreflightFinding(
             "groups",
             INVENTORY,
             "kube_control_plane",
@@ -32,7 +32,7 @@ def control_plane(view: View) -> Found:
             "add the group kube_control_plane with one or, better, three hosts",
         )
     elif len(members) == 1:
-        yield Finding(
+        yield PreflightFinding(
             "groups",
             INVENTORY,
             "kube_control_plane",
@@ -43,11 +43,11 @@ def control_plane(view: View) -> Found:
         )
 
 
-def empty_groups(view: View) -> Found:
+def empty_groups(view: PreflightContext) -> Findings:
     """A group that is there but empty is a mistake; an absent one stands for the control plane."""
     for group in ("etcd", "kube_load_balancer"):
         if group in view.site.inventory.groups and not view.site.inventory.groups[group]:
-            yield Finding(
+            yield PreflightFinding(
                 "groups",
                 INVENTORY,
                 group,
@@ -57,19 +57,19 @@ def empty_groups(view: View) -> Found:
             )
 
 
-def etcd_size(view: View) -> Found:
+def etcd_size(view: PreflightContext) -> Findings:
     """The number of members is one that the role etcd takes."""
     count = len(view.site.etcd)
     own_group = "etcd" in view.site.inventory.groups
-    for problem in size_problems(count, bool(view.site.settings["kube_etcd_even_members"])):
+    for problem in size_problems(count, bool(view.site.settings["kube_etcd_allow_even_members"])):
         even = count % 2 == 0 and count <= MOST
-        yield Finding(
+        yield PreflightFinding(
             "even-members" if even else "groups",
             INVENTORY,
             "etcd" if own_group else "kube_control_plane",
             problem.found,
             problem.expected,
-            f"make it {count - 1} or {count + 1} members, or set kube_etcd_even_members: true"
+            f"make it {count - 1} or {count + 1} members, or set kube_etcd_allow_even_members: true"
             if even
             else "take hosts out of the group"
             if own_group
@@ -77,11 +77,11 @@ def etcd_size(view: View) -> Found:
         )
 
 
-def load_balancers(view: View) -> Found:
+def load_balancers(view: PreflightContext) -> Findings:
     """A single host that holds the virtual address has nobody to hand it to."""
     members = view.site.load_balancers
     if view.site.settings["kube_ha_mode"] == "keepalived" and len(members) == 1 and len(view.site.control_plane) > 1:
-        yield Finding(
+        yield PreflightFinding(
             "groups",
             INVENTORY,
             "kube_load_balancer",

@@ -7,19 +7,19 @@ from __future__ import annotations
 
 from ...module_utils._kube.api.versions import newest_gates
 from ...module_utils._kube.nodes.declarations import Declarations
-from ..findings import Finding, told_once
+from ..findings import PreflightFinding, merge_duplicates
 from ..nodes import Mistake, declared_of
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 
-def declarations(view: View) -> Found:
+def declarations(view: PreflightContext) -> Findings:
     """Judged by the rules of kube-apiserver itself. A mistake that many hosts share is told once."""
     rules = Declarations(newest_gates())
     mistakes: list[Mistake] = []
     for member in view.site.members:
         declared_of(rules, member.name, member.settings, mistakes)
     findings = [
-        Finding(
+        PreflightFinding(
             "node-labels",
             mistake.host,
             mistake.variable,
@@ -29,17 +29,17 @@ def declarations(view: View) -> Found:
         )
         for mistake in mistakes
     ]
-    yield from told_once(findings, len(view.site.members))
+    yield from merge_duplicates(findings, len(view.site.members))
 
 
-def node_names(view: View) -> Found:
+def node_names(view: PreflightContext) -> Findings:
     """Each node has a name of its own."""
     first: dict[str, str] = {}
     for member in view.site.members:
         name = member.settings["kube_node_name"] or member.name
         other = first.setdefault(name, member.name)
         if other != member.name:
-            yield Finding(
+            yield PreflightFinding(
                 "node-labels",
                 member.name,
                 "kube_node_name",

@@ -9,10 +9,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ...module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
-from ..findings import Finding, some_of
-from ..site import API_PORT, Site
+from ..findings import PreflightFinding, some_of
+from ..site import API_PORT, Topology
 from .cluster import makes_cluster
-from .context import Found, View
+from .context import Findings, PreflightContext
 from .provider import proxy_of
 
 KUBELET_PORT = 10250
@@ -29,7 +29,7 @@ class Passage(NamedTuple):
     sources: tuple[str, ...]
 
 
-def passages(site: Site) -> Iterator[Passage]:
+def passages(site: Topology) -> Iterator[Passage]:
     """All connections between hosts that the site will make, each port of a host once.
 
     Ports: Kubernetes' "Ports and Protocols", and etcd's.
@@ -50,7 +50,7 @@ def passages(site: Site) -> Iterator[Passage]:
         yield _passage(name, KUBELET_PORT, "kube_bootstrap", site.control_plane)
 
 
-def asked_by(site: Site, source: str) -> list[dict[str, Any]]:
+def asked_by(site: Topology, source: str) -> list[dict[str, Any]]:
     """The addresses and ports that the host tries to reach."""
     addresses = {member.name: str(member.addresses[0]) for member in site.members if member.addresses}
     return [
@@ -60,7 +60,7 @@ def asked_by(site: Site, source: str) -> list[dict[str, Any]]:
     ]
 
 
-def blocked(view: View) -> Found:
+def blocked(view: PreflightContext) -> Findings:
     """A port that neither answers nor refuses is behind a firewall, where the host itself is up and has the address."""
     results = {
         (member.name, entry["address"], entry["port"]): entry["result"]
@@ -80,7 +80,7 @@ def blocked(view: View) -> Found:
             if results.get((source, address, passage.port), LET_THROUGH[0]) not in LET_THROUGH
         ]
         if kept_out:
-            yield Finding(
+            yield PreflightFinding(
                 "port-blocked",
                 passage.target,
                 passage.variable,

@@ -12,18 +12,18 @@ from typing import Any
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.interfaces import interface_for
 from ..addresses import parse_address, unfit
-from ..findings import Finding, some_of
-from .context import Found, View
+from ..findings import PreflightFinding, some_of
+from .context import Findings, PreflightContext
 
 
-def addresses_on_host(view: View) -> Found:
+def addresses_on_host(view: PreflightContext) -> Findings:
     """The address that the others use must be on an interface of the host itself, since its services listen there."""
     for member, probe in view.answered():
         held = {address["address"] for interface in probe["interfaces"] for address in interface["addresses"]}
         for address in member.addresses:
             if str(address) not in held:
                 others = sorted(text for text in held if not unfit(parse_address(text)))
-                yield Finding(
+                yield PreflightFinding(
                     "address-on-host",
                     member.name,
                     "kube_node_ip",
@@ -33,7 +33,7 @@ def addresses_on_host(view: View) -> Found:
                 )
 
 
-def endpoint_subnet(view: View) -> Found:
+def endpoint_subnet(view: PreflightContext) -> Findings:
     """keepalived can hold the address only where exactly one interface of each balancer is in its subnet."""
     endpoint = view.site.settings["kube_ha_address"]
     if view.site.settings["kube_ha_mode"] != "keepalived" or endpoint is None:
@@ -44,7 +44,7 @@ def endpoint_subnet(view: View) -> Found:
         try:
             interface_for(str(endpoint), probe["interfaces"])
         except InputError as error:
-            yield Finding(
+            yield PreflightFinding(
                 "endpoint-subnet",
                 member.name,
                 "kube_ha_address",
@@ -54,7 +54,7 @@ def endpoint_subnet(view: View) -> Found:
             )
 
 
-def endpoint_on_interface(view: View) -> Found:
+def endpoint_on_interface(view: PreflightContext) -> Findings:
     """The provider's address is on no interface, but for the one that the method `local_address` makes for it alone."""
     endpoint = view.site.settings["kube_ha_address"]
     if view.site.settings["kube_ha_mode"] != "external" or endpoint is None:
@@ -63,7 +63,7 @@ def endpoint_on_interface(view: View) -> Found:
         for interface in probe["interfaces"]:
             held = [address for address in interface["addresses"] if address["address"] == str(endpoint)]
             if held and not _made_for(str(endpoint), interface):
-                yield Finding(
+                yield PreflightFinding(
                     "mode",
                     member.name,
                     "kube_ha_mode",

@@ -9,10 +9,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
-from ..findings import Finding
-from ..site import API_PORT, Member
+from ..findings import PreflightFinding
+from ..site import API_PORT, ClusterHost
 from .cluster import makes_cluster
-from .context import Found, View
+from .context import Findings, PreflightContext
 from .provider import proxy_of
 
 API_SERVERS = ("kube-apiserver", "k3s", "k3s-server", "kubelite")
@@ -27,7 +27,7 @@ FIXED = ("etcd", "kube_bootstrap", "kube_control_plane")
 """What a port follows from that nobody can move."""
 
 
-def taken(view: View) -> Found:
+def taken(view: PreflightContext) -> Findings:
     """Each port that a service of the host needs is free, or has that service already."""
     for member, probe in view.answered():
         for port, variable, wanted in _needed(view, member):
@@ -40,7 +40,7 @@ def taken(view: View) -> Found:
             )
             if others:
                 movable = f", or choose another port with {variable}" if variable not in FIXED else ""
-                yield Finding(
+                yield PreflightFinding(
                     "port-taken",
                     member.name,
                     variable,
@@ -50,7 +50,7 @@ def taken(view: View) -> Found:
                 )
 
 
-def _needed(view: View, member: Member) -> Iterator[tuple[int, str, tuple[str, ...]]]:
+def _needed(view: PreflightContext, member: ClusterHost) -> Iterator[tuple[int, str, tuple[str, ...]]]:
     site = view.site
     balances = site.settings["kube_ha_mode"] == "keepalived" and member.name in site.load_balancers
     serves = member.name in site.control_plane
@@ -59,7 +59,7 @@ def _needed(view: View, member: Member) -> Iterator[tuple[int, str, tuple[str, .
         both = HAPROXY + API_SERVERS if serves and site.port == API_PORT else HAPROXY
         yield site.port, "kube_ha_port", both
     if proxy:
-        yield proxy["port"], "kube_ha_port" if proxy["port"] == site.port else "kube_external_lb_shared_port", HAPROXY
+        yield proxy["port"], "kube_ha_port" if proxy["port"] == site.port else "kube_external_lb_proxy_port", HAPROXY
     if balances or proxy:
         status = str(view.variable(member.name, "haproxy_status_port") or STATUS_PORT)
         if status.isdecimal():

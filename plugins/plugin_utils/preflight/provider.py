@@ -9,9 +9,9 @@ from typing import Any
 
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.external_lb import parse_balancer, plan
-from ..findings import INVENTORY, Finding
-from ..site import API_PORT, Site
-from .context import Found, View
+from ..findings import INVENTORY, PreflightFinding
+from ..site import API_PORT, Topology
+from .context import Findings, PreflightContext
 
 _VARIABLES = {
     "address": "kube_ha_address",
@@ -19,11 +19,11 @@ _VARIABLES = {
     "name": "kube_ha_name",
     "port": "kube_ha_port",
     "proxy_address": "kube_external_lb_proxy_address",
-    "shared_port": "kube_external_lb_shared_port",
+    "shared_port": "kube_external_lb_proxy_port",
 }
 
 
-def unusable_balancer(view: View) -> Found:
+def unusable_balancer(view: PreflightContext) -> Findings:
     """What the role external_lb would refuse is told before it begins."""
     settings = _settings(view.site)
     if settings is None:
@@ -34,10 +34,12 @@ def unusable_balancer(view: View) -> Found:
         for problem in error.problems:
             variable = _VARIABLES.get(problem.place)
             if variable:
-                yield Finding("mode", INVENTORY, variable, problem.found, problem.expected, f"correct {variable}")
+                yield PreflightFinding(
+                    "mode", INVENTORY, variable, problem.found, problem.expected, f"correct {variable}"
+                )
 
 
-def proxy_of(site: Site, name: str) -> dict[str, Any] | None:
+def proxy_of(site: Topology, name: str) -> dict[str, Any] | None:
     """Address and port of the host's own haproxy beside a provider's balancer; None where it has none."""
     settings = _settings(site)
     if settings is None:
@@ -49,7 +51,7 @@ def proxy_of(site: Site, name: str) -> dict[str, Any] | None:
     return proxy
 
 
-def _settings(site: Site) -> dict[str, Any] | None:
+def _settings(site: Topology) -> dict[str, Any] | None:
     """The balancer as the role external_lb takes it; None in another mode, or where a setting cannot be read."""
     values = {place: site.settings[variable] for place, variable in _VARIABLES.items() if place != "port"}
     if site.settings["kube_ha_mode"] != "external" or None in values.values():

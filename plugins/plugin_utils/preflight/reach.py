@@ -5,18 +5,18 @@
 
 from __future__ import annotations
 
-from ..findings import ERROR, WARNING, Finding
+from ..findings import ERROR, WARNING, PreflightFinding
 from ..site import is_place
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 
-def unreachable(view: View) -> Found:
+def unreachable(view: PreflightContext) -> Findings:
     """A host that is down is told and the others go on; when no host answers at all, nothing can be done."""
     silent = [name for name, probe in view.probes.items() if probe.get("unreachable")]
     severity = ERROR if len(silent) == len(view.probes) else WARNING
     for member in view.site.members:
         if member.name in silent:
-            yield Finding(
+            yield PreflightFinding(
                 "reach",
                 member.name,
                 "ansible_host",
@@ -27,7 +27,7 @@ def unreachable(view: View) -> Found:
             )
 
 
-def unaskable(view: View) -> Found:
+def unaskable(view: PreflightContext) -> Findings:
     """A host that answers but on which nothing can be run (no Python, no sudo) cannot be set up either.
 
     One whose ansible_host is no place was not asked at all, and has a finding for it.
@@ -37,7 +37,7 @@ def unaskable(view: View) -> Found:
         if probe is None or probe.get("unreachable") or not is_place(view.variable(member.name, "ansible_host")):
             continue
         if "interfaces" not in probe:
-            yield Finding(
+            yield PreflightFinding(
                 "reach",
                 member.name,
                 "ansible_become",
@@ -47,7 +47,7 @@ def unaskable(view: View) -> Found:
             )
 
 
-def _reason(view: View, name: str) -> str:
+def _reason(view: PreflightContext, name: str) -> str:
     """The last line that says something, without Ansible's own preface, at a length that a table bears."""
     probe = view.probes[name]
     text = str(probe.get("module_stderr") or probe.get("msg") or "no reason given")

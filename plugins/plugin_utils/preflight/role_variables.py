@@ -9,15 +9,15 @@ from collections.abc import Iterator, Mapping
 from difflib import get_close_matches
 from typing import Any
 
-from ..findings import Finding, told_once
+from ..findings import PreflightFinding, merge_duplicates
 from ..inventory import Unreadable
 from ..option_values import value_mistakes
 from ..roles import COLLECTION, role_options, role_prefixes
-from .context import Found, View
+from .context import Findings, PreflightContext
 from .spelling import NEAR, unread
 
 
-def role_values(view: View) -> Found:
+def role_values(view: PreflightContext) -> Findings:
     """Each value has the type and the choices of its option. One that only a later task can compute is left alone."""
     hosts, options = view.site.inventory.hosts, role_options()
     judged: dict[tuple[str, str], list[tuple[str, str]]] = {}
@@ -31,11 +31,11 @@ def role_values(view: View) -> Found:
             if key not in judged:
                 judged[key] = list(_mistakes(name, option.spec, value))
             mend = f"correct {name}; ansible-doc --type role {COLLECTION}.{option.role} describes it"
-            findings += [Finding("value", host.name, name, *mistake, mend) for mistake in judged[key]]
-    yield from told_once(findings, len(hosts))
+            findings += [PreflightFinding("value", host.name, name, *mistake, mend) for mistake in judged[key]]
+    yield from merge_duplicates(findings, len(hosts))
 
 
-def misspelt(view: View) -> Found:
+def misspelt(view: PreflightContext) -> Findings:
     """A variable near an option of the role whose name it begins with; others may be the site's own, or results."""
     hosts = view.site.inventory.hosts
     ours = {name for host in hosts for name in host.others if name.startswith(role_prefixes())}
@@ -44,7 +44,7 @@ def misspelt(view: View) -> Found:
     findings = [
         unread(host.name, name, near[name]) for name in unknown for host in hosts if near[name] and name in host.others
     ]
-    yield from told_once(findings, len(hosts))
+    yield from merge_duplicates(findings, len(hosts))
 
 
 def _near(name: str) -> list[str]:

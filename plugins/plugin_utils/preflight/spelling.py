@@ -9,10 +9,10 @@ import difflib
 import re
 from collections.abc import Sequence
 
-from ..findings import ACCEPTABLE, ERROR, INVENTORY, WARNING, Finding, some_of, told_once
+from ..findings import ACCEPTABLE, ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates, some_of
 from ..inventory import GROUPS
 from ..variables import VARIABLES
-from .context import Found, View
+from .context import Findings, PreflightContext
 
 NEAR = 0.85
 """How alike two names are, by difflib's measure, when one of them is most likely the other misspelt."""
@@ -21,18 +21,18 @@ NEAR_GROUP = 0.88
 """The same for groups: `kube_ndoe` is nearer to ours, and `kubernetes_control_plane` is a name that somebody chose."""
 
 
-def unknown_variables(view: View) -> Found:
+def unknown_variables(view: PreflightContext) -> Findings:
     """A `kube_*` variable near one of ours is a mistake; another one is told, since it may be the site's own."""
     hosts = view.site.inventory.hosts
     unknown = sorted({name for host in hosts for name in host.variables if name.startswith("kube_")} - set(VARIABLES))
     near = {name: difflib.get_close_matches(name, VARIABLES, n=2, cutoff=NEAR) for name in unknown}
     findings = [unread(host.name, name, near[name]) for name in unknown for host in hosts if name in host.variables]
-    yield from told_once(findings, len(hosts))
+    yield from merge_duplicates(findings, len(hosts))
 
 
-def unread(host: str, name: str, near: Sequence[str]) -> Finding:
+def unread(host: str, name: str, near: Sequence[str]) -> PreflightFinding:
     """A variable that nothing reads, and those that may be meant."""
-    return Finding(
+    return PreflightFinding(
         "spelling",
         host,
         name,
@@ -43,7 +43,7 @@ def unread(host: str, name: str, near: Sequence[str]) -> Finding:
     )
 
 
-def unknown_groups(view: View) -> Found:
+def unknown_groups(view: PreflightContext) -> Findings:
     """A group near one of ours is a mistake: its hosts are passed over.
 
     The site's own add a word or a number to our name (`kube_node_gpu`), or share hosts with our group, as its parents
@@ -55,7 +55,7 @@ def unknown_groups(view: View) -> Found:
         for meant in difflib.get_close_matches(name, ours, n=1, cutoff=NEAR_GROUP):
             is_longer = re.match(rf"{meant}(?![a-z])", name)
             if not is_longer and set(groups[name]).isdisjoint(groups.get(meant, ())):
-                yield Finding(
+                yield PreflightFinding(
                     "spelling",
                     INVENTORY,
                     name,
@@ -65,15 +65,15 @@ def unknown_groups(view: View) -> Found:
                 )
 
 
-def unknown_checks(view: View) -> Found:
-    """What `kube_preflight_accept` names must be a check that can be accepted."""
-    for name in view.site.settings["kube_preflight_accept"] or ():
+def unknown_checks(view: PreflightContext) -> Findings:
+    """What `kube_preflight_ignore` names must be a check that can be accepted."""
+    for name in view.site.settings["kube_preflight_ignore"] or ():
         if name not in ACCEPTABLE:
             near = difflib.get_close_matches(name, ACCEPTABLE, n=2)
-            yield Finding(
+            yield PreflightFinding(
                 "spelling",
                 INVENTORY,
-                "kube_preflight_accept",
+                "kube_preflight_ignore",
                 f"{name!r}, which is no check that can be accepted",
                 " or ".join(near or ACCEPTABLE),
                 "name one of these checks",

@@ -8,14 +8,14 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Sequence
 
-from ..findings import ACCEPTABLE, ERROR, Finding
+from ..findings import ACCEPTABLE, ERROR, PreflightFinding
 
 HEADINGS = ("", "host", "variable", "found", "expected", "how to mend")
 WIDTHS = (7, 24, 28, 40, 36, 44)
 _GAP = "  "
 
 
-def table(findings: Sequence[Finding]) -> str:
+def table(findings: Sequence[PreflightFinding]) -> str:
     """A heading, one block of lines a finding, and a last line that counts; long cells continue below themselves."""
     if not findings:
         return summary(findings)
@@ -30,7 +30,7 @@ def table(findings: Sequence[Finding]) -> str:
     return "\n".join([*lines, "", summary(findings), *_way_out(findings)])
 
 
-def summary(findings: Sequence[Finding]) -> str:
+def summary(findings: Sequence[PreflightFinding]) -> str:
     """How many errors and warnings there are, in one line."""
     errors = sum(finding.severity == ERROR for finding in findings)
     warnings = len(findings) - errors
@@ -45,12 +45,12 @@ def _counted(count: int, noun: str) -> str:
     return "" if count == 0 else f"{count} {noun}{'s' if count > 1 else ''}"
 
 
-def _way_out(findings: Sequence[Finding]) -> list[str]:
+def _way_out(findings: Sequence[PreflightFinding]) -> list[str]:
     errors = [finding.check for finding in findings if finding.severity == ERROR]
     names = sorted(set(errors).intersection(ACCEPTABLE))
     firm = sum(check not in ACCEPTABLE for check in errors)
     purpose = f"{_counted(firm, 'error')} must be mended; to accept the rest" if firm else "To go on in spite of it"
-    return [f"{purpose}, set kube_preflight_accept: [{', '.join(names)}]"] if names else []
+    return [f"{purpose}, set kube_preflight_ignore: [{', '.join(names)}]"] if names else []
 
 
 def _lines(row: Sequence[str], widths: Sequence[int]) -> list[str]:

@@ -10,11 +10,11 @@ from typing import Any
 
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.interfaces import interface_for
-from ..findings import INVENTORY, WARNING, Finding
-from .context import Found, View
+from ..findings import INVENTORY, WARNING, PreflightFinding
+from .context import Findings, PreflightContext
 
 
-def address_taken(view: View) -> Found:
+def address_taken(view: PreflightContext) -> Findings:
     """The virtual address is free or held by a balancer of ours, also under --limit.
 
     A balancer outside the limit is known by its MAC: it is asked for its own address too, and answers with the same.
@@ -44,7 +44,7 @@ def address_taken(view: View) -> Found:
                 yield _taken(member.name, f"{endpoint} answers from MAC {mac} on {entry['interface']}" + _known(owner))
 
 
-def two_holders(view: View) -> Found:
+def two_holders(view: PreflightContext) -> Findings:
     """One balancer at a time holds the address; two hold it when they do not hear each other."""
     if not _ours_to_hold(view):
         return
@@ -57,7 +57,7 @@ def two_holders(view: View) -> Found:
                 holders |= {owners[mac] for mac in entry["macs"] if mac in owners}
     holders &= set(view.site.load_balancers)
     if len(holders) > 1:
-        yield Finding(
+        yield PreflightFinding(
             "two-holders",
             INVENTORY,
             "kube_ha_address",
@@ -67,7 +67,7 @@ def two_holders(view: View) -> Found:
         )
 
 
-def foreign_routers(view: View) -> Found:
+def foreign_routers(view: PreflightContext) -> Findings:
     """No router that is not ours uses our number in the network of the virtual address, or announces our address."""
     if not _ours_to_hold(view):
         return
@@ -83,7 +83,7 @@ def foreign_routers(view: View) -> Found:
             if str(advert["vrid"]) != str(vrid) and endpoint not in advert["addresses"]:
                 continue
             told.add(key)
-            yield Finding(
+            yield PreflightFinding(
                 "vrrp-heard",
                 member.name,
                 "kube_ha_vrid",
@@ -94,7 +94,7 @@ def foreign_routers(view: View) -> Found:
             )
 
 
-def _ours_to_hold(view: View) -> bool:
+def _ours_to_hold(view: PreflightContext) -> bool:
     return view.site.settings["kube_ha_mode"] == "keepalived" and view.site.settings["kube_ha_address"] is not None
 
 
@@ -102,7 +102,7 @@ def _holds(probe: Mapping[str, Any], address: str) -> bool:
     return any(address == one["address"] for interface in probe["interfaces"] for one in interface["addresses"])
 
 
-def _owners_of_macs(view: View) -> dict[str, str]:
+def _owners_of_macs(view: PreflightContext) -> dict[str, str]:
     """Which host has a MAC, from the host's own interfaces or from what answers for the host's address.
 
     A MAC that answers for several hosts is nobody's: a gateway that answers for all (proxy ARP).
@@ -119,7 +119,7 @@ def _owners_of_macs(view: View) -> dict[str, str]:
     return {mac: next(iter(names)) for mac, names in claims.items() if len(names) == 1}
 
 
-def _own_addresses(view: View) -> set[str]:
+def _own_addresses(view: PreflightContext) -> set[str]:
     known = {str(address) for member in view.site.members for address in member.addresses}
     known |= {member.ssh_address for member in view.site.members}
     for dummy, probe in view.answered():
@@ -142,8 +142,8 @@ def _known(owner: str | None) -> str:
     )
 
 
-def _leaving(host: str, endpoint: str) -> Finding:
-    return Finding(
+def _leaving(host: str, endpoint: str) -> PreflightFinding:
+    return PreflightFinding(
         "address-taken",
         host,
         "kube_ha_address",
@@ -154,8 +154,8 @@ def _leaving(host: str, endpoint: str) -> Finding:
     )
 
 
-def _taken(host: str, found: str) -> Finding:
-    return Finding(
+def _taken(host: str, found: str) -> PreflightFinding:
+    return PreflightFinding(
         "address-taken",
         host,
         "kube_ha_address",

@@ -20,7 +20,7 @@ from .subjects import Entry, Identity, identity
 NO_LIMIT = -1
 
 
-class Standing(NamedTuple):
+class EvictionEntry(NamedTuple):
     """A pod with the memory that it requests and may use, in bytes; `NO_LIMIT` where nothing holds it."""
 
     identity: Identity
@@ -58,12 +58,12 @@ class Standing(NamedTuple):
         return f"{told}; priority {self.priority}"
 
 
-def standings(result: Entry) -> list[Standing]:
+def standings(result: Entry) -> list[EvictionEntry]:
     """The pods, first evicted first and critical ones last; equal ones as in the input."""
     return sorted((_standing(pod) for pod in result.get("pods", ())), key=_order)
 
 
-def by_node(result: Entry, found: Sequence[Standing]) -> dict[str, list[tuple[int, str]]]:
+def by_node(result: Entry, found: Sequence[EvictionEntry]) -> dict[str, list[tuple[int, str]]]:
     """For each node the pods that were placed on it, as numbers of standings and names, first evicted first."""
     numbers = {(entry.identity, entry.template): index for index, entry in enumerate(found)}
     nodes: dict[str, list[tuple[int, str]]] = {}
@@ -86,15 +86,15 @@ def eviction(result: Entry) -> list[dict[str, Any]]:
     return told
 
 
-def _named(entry: Standing, pod: str) -> dict[str, str]:
+def _named(entry: EvictionEntry, pod: str) -> dict[str, str]:
     return {"namespace": entry.namespace, "name": pod}
 
 
-def _standing(pod: Entry) -> Standing:
+def _standing(pod: Entry) -> EvictionEntry:
     requested = _bytes(pod["requests"].get("memory"), 0)
     most = _bytes(pod["limits"].get("memory"), NO_LIMIT)
     scores = [entry["oom_score_adj"] for entry in pod["containers"] if entry.get("oom_score_adj") is not None]
-    return Standing(
+    return EvictionEntry(
         identity=identity(pod),
         template=pod["template"],
         kind=pod["kind"],
@@ -109,7 +109,7 @@ def _standing(pod: Entry) -> Standing:
     )
 
 
-def _order(entry: Standing) -> tuple[bool, bool, int, float, int]:
+def _order(entry: EvictionEntry) -> tuple[bool, bool, int, float, int]:
     """What is not limited takes all there is: the less it requests, the more it exceeds that."""
     over = float("inf") if entry.most == NO_LIMIT else entry.most - entry.requested
     beside = entry.requested if entry.most == NO_LIMIT else 0

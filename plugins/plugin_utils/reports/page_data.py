@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from .eviction_order import Standing, by_node, standings
+from .eviction_order import EvictionEntry, by_node, standings
 from .placement import NOT_TOLD, UNKNOWN, PodRow, pod_rows
 from .subjects import Entry, Identity, identity, is_waived, key, line_of, told_cases
 
@@ -138,7 +138,7 @@ def _pod(texts: Texts, row: PodRow) -> list[Any]:
     ]
 
 
-def _standing(texts: Texts, entry: Standing) -> list[Any]:
+def _standing(texts: Texts, entry: EvictionEntry) -> list[Any]:
     names = [texts.number(text) for text in (entry.kind, entry.namespace, entry.name, entry.reason, entry.why)]
     return [
         texts.subject(entry.identity),

@@ -1,6 +1,6 @@
 ---
 - name: Give the kernel what containers on a bridge need
-  quorum.kube.kernel_requirements:
+  quorum.kube.kernel_settings:
     name: "{{ __container_runtime_requirements }}"
     modules: "{{ container_runtime_kernel_modules }}"
     settings: "{{ container_runtime_kernel_settings | combine(__container_runtime_ipv6_settings if container_runtime_ipv6 | bool else {}) }}"

@@ -2,7 +2,7 @@
 - name: Install what belongs together once the checksum of every release is right
   block:
     - name: Bring the releases to the host
-      ansible.builtin.include_tasks: bring.yml
+      ansible.builtin.include_tasks: fetch.yml
       when: not __container_runtime_on_host and __container_runtime_wanted | length > 0
 
     - name: Remember what the packages bring
@@ -18,7 +18,7 @@
       when: __container_runtime_packages | length > 0
 
     - name: Install the programs
-      quorum.kube.program_files:
+      quorum.kube.release_binaries:
         releases: "{{ __container_runtime_wanted | map('extract', __container_runtime_releases) }}"
       when: __container_runtime_wanted | length > 0 and (__container_runtime_on_host or not ansible_check_mode)
 
@@ -30,7 +30,7 @@
       changed_when: false
 
 - name: Look for what the host has now
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Refuse programs that are not what was asked for
   ansible.builtin.assert:

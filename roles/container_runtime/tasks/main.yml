@@ -10,7 +10,7 @@
     - container_runtime_images
 
 - name: Keep what was there
-  ansible.builtin.import_tasks: keep.yml
+  ansible.builtin.import_tasks: back_up_config.yml
   tags: [container_runtime, container_runtime_install, container_runtime_configure]
 
 - name: Install containerd and the CNI plugins

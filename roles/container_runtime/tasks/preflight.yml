@@ -10,7 +10,7 @@
     quiet: true
 
 - name: Look for what the host has
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Refuse a machine without programs
   ansible.builtin.assert:

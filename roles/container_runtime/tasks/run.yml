@@ -1,6 +1,6 @@
 ---
 - name: Run containerd with a configuration that it accepts
-  quorum.kube.current_service:
+  quorum.kube.service_config:
     name: containerd
     config: "{{ __container_runtime_unit_files + __container_runtime_settings_files if __container_runtime_usable else [] }}"
     files:

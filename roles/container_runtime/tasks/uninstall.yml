@@ -10,7 +10,7 @@
 
 - name: Put the host back
   ansible.builtin.include_tasks:
-    file: put_back.yml
+    file: revert.yml
     apply:
       tags: [container_runtime, container_runtime_uninstall]
   when: __container_runtime_found.stdout_lines | intersect(__container_runtime_own_traces) | length > 0

@@ -4,7 +4,7 @@
 etcd_members: []
 
 # Which of them this host is.
-etcd_node_name: "{{ inventory_hostname }}"
+etcd_member_name: "{{ inventory_hostname }}"
 
 # The cluster's name. The token of the first start and the authority's folder come from it.
 etcd_cluster_name: kubernetes
@@ -13,7 +13,7 @@ etcd_cluster_name: kubernetes
 etcd_cluster_token: "{{ etcd_cluster_name }}"
 
 # Lets an even number of members stand, while one is replaced for example.
-etcd_even_members: false
+etcd_allow_even_members: false
 
 # Version of the programs. 3.5, 3.6 and 3.7 are known.
 etcd_version: 3.6.14
@@ -34,7 +34,7 @@ etcd_archive_checksum: ""
 etcd_packages: []
 
 # Folders of the programs and of the data. A separate folder for the write-ahead log is for a disk of its own; empty: with the data.
-etcd_program_dir: /usr/local/bin
+etcd_bin_dir: /usr/local/bin
 etcd_data_dir: /var/lib/etcd
 etcd_wal_dir: ""
 
@@ -54,11 +54,11 @@ etcd_secure_logging: true
 
 # Days that the authority and the certificates are valid, and how many days before its end a certificate is made anew.
 etcd_ca_valid_days: 3650
-etcd_valid_days: 365
-etcd_renew_days: 90
+etcd_cert_valid_days: 365
+etcd_cert_renew_before_days: 90
 
 # Further names and addresses under which this member is reached.
-etcd_extra_names: []
+etcd_cert_sans: []
 
 # Milliseconds between heartbeats, and until an election when none comes: about the longest round trip between members, and ten times that.
 etcd_heartbeat_ms: 100
@@ -88,7 +88,7 @@ etcd_open_files: 40000
 etcd_restart_seconds: 10
 
 # Seconds that a member has until it is in health after a start.
-etcd_start_seconds: 120
+etcd_start_timeout_seconds: 120
 
 # Whether another minor release may be installed over a member's. The playbook of upgrades sets it.
 etcd_upgrade_allowed: false
@@ -113,14 +113,14 @@ etcd_restore_snapshot: ""
 etcd_restore_confirm: ""
 
 # Lets a snapshot of another cluster be restored.
-etcd_restore_foreign: false
+etcd_restore_other_cluster: false
 
 # Members to take out of the cluster, by name, peer URL or identity. The playbook of removals sets it.
 etcd_remove: []
 
 # Per cent of a member's file that is not in use from which on it is defragmented, and the bytes that this must give back.
-etcd_defragment_unused_percent: 50
-etcd_defragment_least_bytes: 16777216
+etcd_defrag_min_unused_percent: 50
+etcd_defrag_min_bytes: 16777216
 
 # Lets an upgrade go to the line of releases before. etcd's own tools do it one member at a time, as an upgrade.
 etcd_downgrade_allowed: false

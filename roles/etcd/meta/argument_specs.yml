@@ -31,7 +31,7 @@ argument_specs:
             type: list
             elements: str
             default: []
-      etcd_node_name:
+      etcd_member_name:
         description:
           - Which of them this host is.
         type: str
@@ -46,7 +46,7 @@ argument_specs:
           - 'The token of the first start: members with another one never meet.'
         type: str
         default: "{{ etcd_cluster_name }}"
-      etcd_even_members:
+      etcd_allow_even_members:
         description:
           - Lets an even number of members stand, while one is replaced for example.
         type: bool
@@ -91,7 +91,7 @@ argument_specs:
         type: list
         default: []
         elements: str
-      etcd_program_dir:
+      etcd_bin_dir:
         description:
           - 'Folders of the programs and of the data. A separate folder for the write-ahead log is for a disk of its own; empty: with the data.'
         type: path
@@ -137,17 +137,17 @@ argument_specs:
           - Days that the authority and the certificates are valid, and how many days before its end a certificate is made anew.
         type: int
         default: 3650
-      etcd_valid_days:
+      etcd_cert_valid_days:
         description:
           - Days that the authority and the certificates are valid, and how many days before its end a certificate is made anew.
         type: int
         default: 365
-      etcd_renew_days:
+      etcd_cert_renew_before_days:
         description:
           - Days that the authority and the certificates are valid, and how many days before its end a certificate is made anew.
         type: int
         default: 90
-      etcd_extra_names:
+      etcd_cert_sans:
         description:
           - Further names and addresses under which this member is reached.
         type: list
@@ -210,7 +210,7 @@ argument_specs:
           - Limit of open files, and seconds until systemd starts a process anew that has ended.
         type: int
         default: 10
-      etcd_start_seconds:
+      etcd_start_timeout_seconds:
         description:
           - Seconds that a member has until it is in health after a start.
         type: int
@@ -265,7 +265,7 @@ argument_specs:
           - 'The snapshot to restore, on the controller, and the cluster''s name once more: a restore replaces all that is in etcd.'
         type: str
         default: ""
-      etcd_restore_foreign:
+      etcd_restore_other_cluster:
         description:
           - Lets a snapshot of another cluster be restored.
         type: bool
@@ -276,12 +276,12 @@ argument_specs:
         type: list
         default: []
         elements: str
-      etcd_defragment_unused_percent:
+      etcd_defrag_min_unused_percent:
         description:
           - Per cent of a member's file that is not in use from which on it is defragmented, and the bytes that this must give back.
         type: int
         default: 50
-      etcd_defragment_least_bytes:
+      etcd_defrag_min_bytes:
         description:
           - Per cent of a member's file that is not in use from which on it is defragmented, and the bytes that this must give back.
         type: int
@@ -326,7 +326,7 @@ argument_specs:
     description:
       - Tries the programs and the snapshot on every member, and lays the restored data ready.
     options: *options
-  retire:
+  decommission:
     short_description: A host that is a member no more
     description:
       - Stops etcd and moves its data aside.

@@ -13,8 +13,8 @@
     ca_key_content: "{{ __etcd_ca_key_text }}"
     ca_passphrase: "{{ etcd_ca_passphrase }}"
     ca_path: "{{ __etcd_pki_dir }}/ca.crt"
-    valid_days: "{{ etcd_valid_days }}"
-    renew_days: "{{ etcd_renew_days }}"
-    files: "{{ __etcd_own | quorum.kube.etcd_member_files(etcd_extra_names, __etcd_pki_dir) }}"
+    valid_days: "{{ etcd_cert_valid_days }}"
+    renew_days: "{{ etcd_cert_renew_before_days }}"
+    files: "{{ __etcd_own | quorum.kube.etcd_member_certificates(etcd_cert_sans, __etcd_pki_dir) }}"
   # One member after the other, also where all are due at once; nothing restarts, etcd reads them anew with each connection.
   throttle: 1

@@ -7,7 +7,7 @@
   tags: [etcd, etcd_certificates]
 
 - name: Know the key of the authority that signs
-  ansible.builtin.import_tasks: authority_key.yml
+  ansible.builtin.import_tasks: ca_key.yml
 
 - name: Give the API server its certificate for etcd
   quorum.kube.etcd_certificates:
@@ -15,8 +15,8 @@
     ca_key_content: "{{ __etcd_ca_key_text }}"
     ca_passphrase: "{{ etcd_ca_passphrase }}"
     ca_path: "{{ etcd_client_dir }}/ca.crt"
-    valid_days: "{{ etcd_valid_days }}"
-    renew_days: "{{ etcd_renew_days }}"
+    valid_days: "{{ etcd_cert_valid_days }}"
+    renew_days: "{{ etcd_cert_renew_before_days }}"
     files:
       - certificate: "{{ etcd_client_dir }}/client.crt"
         key: "{{ etcd_client_dir }}/client.key"

@@ -1,10 +1,10 @@
 ---
 - name: Bring the release to the host
-  ansible.builtin.include_tasks: bring.yml
+  ansible.builtin.include_tasks: fetch.yml
   when: etcd_source != 'packages' and not __etcd_on_host
 
 - name: Install the programs
-  quorum.kube.program_files:
+  quorum.kube.release_binaries:
     releases:
       - source: "{{ __etcd_release }}"
         programs: "{{ __etcd_programs | map('regex_replace', '^', __etcd_folder ~ '/' if etcd_source == 'urls' else '') }}"

@@ -9,7 +9,7 @@
     data_dir: "{{ etcd_data_dir }}"
     initial_file: "{{ __etcd_initial }}"
     files: "{{ __etcd_read_at_start }}"
-    timeout: "{{ etcd_start_seconds }}"
+    timeout: "{{ etcd_start_timeout_seconds }}"
   throttle: 1
 
 - name: Ask the cluster what this host is now

@@ -13,7 +13,7 @@
 
 - name: Make the authority
   ansible.builtin.include_tasks:
-    file: authority.yml
+    file: ca.yml
     apply:
       tags: [etcd, etcd_certificates]
   when: __etcd_ca_certificate is not exists
@@ -24,7 +24,7 @@
   tags: [etcd, etcd_certificates]
 
 - name: See what this host is to the cluster
-  ansible.builtin.import_tasks: standing.yml
+  ansible.builtin.import_tasks: member_state.yml
   tags: [etcd, etcd_configure, etcd_run]
 
 - name: Configure the member

@@ -13,7 +13,7 @@
   register: __etcd_host
 
 - name: Know the key of the authority
-  ansible.builtin.import_tasks: authority_key.yml
+  ansible.builtin.import_tasks: ca_key.yml
 
 - name: Refuse everything that no member can be made with, at once
   ansible.builtin.assert:

@@ -25,7 +25,7 @@
 - name: Wait until every member is in health
   quorum.kube.etcd_cluster_info:
     members: "{{ __etcd_ask.members }}"
-    wait: "{{ etcd_start_seconds }}"
+    wait: "{{ etcd_start_timeout_seconds }}"
   register: etcd_cluster
 
 - name: See that the cluster is the restored one

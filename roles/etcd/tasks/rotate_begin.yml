@@ -1,7 +1,7 @@
 ---
 # The files on the controller are the state of a rotation: next.crt is there while one is under way, next.key until the next authority signs.
 - name: Make the next authority
-  ansible.builtin.include_tasks: authority.yml
+  ansible.builtin.include_tasks: ca.yml
   vars:
     __etcd_made: next
   when: __etcd_next_certificate is not exists

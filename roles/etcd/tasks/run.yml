@@ -6,7 +6,7 @@
       own: "{{ __etcd_ask.own }}"
       staged: "{{ __etcd_unit_staged }}"
       files: "{{ __etcd_read_at_start }}"
-      timeout: "{{ etcd_start_seconds }}"
+      timeout: "{{ etcd_start_timeout_seconds }}"
   block:
     - name: Start the first members together
       quorum.kube.etcd_service:

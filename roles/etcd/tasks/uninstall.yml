@@ -10,14 +10,14 @@
 
 - name: Take the member back
   ansible.builtin.include_tasks:
-    file: put_back.yml
+    file: revert.yml
     apply:
       tags: [etcd, etcd_uninstall]
   when: __etcd_own_traces | intersect(__etcd_found.stdout_lines) | length > 0
   tags: [etcd, etcd_uninstall]
 
 - name: Remove the API server's files, and the folder of Kubernetes when nobody else has files there
-  quorum.kube.absent_files:
+  quorum.kube.remove_files:
     files: ["{{ etcd_client_dir }}"]
     folders: [/etc/kubernetes]
   when: etcd_client_dir ~ '/client.crt' in __etcd_found.stdout_lines

@@ -24,15 +24,15 @@
 
 - name: See that the member's data has nothing that etcd 3.6 cannot read
   ansible.builtin.include_tasks: v2store.yml
-  when: __etcd_plan.check_v2store and etcd_node_name in __etcd_plan.members and not ansible_check_mode
+  when: __etcd_plan.check_v2store and etcd_member_name in __etcd_plan.members and not ansible_check_mode
 
 - name: Take a snapshot first
   ansible.builtin.import_tasks: snapshot.yml
   when: __etcd_plan.kind != 'nothing' and not ansible_check_mode
 
 - name: Replace what the log holds by a snapshot of it
-  ansible.builtin.include_tasks: settle_log.yml
-  when: __etcd_plan.settle_log and etcd_node_name in __etcd_plan.members and not ansible_check_mode
+  ansible.builtin.include_tasks: snapshot_wal.yml
+  when: __etcd_plan.settle_log and etcd_member_name in __etcd_plan.members and not ansible_check_mode
 
 # Not by etcdctl: that of 3.5, which a killed run may have put there, knows no downgrade.
 - name: Announce the downgrade to the cluster, or take back one that is not wanted any more

@@ -18,7 +18,7 @@ __etcd_programs: [etcd, etcdctl, etcdutl]
 __etcd_machines: {x86_64: amd64, aarch64: arm64, ppc64le: ppc64le, s390x: s390x}
 __etcd_folder: "etcd-v{{ etcd_version }}-linux-{{ __etcd_machines[__etcd_host.machine] | default(__etcd_host.machine) }}"
 __etcd_installed: "{{ __etcd_host.programs == dict(__etcd_programs | product([etcd_version])) }}"
-__etcd_program_dir: "{{ '/usr/bin' if etcd_source == 'packages' else etcd_program_dir }}"
+__etcd_program_dir: "{{ '/usr/bin' if etcd_source == 'packages' else etcd_bin_dir }}"
 __etcd_packages: "{{ etcd_packages or (['etcd-server', 'etcd-client'] if __etcd_host.apt else ['etcd']) }}"
 __etcd_package_releases: "{{ __etcd_packages | product(['=' ~ etcd_version ~ '-*' if __etcd_host.apt else '-' ~ etcd_version]) | map('join') }}"
 __etcd_package_record: /var/lib/quorum.kube/etcd.installed
@@ -41,24 +41,24 @@ __etcd_checksum: "sha256:{{ __etcd_pins[__etcd_folder] | default(__etcd_archive 
 
 # What speaks against a member on this host, before anything has changed.
 __etcd_problems: >-
-  {{ etcd_members | quorum.kube.etcd_problems(etcd_node_name, etcd_version, etcd_even_members | bool, etcd_extra_flags)
+  {{ etcd_members | quorum.kube.etcd_problems(etcd_member_name, etcd_version, etcd_allow_even_members | bool, etcd_extra_flags)
   + __etcd_host.obstacles | map('regex_replace', '^', inventory_hostname ~ ': ') + __etcd_no_source + __etcd_no_authority }}
 __etcd_no_source: >-
   {{ ["etcd_source_dir: '' (expected the folder that holds etcd-v" ~ etcd_version ~ ", because etcd_source is local)"]
   if etcd_source == 'local' and not etcd_source_dir else [] }}
 __etcd_no_authority: >-
-  {{ __etcd_ca_host_problems or __etcd_ca_key_text | quorum.kube.etcd_key_problems(
+  {{ __etcd_ca_host_problems or __etcd_ca_key_text | quorum.kube.etcd_ca_key_problems(
      etcd_ca_passphrase, __etcd_ca_key_place, __etcd_ca_certificate, __etcd_ca_key_read.msg | default('')) }}
 __etcd_ca_host_problems: >-
-  {{ etcd_members | quorum.kube.etcd_keeper_problems(
+  {{ etcd_members | quorum.kube.etcd_ca_host_problems(
      etcd_ca_host, hostvars[etcd_ca_host].ansible_host | default('') if etcd_ca_host in groups.all else '', groups.all) }}
 
 # etcd makes its log beside itself and renames it, so the folder around it must be its own.
 __etcd_wal: "{{ etcd_wal_dir ~ '/wal' if etcd_wal_dir else '' }}"
-__etcd_own: "{{ etcd_members | selectattr('name', 'equalto', etcd_node_name) | first }}"
+__etcd_own: "{{ etcd_members | selectattr('name', 'equalto', etcd_member_name) | first }}"
 __etcd_ask:
   members: "{{ etcd_members | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'address']) | map('items2dict') }}"
-  own: "{{ etcd_node_name }}"
+  own: "{{ etcd_member_name }}"
 __etcd_client_urls: "{{ etcd_members | quorum.kube.etcd_urls('client') }}"
 __etcd_peer_urls: "{{ etcd_members | quorum.kube.etcd_urls('peer') }}"
 __etcd_initial_cluster: "{{ __etcd_peer_urls.items() | map('join', '=') | join(',') }}"
@@ -87,8 +87,8 @@ __etcd_read_at_start:
 
 # What this host is to the cluster that answers or is on record, and what is done about it.
 __etcd_starts: "{{ __etcd_cluster.standing in ['new', 'joining'] }}"
-__etcd_learner: "{{ __etcd_peer_urls[etcd_node_name] in __etcd_cluster.members | selectattr('learner') | map(attribute='peer_urls') | flatten }}"
-__etcd_leads: "{{ __etcd_cluster.leader == etcd_node_name }}"
+__etcd_learner: "{{ __etcd_peer_urls[etcd_member_name] in __etcd_cluster.members | selectattr('learner') | map(attribute='peer_urls') | flatten }}"
+__etcd_leads: "{{ __etcd_cluster.leader == etcd_member_name }}"
 __etcd_why:
   unknown: >-
     cluster {{ __etcd_recorded }} is on record in {{ __etcd_record }}, none of its members answers, and this host has no data;
@@ -101,7 +101,7 @@ __etcd_backup: ["/usr/bin/python3", "{{ __etcd_backup_program }}"]
 __etcd_backup_values:
   cluster: "{{ etcd_cluster_name }}"
   programs: "{{ __etcd_program_dir }}"
-  endpoints: "{{ ([__etcd_client_urls[etcd_node_name]] + __etcd_client_urls.values() | list) | unique }}"
+  endpoints: "{{ ([__etcd_client_urls[etcd_member_name]] + __etcd_client_urls.values() | list) | unique }}"
   ca: "{{ __etcd_pki_dir }}/ca.crt"
   certificate: "{{ __etcd_pki_dir }}/backup.crt"
   key: "{{ __etcd_pki_dir }}/backup.key"
@@ -120,10 +120,10 @@ __etcd_restore_problems: >-
   {{ ([(__etcd_tools.stdout | from_json).error] if __etcd_tools.rc else [])
   + __etcd_mounts.results | selectattr('rc', 'defined') | selectattr('rc', 'equalto', 0) | map(attribute='item')
   | map('regex_replace', '$', ': it is a mount point, which cannot be moved aside (expected a folder below one)')
-  + __etcd_restore_told | quorum.kube.etcd_restore_problems(etcd_members, etcd_cluster_name, etcd_restore_foreign | bool) }}
+  + __etcd_restore_told | quorum.kube.etcd_restore_problems(etcd_members, etcd_cluster_name, etcd_restore_other_cluster | bool) }}
 
 __etcd_running: "{{ dict(__etcd_before.members | map(attribute='name') | zip(__etcd_before.members | map(attribute='status.version', default=''))) }}"
-__etcd_plan: "{{ __etcd_running | quorum.kube.etcd_upgrade(etcd_version, __etcd_announced) }}"
+__etcd_plan: "{{ __etcd_running | quorum.kube.etcd_upgrade_plan(etcd_version, __etcd_announced) }}"
 __etcd_announced: "{{ __etcd_before.members | map(attribute='status.downgrade', default='') | max }}"
 __etcd_why_no_downgrade: >-
   etcd_version: {{ etcd_version }} is a line below {{ __etcd_running.values() | unique | join(', ') }}
@@ -135,10 +135,10 @@ __etcd_restore_command:
   - snapshot
   - restore
   - "{{ __etcd_restore_file }}"
-  - "--name={{ etcd_node_name }}"
+  - "--name={{ etcd_member_name }}"
   - "--initial-cluster={{ __etcd_initial_cluster }}"
   - "--initial-cluster-token={{ __etcd_restore_token }}"
-  - "--initial-advertise-peer-urls={{ __etcd_peer_urls[etcd_node_name] }}"
+  - "--initial-advertise-peer-urls={{ __etcd_peer_urls[etcd_member_name] }}"
   - "--data-dir={{ etcd_data_dir }}{{ __etcd_restoring }}"
   - "--wal-dir={{ etcd_wal_dir ~ __etcd_restoring ~ '/wal' if etcd_wal_dir else etcd_data_dir ~ __etcd_restoring ~ '/member/wal' }}"
   - --bump-revision=1000000000

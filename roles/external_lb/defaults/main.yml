@@ -14,13 +14,13 @@ external_lb_port: 6443
 external_lb_backends: []
 
 # Which of external_lb_backends is this host's own; any other name on a host without an API server.
-external_lb_host: "{{ inventory_hostname }}"
+external_lb_hostname: "{{ inventory_hostname }}"
 
 # local_proxy: the loopback address that haproxy of this host listens on, for IPv6 clusters too. Not 127.0.0.1, where a master's API server answers.
 external_lb_proxy_address: 127.0.64.43
 
 # Where haproxy listens on a host whose API server has the endpoint's port; a rule of nftables leads from that port to this one.
-external_lb_shared_port: 8443
+external_lb_proxy_port: 8443
 
 # The authority that signed the API servers' certificates, on the host. As long as the file does not exist, certificates are not verified.
 external_lb_ca_path: /etc/kubernetes/pki/ca.crt

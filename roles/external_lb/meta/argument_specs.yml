@@ -37,10 +37,10 @@ argument_specs:
         elements: dict
         default: []
         options:
-          name: {type: str, required: true, description: Its name; on its own host the value of external_lb_host.}
+          name: {type: str, required: true, description: Its name; on its own host the value of external_lb_hostname.}
           address: {type: str, required: true, description: Its own address.}
           port: {type: int, default: 6443, description: Its own port.}
-      external_lb_host:
+      external_lb_hostname:
         description: >-
           Which of external_lb_backends is this host's own; any other name on a host without an API server.
         type: str
@@ -50,7 +50,7 @@ argument_specs:
           For local_proxy, the loopback address that this host's haproxy listens on; not 127.0.0.1.
         type: str
         default: 127.0.64.43
-      external_lb_shared_port:
+      external_lb_proxy_port:
         description: >-
           Where haproxy listens on a host whose API server has the endpoint's port.
         type: int

@@ -10,7 +10,7 @@
 - name: Say what could keep the provider's health checks out
   ansible.builtin.debug:
     msg: >-
-      {{ external_lb_host }} has a firewall ({{ __external_lb_firewalls | join(', ') }}), and {{ external_lb_address }} sends traffic only to API servers that
+      {{ external_lb_hostname }} has a firewall ({{ __external_lb_firewalls | join(', ') }}), and {{ external_lb_address }} sends traffic only to API servers that
       answer its health checks from {{ external_lb_health_check_ranges | join(', ') }}:
       {{ 'they are let in to port ' if external_lb_firewall_managed | bool else 'let them in to port ' }}{{ external_lb_health_check_port }}
   when: __external_lb_firewalls | length > 0

@@ -8,7 +8,7 @@
   tags: [external_lb, external_lb_measure, external_lb_configure]
 
 - name: Look for what the host has
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   tags: [external_lb, external_lb_configure]
 
 - name: Install nftables

@@ -4,7 +4,7 @@
     files: "{{ __external_lb_wanted | map('extract', __external_lb_files) | flatten }}"
 
 - name: Run what stands in them
-  quorum.kube.current_service:
+  quorum.kube.service_config:
     name: quorum-kube-lb-{{ item }}.service
     apply: restart
     files: "{{ __external_lb_files[item] | map(attribute='path') }}"

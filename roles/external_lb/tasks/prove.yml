@@ -11,6 +11,6 @@
   ansible.builtin.assert:
     that: __external_lb_after.verdict in ['fine', 'unready']
     fail_msg: >-
-      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_host }} with {{ external_lb_method }}: {{ __external_lb_after.text }}
+      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_hostname }} with {{ external_lb_method }}: {{ __external_lb_after.text }}
     success_msg: >-
-      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_host }} with {{ external_lb_method }}: {{ __external_lb_after.text }}
+      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_hostname }} with {{ external_lb_method }}: {{ __external_lb_after.text }}

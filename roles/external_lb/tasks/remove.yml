@@ -15,7 +15,7 @@
   when: __external_lb_piece in ['forward', 'redirect']
 
 - name: Delete the part's files, its unit last
-  quorum.kube.absent_files:
+  quorum.kube.remove_files:
     files:
       - /etc/quorum.kube/lb-{{ __external_lb_piece }}.nft
       - /etc/quorum.kube/lb-{{ __external_lb_piece }}.json

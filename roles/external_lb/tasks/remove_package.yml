@@ -6,6 +6,6 @@
   when: __external_lb_found.stdout_lines | intersect(['firewalld', 'nftables']) | length == 0
 
 - name: Forget that this role has installed it
-  quorum.kube.absent_files:
+  quorum.kube.remove_files:
     files: ["{{ __external_lb_package_record }}"]
     folders: ["{{ __external_lb_package_record | dirname }}"]

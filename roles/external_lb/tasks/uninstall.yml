@@ -1,11 +1,11 @@
 ---
 - name: Look for what this role has set up
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   tags: [external_lb, external_lb_uninstall]
 
 - name: Put the host back
   ansible.builtin.include_tasks:
-    file: put_back.yml
+    file: revert.yml
     apply:
       tags: [external_lb, external_lb_uninstall]
   when: __external_lb_found.stdout_lines | difference([external_lb_nft, 'nftables']) | length > 0

@@ -10,7 +10,7 @@ __external_lb_settings:
   port: "{{ external_lb_port }}"
   backends: "{{ external_lb_backends }}"
   proxy_address: "{{ external_lb_proxy_address }}"
-  shared_port: "{{ external_lb_shared_port }}"
+  shared_port: "{{ external_lb_proxy_port }}"
 
 # How connections to an endpoint are counted, before and after.
 __external_lb_probe:
@@ -27,7 +27,7 @@ __external_lb_probe:
 
 # What this host gets, given which API servers answered when the balancer was measured.
 __external_lb_ready: "{{ __external_lb_before.backends | selectattr('kind', 'equalto', 'ok') | map(attribute='name') }}"
-__external_lb_plan: "{{ __external_lb_settings | quorum.kube.external_lb_plan(external_lb_host, __external_lb_ready) }}"
+__external_lb_plan: "{{ __external_lb_settings | quorum.kube.external_lb_plan(external_lb_hostname, __external_lb_ready) }}"
 
 # What stands on the host, and which parts are to stand there.
 __external_lb_standing: "{{ __external_lb_found.stdout | regex_findall('quorum-kube-lb-(.*)[.]service') | intersect(__external_lb_pieces) }}"

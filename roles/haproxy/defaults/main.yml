@@ -13,10 +13,10 @@ haproxy_bind_port: 8443
 haproxy_bind_nonlocal: false
 
 # All load balancers of the cluster, this host included, as a list of name and address. The others tell this one that it is cut off.
-haproxy_balancers: []
+haproxy_load_balancers: []
 
-# This host's name in haproxy_balancers.
-haproxy_node_name: "{{ inventory_hostname }}"
+# This host's name in haproxy_load_balancers.
+haproxy_hostname: "{{ inventory_hostname }}"
 
 # How connections are spread: roundrobin or leastconn.
 haproxy_balance: roundrobin
@@ -56,7 +56,7 @@ haproxy_idle_timeout_seconds: 14400
 haproxy_fin_timeout_seconds: 30
 
 # Seconds until a peer that does not acknowledge is given up, and until a silent peer is first asked whether it is there.
-haproxy_peer_timeout_seconds: 60
+haproxy_tcp_user_timeout_seconds: 60
 haproxy_keepalive_seconds: 30
 
 # Seconds that connections of before a reload may go on under the old configuration.

@@ -43,7 +43,7 @@ argument_specs:
           - Sets sysctls; not needed with "*" or "::".
         type: bool
         default: false
-      haproxy_balancers:
+      haproxy_load_balancers:
         description:
           - All load balancers of the cluster, this host included, as a list of name and address.
           - The others tell this one that it is cut off.
@@ -59,9 +59,9 @@ argument_specs:
             description: Its address.
             type: str
             required: true
-      haproxy_node_name:
+      haproxy_hostname:
         description:
-          - This host's name in haproxy_balancers.
+          - This host's name in haproxy_load_balancers.
         type: str
         default: "{{ inventory_hostname }}"
       haproxy_balance:
@@ -138,7 +138,7 @@ argument_specs:
           - Seconds that a half-closed connection may last.
         type: int
         default: 30
-      haproxy_peer_timeout_seconds:
+      haproxy_tcp_user_timeout_seconds:
         description:
           - Seconds until a peer that does not acknowledge is given up, and until a silent peer is first asked whether it is there.
         type: int

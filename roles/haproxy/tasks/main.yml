@@ -4,7 +4,7 @@
   tags: [haproxy, haproxy_preflight, haproxy_install, haproxy_permit, haproxy_configure, haproxy_run]
 
 - name: Keep what the host has of its own
-  ansible.builtin.import_tasks: keep.yml
+  ansible.builtin.import_tasks: back_up_config.yml
   tags: [haproxy, haproxy_install, haproxy_configure]
 
 - name: Install haproxy

@@ -1,6 +1,6 @@
 ---
 - name: Ask who listens where
-  quorum.kube.host_probe:
+  quorum.kube.host_info:
   register: __haproxy_host
 
 - name: Refuse ports that others hold

@@ -1,7 +1,7 @@
 ---
 # Written and taken in by one call, and where something changes by one host after the other. A run that is killed leaves at most one host between.
 - name: Run haproxy with a configuration that it accepts without a warning, and with the service's settings
-  quorum.kube.current_service:
+  quorum.kube.service_config:
     name: haproxy
     config: "{{ __haproxy_files if __haproxy_configurable else [] }}"
     files:

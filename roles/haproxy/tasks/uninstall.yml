@@ -10,7 +10,7 @@
 
 - name: Put the host back
   ansible.builtin.include_tasks:
-    file: put_back.yml
+    file: revert.yml
     apply:
       tags: [haproxy, haproxy_uninstall]
   when: __haproxy_ours

@@ -59,8 +59,8 @@ __haproxy_selinux_needed: >-
 
 # Addresses on which this host's own API server takes the endpoint's port.
 __haproxy_clashes: >-
-  {{ haproxy_backends | selectattr('name', 'equalto', haproxy_node_name) | map(attribute='address')
-     if haproxy_bind_port in haproxy_backends | selectattr('name', 'equalto', haproxy_node_name) | map(attribute='port', default=6443) else [] }}
+  {{ haproxy_backends | selectattr('name', 'equalto', haproxy_hostname) | map(attribute='address')
+     if haproxy_bind_port in haproxy_backends | selectattr('name', 'equalto', haproxy_hostname) | map(attribute='port', default=6443) else [] }}
 
 # Whether haproxy wants a port that its configuration on disk does not name yet.
 __haproxy_new_ports: >-

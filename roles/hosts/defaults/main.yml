@@ -8,7 +8,7 @@ hosts_entries: []
 hosts_domain: ""
 
 # Which entry this host is; its names are taken off loopback lines. Empty: none.
-hosts_own_name: "{{ inventory_hostname }}"
+hosts_hostname: "{{ inventory_hostname }}"
 
 # What becomes of lines outside the block with a name of the block at another address: "fail" names them all, "comment" takes the names off.
 hosts_conflicts: fail
@@ -20,10 +20,10 @@ hosts_path: /etc/hosts
 hosts_cloud_init_managed: true
 
 # Hosts of the cluster that the run leaves out, because of --limit. They are named at the end, with the command that updates them.
-hosts_left_out: []
+hosts_excluded_hosts: []
 
 # Whether the hosts that the run leaves out are written as well, by delegation. Off, because --limit promises to touch no other host.
-hosts_left_out_updated: false
+hosts_update_excluded_hosts: false
 
 # The command that updates them, as it is shown.
 hosts_update_command: ansible-playbook quorum.kube.hosts

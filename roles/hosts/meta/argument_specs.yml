@@ -33,7 +33,7 @@ argument_specs:
         description: The domain of the hosts. Empty when names are as given.
         type: str
         default: ""
-      hosts_own_name:
+      hosts_hostname:
         description: Which entry this host is.
         type: str
         default: "{{ inventory_hostname }}"
@@ -50,12 +50,12 @@ argument_specs:
         description: Whether cloud-init is kept from rendering the file anew at each boot.
         type: bool
         default: true
-      hosts_left_out:
+      hosts_excluded_hosts:
         description: Hosts of the cluster that the run leaves out.
         type: list
         elements: str
         default: []
-      hosts_left_out_updated:
+      hosts_update_excluded_hosts:
         description: Whether the hosts that the run leaves out are written as well, by delegation.
         type: bool
         default: false

@@ -4,7 +4,7 @@
 keepalived_hosts: []
 
 # This host's name in keepalived_hosts.
-keepalived_node_name: "{{ inventory_hostname }}"
+keepalived_hostname: "{{ inventory_hostname }}"
 
 # The address that one of the hosts holds, IPv4 or IPv6, without a prefix length.
 keepalived_virtual_address: ""
@@ -21,7 +21,7 @@ keepalived_vrid: "{{ keepalived_cluster_name | quorum.kube.vrid(keepalived_virtu
 # The interface in the subnet of the virtual address. Empty: found by that subnet, never by the default route.
 keepalived_interface: ""
 
-# This host's interfaces, as quorum.kube.host_probe tells them, where they are known already. Empty: the host is asked.
+# This host's interfaces, as quorum.kube.host_info tells them, where they are known already. Empty: the host is asked.
 keepalived_interfaces: []
 
 # Other interfaces without whose link this host gives the address away, such as the one to the API servers on a host with two.
@@ -37,7 +37,7 @@ keepalived_check_fall: 3
 keepalived_check_rise: 2
 
 # Seconds between two announcements of the held address to the network (gratuitous ARP or neighbour advertisement).
-keepalived_announce_seconds: 60
+keepalived_garp_refresh_seconds: 60
 
 # Who lets VRRP (IP protocol 112) through this host's firewall: "none" (others do), "firewalld", or "nft" (first rule of keepalived_nft_chain).
 keepalived_firewall: none

@@ -22,7 +22,7 @@ argument_specs:
             description: Its address.
             type: str
             required: true
-      keepalived_node_name:
+      keepalived_hostname:
         description:
           - This host's name in keepalived_hosts.
         type: str
@@ -56,7 +56,7 @@ argument_specs:
         type: str
         default: ""
       keepalived_interfaces:
-        description: This host's interfaces, as M(quorum.kube.host_probe) tells them, where they are known already. Where there are none, the host is asked.
+        description: This host's interfaces, as M(quorum.kube.host_info) tells them, where they are known already. Where there are none, the host is asked.
         type: list
         elements: dict
         default: []
@@ -89,7 +89,7 @@ argument_specs:
           - Three checks are more than haproxy needs to be started again, and more than it needs to find one API server dead.
         type: int
         default: 2
-      keepalived_announce_seconds:
+      keepalived_garp_refresh_seconds:
         description:
           - Seconds between two announcements of the held address to the network (gratuitous ARP or neighbour advertisement).
         type: int

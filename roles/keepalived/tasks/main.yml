@@ -4,7 +4,7 @@
   tags: [keepalived, keepalived_preflight, keepalived_install, keepalived_configure, keepalived_firewall, keepalived_run]
 
 - name: Keep what the host has of its own
-  ansible.builtin.import_tasks: keep.yml
+  ansible.builtin.import_tasks: back_up_config.yml
   tags: [keepalived, keepalived_install, keepalived_configure]
 
 - name: Install keepalived

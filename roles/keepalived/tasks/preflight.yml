@@ -10,7 +10,7 @@
       - 0 < keepalived_vrid | int < 256
     fail_msg: >-
       keepalived_hosts: {{ keepalived_hosts | map(attribute='name') | zip(keepalived_hosts | map(attribute='address')) | map('join', ' ') | join(', ') }}
-      for {{ keepalived_virtual_address or 'no address' }}, virtual router {{ keepalived_vrid }} (expected {{ keepalived_node_name }} and all others once,
+      for {{ keepalived_virtual_address or 'no address' }}, virtual router {{ keepalived_vrid }} (expected {{ keepalived_hostname }} and all others once,
       each with an address of its own and of the virtual address's family, and a number from 1 to 255)
     quiet: true
 
@@ -23,6 +23,6 @@
   check_mode: false
 
 - name: Ask for the interfaces
-  quorum.kube.host_probe:
+  quorum.kube.host_info:
   register: __keepalived_host
   when: keepalived_interface | length == 0 and keepalived_interfaces | length == 0

@@ -15,7 +15,7 @@
 
 # Written and taken in by one call, and where something changes by one host after the other. A run that is killed leaves at most one host between.
 - name: Run keepalived with the check script, a configuration that it accepts, and the service's settings
-  quorum.kube.current_service:
+  quorum.kube.service_config:
     name: keepalived
     config: "{{ __keepalived_files if __keepalived_configurable else [] }}"
     files:

@@ -10,7 +10,7 @@
 
 - name: Put the host back
   ansible.builtin.include_tasks:
-    file: put_back.yml
+    file: revert.yml
     apply:
       tags: [keepalived, keepalived_uninstall]
   when: __keepalived_ours

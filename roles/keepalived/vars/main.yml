@@ -30,9 +30,9 @@ __keepalived_installed: "{{ keepalived_program in __keepalived_found.stdout_line
 __keepalived_configurable: "{{ __keepalived_installed or not ansible_check_mode }}"
 __keepalived_used_interface: >-
   {{ keepalived_interface or (keepalived_virtual_address | quorum.kube.interface_for(keepalived_interfaces or __keepalived_host.interfaces)) }}
-__keepalived_self: "{{ keepalived_hosts | selectattr('name', 'equalto', keepalived_node_name) }}"
-__keepalived_peers: "{{ keepalived_hosts | rejectattr('name', 'equalto', keepalived_node_name) }}"
-__keepalived_priority: "{{ (keepalived_hosts | map(attribute='name') | quorum.kube.vrrp_priorities)[keepalived_node_name] }}"
+__keepalived_self: "{{ keepalived_hosts | selectattr('name', 'equalto', keepalived_hostname) }}"
+__keepalived_peers: "{{ keepalived_hosts | rejectattr('name', 'equalto', keepalived_hostname) }}"
+__keepalived_priority: "{{ (keepalived_hosts | map(attribute='name') | quorum.kube.vrrp_priorities)[keepalived_hostname] }}"
 
 # One host's address, never a subnet's: it cannot become the interface's own address or the source of a connection.
 __keepalived_addresses: "{{ [keepalived_virtual_address] + keepalived_additional_addresses }}"

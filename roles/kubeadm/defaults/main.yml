@@ -15,7 +15,7 @@ kubeadm_url: https://dl.k8s.io/release
 kubeadm_checksums: {}
 
 # Which of kubeadm_control_plane is this host; any other name on a worker.
-kubeadm_name: "{{ inventory_hostname }}"
+kubeadm_hostname: "{{ inventory_hostname }}"
 
 # The name and the address of this host as a node.
 kubeadm_node_name: "{{ inventory_hostname }}"
@@ -26,7 +26,7 @@ kubeadm_address: ""
 kubeadm_control_plane: []
 
 # Whether this host runs ordinary pods. On a host of kubeadm_control_plane it then gets no taint.
-kubeadm_worker: true
+kubeadm_schedulable: true
 
 # The name or address under which every host reaches the API servers, and its port.
 kubeadm_endpoint: ""
@@ -39,7 +39,7 @@ kubeadm_api_port: 6443
 kubeadm_endpoint_required: true
 
 # Names and addresses that the API servers' certificates hold beside those of the hosts themselves.
-kubeadm_names: []
+kubeadm_cert_sans: []
 
 # The cluster's name, and the subnets of its pods and services.
 kubeadm_cluster_name: kubernetes
@@ -58,29 +58,29 @@ kubeadm_kubelet_configuration: {}
 kubeadm_kube_proxy_configuration: {}
 
 # Checks of kubeadm's that do not stop it, such as Mem.
-kubeadm_ignored_errors: []
+kubeadm_ignore_preflight_errors: []
 
 # The container runtime's socket.
 kubeadm_cri_socket: unix:///run/containerd/containerd.sock
 
 # Seconds for one step of kubeadm, for all of it, and for another host to make the cluster that this one joins.
-kubeadm_step_seconds: 120
-kubeadm_seconds: 300
-kubeadm_wait_seconds: 60
+kubeadm_phase_timeout_seconds: 120
+kubeadm_timeout_seconds: 300
+kubeadm_join_wait_seconds: 60
 
 # What the entry points nodes, kubeconfig and network work with, when the hosts are members.
 # The host of the control plane on which the cluster is asked; one of kubeadm_state.serving.
-kubeadm_through: ""
+kubeadm_control_plane_host: ""
 
 # The nodes of this run, by name. They are waited for.
-kubeadm_awaited: []
+kubeadm_expected_nodes: []
 
 # The cluster's nodes as kubectl tells them: what the entry point nodes has read into kubeadm_listed.
 kubeadm_nodes: {}
 
 # Where the administrator's kubeconfig is kept on the controller, and under which URL it finds the API.
 kubeadm_kubeconfig: ""
-kubeadm_server: ""
+kubeadm_api_url: ""
 
 # How pods reach each other: routed, or none. Manifests on the controller may bring a network of their own.
 kubeadm_network: none
@@ -88,5 +88,5 @@ kubeadm_network_manifests: []
 
 # Hosts that the run leaves out because of --limit, and whether those of them that are members are given routes to the pods of new nodes.
 #   - {name: node-1, node_name: node-1}
-kubeadm_left_out: []
-kubeadm_left_out_updated: true
+kubeadm_excluded_hosts: []
+kubeadm_update_excluded_hosts: true

@@ -38,7 +38,7 @@ argument_specs:
           For urls, a checksum for each program; those published beside the programs are used without it.
         type: dict
         default: {}
-      kubeadm_name:
+      kubeadm_hostname:
         description: >-
           Which of kubeadm_control_plane is this host; any other name on a worker.
         type: str
@@ -60,9 +60,9 @@ argument_specs:
         elements: dict
         default: []
         options:
-          name: {type: str, required: true, description: The host's name; on the host itself the value of kubeadm_name.}
+          name: {type: str, required: true, description: The host's name; on the host itself the value of kubeadm_hostname.}
           address: {type: str, required: true, description: Its address.}
-      kubeadm_worker:
+      kubeadm_schedulable:
         description: >-
           Whether this host runs ordinary pods; a control plane that does gets no taint.
         type: bool
@@ -87,7 +87,7 @@ argument_specs:
           Whether the endpoint takes connections before the first API server is up.
         type: bool
         default: true
-      kubeadm_names:
+      kubeadm_cert_sans:
         description: >-
           Names and addresses that the API servers' certificates hold beside their own.
         type: list
@@ -135,7 +135,7 @@ argument_specs:
           What is put into the KubeProxyConfiguration.
         type: dict
         default: {}
-      kubeadm_ignored_errors:
+      kubeadm_ignore_preflight_errors:
         description: >-
           Checks of kubeadm's that do not stop it.
         type: list
@@ -146,17 +146,17 @@ argument_specs:
           The container runtime's socket.
         type: str
         default: unix:///run/containerd/containerd.sock
-      kubeadm_step_seconds:
+      kubeadm_phase_timeout_seconds:
         description: >-
           Seconds for one step of kubeadm.
         type: int
         default: 120
-      kubeadm_seconds:
+      kubeadm_timeout_seconds:
         description: >-
           Seconds for all of it.
         type: int
         default: 300
-      kubeadm_wait_seconds:
+      kubeadm_join_wait_seconds:
         description: >-
           Seconds to wait for another host to make the cluster.
         type: int
@@ -167,12 +167,12 @@ argument_specs:
       - Reads the cluster's nodes into C(kubeadm_listed), once for all hosts, as soon as the awaited ones are there and have a subnet for their pods.
     author: [The quorum.kube authors]
     options:
-      kubeadm_through: &through
+      kubeadm_control_plane_host: &through
         description: >-
           The host of the control plane on which the cluster is asked, and whose kubeconfig is kept. Must be given.
         type: str
         default: ""
-      kubeadm_awaited: &awaited
+      kubeadm_expected_nodes: &awaited
         description: >-
           The names of the nodes that are waited for.
         type: list
@@ -184,13 +184,13 @@ argument_specs:
       - Writes it with mode 0600. A file that is of the same cluster and the same endpoint stays as it is.
     author: [The quorum.kube authors]
     options:
-      kubeadm_through: *through
+      kubeadm_control_plane_host: *through
       kubeadm_kubeconfig: &kubeconfig
         description: >-
           The administrator's kubeconfig on the controller, which the entry point kubeconfig writes and network applies manifests by.
         type: path
         default: ""
-      kubeadm_server:
+      kubeadm_api_url:
         description: >-
           The URL under which it finds the API. Must be given.
         type: str
@@ -215,8 +215,8 @@ argument_specs:
         elements: str
         default: []
       kubeadm_kubeconfig: *kubeconfig
-      kubeadm_through: *through
-      kubeadm_awaited: *awaited
+      kubeadm_control_plane_host: *through
+      kubeadm_expected_nodes: *awaited
       kubeadm_nodes:
         description: >-
           The cluster's nodes, a NodeList as kubectl tells it.
@@ -224,14 +224,14 @@ argument_specs:
         default: {}
       kubeadm_node_name: *node_name
       kubeadm_pod_subnet: *pod_subnet
-      kubeadm_left_out:
+      kubeadm_excluded_hosts:
         description: >-
           Hosts that the run leaves out because of --limit, each with its name in the inventory (name) and as a node (node_name).
           For those that are members, routes to the pods of new nodes are made by delegation.
         type: list
         elements: dict
         default: []
-      kubeadm_left_out_updated:
+      kubeadm_update_excluded_hosts:
         description: >-
           Whether they are given the routes; else they are named, with the command that does it.
         type: bool

@@ -3,11 +3,11 @@
   when: kubeadm_source != 'packages'
   block:
     - name: Bring the programs to the host
-      ansible.builtin.include_tasks: bring.yml
+      ansible.builtin.include_tasks: fetch.yml
       when: not __kubeadm_on_host
 
     - name: Install them, all or none
-      quorum.kube.program_files:
+      quorum.kube.release_binaries:
         releases:
           - source: "{{ __kubeadm_release }}"
             programs: "{{ __kubeadm_missing_programs }}"

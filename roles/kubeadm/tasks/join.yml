@@ -1,8 +1,8 @@
 ---
 - name: Wait for a control plane that serves
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
   vars:
-    __kubeadm_patience: "{{ 0 if ansible_check_mode else kubeadm_wait_seconds }}"
+    __kubeadm_patience: "{{ 0 if ansible_check_mode else kubeadm_join_wait_seconds }}"
 
 - name: Refuse to join what is not there
   ansible.builtin.assert:
@@ -10,19 +10,19 @@
       - kubeadm_state.action == 'join' or ansible_check_mode
       - kubeadm_state.problems | length == 0
     fail_msg: >-
-      {{ kubeadm_name }} cannot join: {{ kubeadm_state.problems | join('; ') or 'it still ' ~ kubeadm_state.text }}
+      {{ kubeadm_hostname }} cannot join: {{ kubeadm_state.problems | join('; ') or 'it still ' ~ kubeadm_state.text }}
       (only {{ kubeadm_control_plane[0].name }} makes a cluster; is it part of this run, and has its part gone well?
       What is half done there is repaired by the next run)
     quiet: true
 
 - name: Say what is half done
   ansible.builtin.debug:
-    msg: "{{ kubeadm_name }} {{ kubeadm_state.text }}"
+    msg: "{{ kubeadm_hostname }} {{ kubeadm_state.text }}"
   when: kubeadm_state.stage == 'half'
 
 - name: Join through a control plane
   ansible.builtin.include_tasks:
-    file: admitted.yml
+    file: join_with_credentials.yml
     apply:
       tags: [kubeadm, kubeadm_join]
   when: kubeadm_state.action == 'join'

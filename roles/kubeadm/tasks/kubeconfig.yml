@@ -2,7 +2,7 @@
 - name: Read the administrator's kubeconfig
   ansible.builtin.slurp:
     src: /etc/kubernetes/admin.conf
-  delegate_to: "{{ kubeadm_through }}"
+  delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   no_log: true
   register: __kubeadm_admin

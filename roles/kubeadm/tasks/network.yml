@@ -5,7 +5,7 @@
 
 - name: See to the members that this run leaves out
   ansible.builtin.include_tasks:
-    file: left_out.yml
+    file: excluded_hosts.yml
     apply:
       tags: [kubeadm, kubeadm_network]
   run_once: true
@@ -23,8 +23,8 @@
 
 - name: Wait until the nodes are ready
   ansible.builtin.command:
-    argv: "{{ __kubeadm_kubectl + ['wait', '--for=condition=Ready', '--timeout=120s'] + kubeadm_awaited | map('regex_replace', '^', 'node/') }}"
-  delegate_to: "{{ kubeadm_through }}"
+    argv: "{{ __kubeadm_kubectl + ['wait', '--for=condition=Ready', '--timeout=120s'] + kubeadm_expected_nodes | map('regex_replace', '^', 'node/') }}"
+  delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   changed_when: false
   when: __kubeadm_readiness != ['True']

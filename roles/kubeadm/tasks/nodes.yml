@@ -2,13 +2,13 @@
 - name: Read the nodes
   ansible.builtin.command:
     argv: "{{ __kubeadm_kubectl + ['get', 'nodes', '--output=json'] }}"
-  delegate_to: "{{ kubeadm_through }}"
+  delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   check_mode: false
   changed_when: false
   register: kubeadm_listed
   until: >-
-    ansible_check_mode or kubeadm_awaited | difference((kubeadm_listed.stdout | default('{}', true) | from_json).get('items', [])
+    ansible_check_mode or kubeadm_expected_nodes | difference((kubeadm_listed.stdout | default('{}', true) | from_json).get('items', [])
     | selectattr('spec.podCIDR', 'defined') | map(attribute='metadata.name')) | length == 0
   retries: 30
   delay: 1

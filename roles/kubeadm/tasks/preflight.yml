@@ -13,7 +13,7 @@
     quiet: true
 
 - name: Look at the host
-  ansible.builtin.import_tasks: look.yml
+  ansible.builtin.import_tasks: inspect.yml
 
 - name: Refuse a host that is another cluster's, and releases that do not go together
   ansible.builtin.assert:
@@ -21,7 +21,7 @@
       - kubeadm_state.action != 'refuse'
       - kubeadm_state.problems | length == 0
     fail_msg: >-
-      {{ kubeadm_name }}: {{ ([kubeadm_state.text ~ ' (expected a blank host; if nothing of it is needed, run kubeadm reset there)']
+      {{ kubeadm_hostname }}: {{ ([kubeadm_state.text ~ ' (expected a blank host; if nothing of it is needed, run kubeadm reset there)']
       if kubeadm_state.action == 'refuse' else []) | union(kubeadm_state.problems) | join('; ') }}
     quiet: true
 
@@ -29,7 +29,7 @@
   ansible.builtin.assert:
     that: __kubeadm_missing_names | length == 0
     fail_msg: >-
-      {{ kubeadm_name }}: the certificate of its API server does not hold {{ __kubeadm_missing_names | join(' and ') }}
+      {{ kubeadm_hostname }}: the certificate of its API server does not hold {{ __kubeadm_missing_names | join(' and ') }}
       (expected it among {{ kubeadm_state.certificate_names | join(', ') }}; set kube_ha_name to what the cluster was made with, or renew the certificate:
       remove /etc/kubernetes/pki/apiserver.crt and apiserver.key and run kubeadm init phase certs apiserver with the name)
     quiet: true

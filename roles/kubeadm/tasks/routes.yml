@@ -1,6 +1,6 @@
 ---
 - name: Keep the bridge, the routes and the rules of this host
-  quorum.kube.current_service:
+  quorum.kube.service_config:
     name: "{{ __kubeadm_routes_service }}"
     config:
       - path: "{{ __kubeadm_routes_file }}"

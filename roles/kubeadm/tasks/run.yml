@@ -1,6 +1,6 @@
 ---
 - name: Run kubelet with the settings on disk
-  quorum.kube.current_service:
+  quorum.kube.service_config:
     name: kubelet
     config: "{{ [] if kubeadm_source == 'packages' else __kubeadm_unit_files }}"
     settings:
@@ -9,7 +9,7 @@
 
 - name: See which control planes serve now
   ansible.builtin.include_tasks:
-    file: look.yml
+    file: inspect.yml
     apply:
       tags: [kubeadm, kubeadm_run]
   when: kubeadm_made is defined and kubeadm_made is changed

@@ -10,7 +10,7 @@
 
 - name: Put the host back
   ansible.builtin.include_tasks:
-    file: put_back.yml
+    file: revert.yml
     apply:
       tags: [kubeadm, kubeadm_uninstall]
   when: __kubeadm_left.stdout_lines | intersect(__kubeadm_own_traces) | length > 0

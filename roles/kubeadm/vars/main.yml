@@ -44,10 +44,10 @@ __kubeadm_kubectl: ["{{ __kubeadm_bin_dir }}/kubectl", --kubeconfig=/etc/kuberne
 __kubeadm_items: "{{ kubeadm_nodes.get('items', []) }}"
 __kubeadm_readiness: >-
   {{ __kubeadm_items | map(attribute='status.conditions') | flatten | selectattr('type', 'equalto', 'Ready') | map(attribute='status') | unique }}
-__kubeadm_left_out: "{{ kubeadm_left_out | selectattr('node_name', 'in', __kubeadm_items | map(attribute='metadata.name')) }}"
-__kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | regex_replace('server: .*', 'server: ' ~ kubeadm_server) }}"
+__kubeadm_left_out: "{{ kubeadm_excluded_hosts | selectattr('node_name', 'in', __kubeadm_items | map(attribute='metadata.name')) }}"
+__kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | regex_replace('server: .*', 'server: ' ~ kubeadm_api_url) }}"
 
-__kubeadm_serves: "{{ kubeadm_name in kubeadm_control_plane | map(attribute='name') }}"
+__kubeadm_serves: "{{ kubeadm_hostname in kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_missing_programs: >-
   {{ kubeadm_state.programs | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key') }}
 
@@ -60,14 +60,14 @@ __kubeadm_settings:
   name: "{{ kubeadm_node_name }}"
   address: "{{ kubeadm_address }}"
   api_port: "{{ kubeadm_api_port }}"
-  worker: "{{ kubeadm_worker | bool }}"
+  worker: "{{ kubeadm_schedulable | bool }}"
   cri_socket: "{{ kubeadm_cri_socket }}"
   endpoint: "{{ kubeadm_endpoint }}"
   endpoint_port: "{{ kubeadm_endpoint_port }}"
-  timeout: "{{ kubeadm_step_seconds }}"
+  timeout: "{{ kubeadm_phase_timeout_seconds }}"
   cluster_name: "{{ kubeadm_cluster_name }}"
   version: "{{ kubeadm_version }}"
-  names: "{{ [kubeadm_endpoint] + kubeadm_names }}"
+  names: "{{ [kubeadm_endpoint] + kubeadm_cert_sans }}"
   pod_subnet: "{{ kubeadm_pod_subnet }}"
   service_subnet: "{{ kubeadm_service_subnet }}"
   etcd_endpoints: "{{ kubeadm_etcd_endpoints }}"

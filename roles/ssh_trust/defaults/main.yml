@@ -7,7 +7,7 @@ ssh_trust_cluster_name: kubernetes
 ssh_trust_hosts: []
 
 # Which of them this host is.
-ssh_trust_own_name: "{{ inventory_hostname }}"
+ssh_trust_hostname: "{{ inventory_hostname }}"
 
 # Who logs in to whom: "full" is everyone to everyone, "from_first" the first host to all others, "pairs" what ssh_trust_pairs says.
 ssh_trust_mesh: full
@@ -33,7 +33,7 @@ ssh_trust_authorized_options: []
 ssh_trust_authorized_from_addresses: false
 
 # Whether sshd refuses, on every host, the keys of hosts that are gone and keys that were rotated out, wherever else they may stand.
-ssh_trust_revocation: false
+ssh_trust_revoked_keys: false
 
 # Public keys that are revoked as well.
 ssh_trust_revoked_keys: []
@@ -51,7 +51,7 @@ ssh_trust_verify: true
 ssh_trust_verify_timeout_seconds: 5
 
 # Hosts of the mesh that the run leaves out, because of --limit. They are named at the end, with the command that updates them.
-ssh_trust_left_out: []
+ssh_trust_excluded_hosts: []
 
 # The command that updates them, as it is shown.
 ssh_trust_update_command: ansible-playbook quorum.kube.ssh_trust

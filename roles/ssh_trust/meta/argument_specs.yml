@@ -32,7 +32,7 @@ argument_specs:
           port:
             description: The port of its sshd, where it is not the one that sshd names.
             type: int
-      ssh_trust_own_name:
+      ssh_trust_hostname:
         description: Which of the hosts this one is.
         type: str
         default: "{{ inventory_hostname }}"
@@ -81,7 +81,7 @@ argument_specs:
         description: Whether a key is good from its host's addresses only.
         type: bool
         default: false
-      ssh_trust_revocation:
+      ssh_trust_revoked_keys:
         description: Whether sshd refuses the keys of hosts that are gone and keys that were rotated out.
         type: bool
         default: false
@@ -106,7 +106,7 @@ argument_specs:
         description: Seconds until a host that does not answer is given up.
         type: int
         default: 5
-      ssh_trust_left_out:
+      ssh_trust_excluded_hosts:
         description: Hosts of the mesh that the run leaves out.
         type: list
         elements: str

@@ -3,7 +3,7 @@
   module_defaults:
     group/quorum.kube.ssh_trust:
       cluster: "{{ ssh_trust_cluster_name }}"
-      own: "{{ ssh_trust_own_name }}"
+      own: "{{ ssh_trust_hostname }}"
       hosts: "{{ ssh_trust_hosts }}"
       mesh: "{{ ssh_trust_mesh }}"
       pairs: "{{ ssh_trust_pairs }}"
@@ -34,7 +34,7 @@
     - name: Name the hosts that this run leaves out
       ansible.builtin.debug:
         msg:
-          - "{{ ssh_trust_left_out | join(', ') }} were not looked at, because the run is limited to other hosts."
+          - "{{ ssh_trust_excluded_hosts | join(', ') }} were not looked at, because the run is limited to other hosts."
           - "Their keys stay authorized where they are. Have them let new hosts in, and forget those that are gone, with: {{ ssh_trust_update_command }}"
       run_once: true
-      when: ssh_trust_left_out | length > 0
+      when: ssh_trust_excluded_hosts | length > 0

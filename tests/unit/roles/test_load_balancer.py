@@ -49,7 +49,7 @@ def haproxy(**given):
     return rendered(
         "haproxy",
         "haproxy.cfg.j2",
-        **{"haproxy_backends": HOSTS, "haproxy_balancers": HOSTS, "__haproxy_found": found(ca), **given},
+        **{"haproxy_backends": HOSTS, "haproxy_load_balancers": HOSTS, "__haproxy_found": found(ca), **given},
     )
 
 
@@ -87,7 +87,7 @@ def test_an_ip6_address_is_bound_in_brackets_and_nothing_follows_it_l7(addresses
 
 
 def test_ip6_servers_are_in_brackets_l7():
-    text = haproxy(haproxy_backends=HOSTS6, haproxy_balancers=[], haproxy_fail_open=False)
+    text = haproxy(haproxy_backends=HOSTS6, haproxy_load_balancers=[], haproxy_fail_open=False)
 
     assert [f"server master-{last} [fd77::{last}]:6443" for last in (1, 2, 3)] == lines(text, "server ")
 
@@ -124,7 +124,7 @@ def test_members_follow_the_list_and_the_other_balancers_leave_this_one_out_l6()
     ],
 )
 def test_the_check_asks_of_the_certificate_what_was_chosen(given, expected):
-    text = haproxy(**given, haproxy_balancers=[])
+    text = haproxy(**given, haproxy_load_balancers=[])
     (line,) = lines(text, "default-server ")
     asked = line.removeprefix("default-server check").partition(" inter ")[0].strip()
 

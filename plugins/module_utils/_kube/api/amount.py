@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Exact decimal amounts: an integer mantissa times a power of ten. Private to this collection.
+"""Exact decimal amounts: an integer mantissa times a power of ten.
 
 Rounding is that of k8s.io/apimachinery `pkg/api/resource` (amount.go, scale_int.go).
 """

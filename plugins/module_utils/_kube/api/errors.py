@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is wrong with an input, said once for every mistake. Private to this collection."""
+"""What is wrong with an input, said once for every mistake."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class InputError(ValueError):
         self.problems = tuple(problems)
 
 
-class Mistakes:
+class ProblemCollector:
     """The problems of several parts of an input, so that all of them are told at once."""
 
     def __init__(self) -> None:
@@ -44,7 +44,7 @@ class Mistakes:
             self.problems += error.problems
             return otherwise
 
-    def tell(self) -> None:
+    def raise_if_any(self) -> None:
         """Raises one `InputError` with all that were found."""
         if self.problems:
             raise InputError(list(dict.fromkeys(self.problems)))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The feature gates of Kubernetes 1.28 to 1.37 and their states. Private to this collection.
+"""The feature gates of Kubernetes 1.28 to 1.37 and their states.
 
 Read from `pkg/features/kube_features.go` of Kubernetes 1.37.2 and, for gates that are gone from it, of those before.
 A step is the first minor release, a colon, the stage, `+` or `-` for the default, and `L` where it is locked to that.

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What Kubernetes takes as a name, a label key or a label value, in the API's own words. Private to this collection.
+"""What Kubernetes takes as a name, a label key or a label value, in the API's own words.
 
 Each validator returns the reasons against a text, in upstream's order; an empty list means it is valid
 (k8s.io/apimachinery `pkg/api/validate/content`, `pkg/util/validation/validation.go`). Lengths count bytes.
@@ -12,7 +12,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from .versions import Gates
+from .versions import FeatureGates
 
 _LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _OLD_LABEL = "[a-z]([-a-z0-9]*[a-z0-9])?"
@@ -92,12 +92,12 @@ def dns_subdomain(text: str, unit: str = "characters") -> tuple[str, ...]:
     return reasons
 
 
-def label_key(text: str, gates: Gates) -> tuple[str, ...]:
+def label_key(text: str, gates: FeatureGates) -> tuple[str, ...]:
     """The reasons why `text` is no label key, which is what Kubernetes calls a qualified name."""
     return _label_key(text, gates.has("lengths of labels in bytes"), gates.has("label keys are called so"))
 
 
-def label_value(text: str, gates: Gates) -> tuple[str, ...]:
+def label_value(text: str, gates: FeatureGates) -> tuple[str, ...]:
     """The reasons why `text` is no label value; empty text is one."""
     return _label_value(text, gates.has("lengths of labels in bytes"))
 

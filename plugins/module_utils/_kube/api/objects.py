@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the checks ask of a pod or a node, as frozen values. Private to this collection.
+"""What the checks ask of a pod or a node, as frozen values.
 
 A view is read once from the API object; a field of another type than the API's reads as absent, because telling
 that is the work of the validation, not of a view.
@@ -49,7 +49,7 @@ def integer(value: object) -> Optional[int]:
     return value if isinstance(value, int) and not isinstance(value, bool) else None
 
 
-def whole(value: object, default: int = 0) -> int:
+def int_or_default(value: object, default: int = 0) -> int:
     """The value if it is an integer, otherwise the default."""
     found = integer(value)
     return default if found is None else found

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resource quantities on exact integers. Private to this collection.
+"""Resource quantities on exact integers.
 
 Every rule is that of k8s.io/apimachinery `pkg/api/resource` (quantity.go, amount.go, suffix.go; 0.28 - 0.37). Upstream
 keeps a number as int64 with a decimal scale or, where that overflows, as a big decimal. Both print and round alike but

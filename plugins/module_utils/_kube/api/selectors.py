@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Label and node selectors: read once, then matched many times. Private to this collection.
+"""Label and node selectors: read once, then matched many times.
 
 `label_selector` and `requirement` refuse what upstream cannot parse with a `SelectorError` that holds the text of
 k8s.io/apimachinery (`pkg/labels/selector.go`, `pkg/apis/meta/v1/helpers.go`).

@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What of a cluster's object is kept in a saved snapshot: everything the gate looks at, and no secret of anyone's.
-
-Private to this collection.
-"""
+"""What of a cluster's object is kept in a saved snapshot: everything the gate looks at, and no secret of anyone's."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where a custom resource keeps its pod templates: the part of JMESPath that a path needs. Private to this collection.
+"""Where a custom resource keeps its pod templates: the part of JMESPath that a path needs.
 
 Understood are names (`spec.template`), quoted names (`spec."pod-template"`), indexes (`[0]`, `[-1]`), wildcards over
 lists (`spec.workers[*].template`, `[]`) and mappings (`spec.replicas.*.template`), and several paths in one

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which release of Kubernetes is asked about, and what is switched on in it. Private to this collection.
+"""Which release of Kubernetes is asked about, and what is switched on in it.
 
 `_gates.py` says in which release each feature gate got which state; `CHANGES` here names what changed without a gate.
 All differences between releases are asked of a `Gates`; nothing else compares version numbers.
@@ -100,7 +100,7 @@ class Release(NamedTuple):
 NEWEST = Release(NEWEST_MINOR)
 
 
-class Gates:
+class FeatureGates:
     """The feature gates of one release, with the user's own settings on top."""
 
     __slots__ = ("_set", "release", "settings")
@@ -139,19 +139,19 @@ class _Stage(NamedTuple):
     removed: bool
 
 
-def newest_gates() -> Gates:
+def newest_gates() -> FeatureGates:
     """The defaults of the newest release."""
     return gates_of(None, None)
 
 
-def gates_of(version: object, settings: object) -> Gates:
+def gates_of(version: object, settings: object) -> FeatureGates:
     """The gates of a `kubernetes_version` (null: the newest) with `feature_gates` set; mistakes are raised at once."""
     problems: list[Problem] = []
     release = _release(version, problems)
     chosen = _settings(settings, release, problems)
     if problems:
         raise InputError(problems)
-    return Gates(release, chosen)
+    return FeatureGates(release, chosen)
 
 
 def _release(version: object, problems: list[Problem]) -> Release:

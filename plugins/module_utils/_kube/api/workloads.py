@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From workloads to the pods that they run. Private to this collection.
+"""From workloads to the pods that they run.
 
 Which kinds there are, where their pod template stands, and how many pods come of it (Kubernetes
 `pkg/apis/{apps,batch}/v1/defaults.go` and the controllers in `pkg/controller`, 1.28 - 1.37).
@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple, Optional
 
-from .objects import mapping, whole
+from .objects import int_or_default, mapping
 from .template_paths import Found, Path, found_at
 
 Object = Mapping[str, Any]
@@ -114,15 +114,15 @@ def replicas_of(document: Object) -> Optional[int]:
         return 0 if spec.get("suspend") is True else _job_pods(mapping(mapping(spec.get("jobTemplate")).get("spec")))
     if kind == "Job":
         return _job_pods(spec)
-    return whole(spec.get("replicas"), 1)
+    return int_or_default(spec.get("replicas"), 1)
 
 
 def _job_pods(spec: Object) -> int:
     """Parallelism, but never more than are still to be completed (pkg/controller/job)."""
     if spec.get("suspend") is True:
         return 0
-    parallelism = whole(spec.get("parallelism"), 1)
-    completions = whole(spec.get("completions"), 1 if spec.get("parallelism") is None else parallelism)
+    parallelism = int_or_default(spec.get("parallelism"), 1)
+    completions = int_or_default(spec.get("completions"), 1 if spec.get("parallelism") is None else parallelism)
     return max(0, min(parallelism, completions))
 
 
@@ -135,7 +135,7 @@ def _pods_of_object(document: Object, namespace: str, template_paths: TemplatePa
             template = mapping(template.get(name))
         yield _ref(document, namespace, Found(path, template), replicas_of(document))
         return
-    replicas = whole(mapping(document.get("spec")).get("replicas"), 1)
+    replicas = int_or_default(mapping(document.get("spec")).get("replicas"), 1)
     for found in found_at(document, _custom(document, template_paths)):
         if isinstance(found.value, Mapping):
             yield _ref(document, namespace, found, replicas)

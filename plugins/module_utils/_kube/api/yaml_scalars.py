@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What plain scalars of YAML are. Private to this collection.
+"""What plain scalars of YAML are.
 
 As in go.yaml.in/yaml/v2 `resolve.go`, with which kubectl and the other Kubernetes tools read manifests; numbers are
 those of the JSON that comes of it, where floats have the shortest digits that tell them apart.

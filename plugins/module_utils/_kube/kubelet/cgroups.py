@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the kubelet writes into the control groups of a pod and its containers. Private to this collection.
+"""What the kubelet writes into the control groups of a pod and its containers.
 
 Kubernetes `pkg/kubelet/cm/helpers_linux.go` ResourceConfigForPod, `pkg/kubelet/cm/cpumanager/policy_static.go` and
 `pkg/kubelet/kuberuntime/kuberuntime_container_linux.go` (1.28 - 1.37) with the kubelet's default configuration: quotas
@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional, Union
 
 from ..api.quantity import Quantity, QuantityError, parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..resources.qos import BEST_EFFORT, BURSTABLE, GUARANTEED
 from ..resources.requests import is_pod_level_set, pod_limits, pod_requests
 from ..resources.resource_lists import LIMITS, REQUESTS, every_container, quantities, resources_of
@@ -31,14 +31,14 @@ _THROTTLING = 9, 10
 _HUGE_UNITS = ("B", "KB", "MB", "GB", "TB", "PB")
 
 
-class Node(NamedTuple):
+class NodeMemory(NamedTuple):
     """What values depend on of the node: its bytes of memory and, where the kubelet allows limited swap, of swap."""
 
     memory: Optional[int] = None
     swap: Optional[int] = None
 
 
-def pod_cgroup(spec: Object, qos: str, gates: Gates) -> dict[str, Values]:
+def pod_cgroup(spec: Object, qos: str, gates: FeatureGates) -> dict[str, Values]:
     """The values of the pod's own group by version of the control groups."""
     requests, limits = pod_requests(spec, gates), pod_limits(spec, gates)
     cpu = _milli(requests.get(CPU)) if qos != BEST_EFFORT else 0
@@ -52,7 +52,7 @@ def pod_cgroup(spec: Object, qos: str, gates: Gates) -> dict[str, Values]:
 
 
 def container_cgroup(
-    container: Object, spec: Object, qos: str, gates: Gates, node: Node, *, critical: bool = False
+    container: Object, spec: Object, qos: str, gates: FeatureGates, node: NodeMemory, *, critical: bool = False
 ) -> dict[str, Values]:
     """The values of a container's group by version; what its own limits leave open, those of the pod level fill."""
     requests, limits = quantities(resources_of(container, REQUESTS)), quantities(resources_of(container, LIMITS))
@@ -73,7 +73,7 @@ def container_cgroup(
     return values
 
 
-def exclusive_cpus(container: Object, spec: Object, qos: str, gates: Gates) -> int:
+def exclusive_cpus(container: Object, spec: Object, qos: str, gates: FeatureGates) -> int:
     """How many CPUs the CPU manager's static policy gives the container alone: whole ones, in Guaranteed pods."""
     if qos != GUARANTEED:
         return 0
@@ -119,7 +119,7 @@ def _values(cpu: int, cpu_limit: int, memory_limit: int) -> dict[str, Values]:
     }
 
 
-def _is_limited(spec: Object, qos: str, name: str, gates: Gates) -> bool:
+def _is_limited(spec: Object, qos: str, name: str, gates: FeatureGates) -> bool:
     """Whether the pod's group gets a limit: a Burstable pod's only where every container, or the pod level, has one."""
     if qos != BURSTABLE:
         return qos == GUARANTEED
@@ -148,7 +148,7 @@ def _page_size(name: str) -> Optional[str]:
     return f"{size}{_HUGE_UNITS[unit]}" if size > 0 else None
 
 
-def _reserves_memory(gates: Gates) -> bool:
+def _reserves_memory(gates: FeatureGates) -> bool:
     """Whether memory QoS writes anything but zeros: until 1.36 with its gate, from 1.37 on not by default."""
     return gates.enabled("MemoryQoS") and not gates.has("memory qos needs a policy")
 
@@ -167,7 +167,7 @@ def _add_memory_qos(values: Values, request: int, limit: int) -> None:
             values["memory.high"] = high
 
 
-def _swap(request: int, limit: int, node: Node) -> int:
+def _swap(request: int, limit: int, node: NodeMemory) -> int:
     """The swap of a container that requests less memory than its limit, in proportion to its request (KEP-2400)."""
     if not node.swap or not node.memory or request > node.memory or request == limit:
         return 0

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""In which order the kubelet evicts pods when its node runs short, and why. Private to this collection.
+"""In which order the kubelet evicts pods when its node runs short, and why.
 
 Kubernetes `pkg/kubelet/eviction/helpers.go` rankMemoryPressure, rankDiskPressureFunc, rankPIDPressure and
 buildSignalToRankFunc (1.28 - 1.37). The quality of service class is no key of it. Equal pods stay in the order given,
@@ -14,7 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..api.quantity import BINARY_SI, DECIMAL_SI, Quantity, parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..resources.requests import aggregate, is_pod_level_set, pod_level
 from ..resources.resource_lists import REQUESTS
 from ..resources.resource_names import EPHEMERAL_STORAGE, MEMORY
@@ -50,7 +50,7 @@ class Layout(NamedTuple):
         return (ROOTFS,) if of_images else (LOGS, VOLUMES)
 
 
-class Candidate(NamedTuple):
+class RunningPod(NamedTuple):
     """A running pod: its defaulted specification and what it uses, None where the kubelet has no numbers."""
 
     namespace: str
@@ -65,7 +65,7 @@ class Candidate(NamedTuple):
 class Place(NamedTuple):
     """A pod's place in the order with its reason."""
 
-    candidate: Candidate
+    candidate: RunningPod
     reason: str
 
 
@@ -74,7 +74,7 @@ class _Rank(NamedTuple):
     reason: str
 
 
-def ranked(candidates: Iterable[Candidate], signal: str, layout: Layout, gates: Gates) -> list[Place]:
+def ranked(candidates: Iterable[RunningPod], signal: str, layout: Layout, gates: FeatureGates) -> list[Place]:
     """The pods that a met threshold of the signal may evict, first evicted first; critical ones never are."""
     ranks = [(_rank(each, signal, layout, gates), each) for each in candidates if not is_critical(each)]
     ranks.sort(key=lambda entry: entry[0].key)
@@ -99,14 +99,14 @@ def threshold_order(signals: Sequence[str]) -> list[str]:
     return sorted(signals, key=lambda signal: signal not in MEMORY_SIGNALS)
 
 
-def is_critical(candidate: Candidate) -> bool:
+def is_critical(candidate: RunningPod) -> bool:
     """Whether the kubelet never evicts the pod: static ones, mirrors, and the highest priorities (IsCriticalPod)."""
     annotations = candidate.metadata.get("annotations") or {}
     source = annotations.get("kubernetes.io/config.source", "api")
     return source != "api" or "kubernetes.io/config.mirror" in annotations or priority(candidate) >= CRITICAL_PRIORITY
 
 
-def priority(candidate: Candidate) -> int:
+def priority(candidate: RunningPod) -> int:
     """The pod's priority; that of the system's own classes is known without their objects."""
     value = candidate.spec.get("priority")
     if value is None:
@@ -114,7 +114,7 @@ def priority(candidate: Candidate) -> int:
     return int(value)
 
 
-def request(spec: Object, name: str, gates: Gates) -> int:
+def request(spec: Object, name: str, gates: FeatureGates) -> int:
     """What the ranking takes as the pod's request: only the pod level where it is set (GetResourceRequestQuantity)."""
     if is_pod_level_set(spec, gates):
         found = pod_level(spec, REQUESTS, gates).get(name)
@@ -125,7 +125,7 @@ def request(spec: Object, name: str, gates: Gates) -> int:
     return (found + parse((spec.get("overhead") or {}).get(name))).value()
 
 
-def _rank(candidate: Candidate, signal: str, layout: Layout, gates: Gates) -> _Rank:
+def _rank(candidate: RunningPod, signal: str, layout: Layout, gates: FeatureGates) -> _Rank:
     rank = priority(candidate)
     if candidate.usage is None:
         unknown = (rank, 0, 0) if signal in PID_SIGNALS else (0, rank, 0)
@@ -145,7 +145,7 @@ def _rank(candidate: Candidate, signal: str, layout: Layout, gates: Gates) -> _R
     return _Rank((1 if over > 0 else 2, rank, -over), f"{told}; priority {rank}")
 
 
-def _inode_rank(candidate: Candidate, usage: Usage, measured: tuple[str, ...], gates: Gates) -> _Rank:
+def _inode_rank(candidate: RunningPod, usage: Usage, measured: tuple[str, ...], gates: FeatureGates) -> _Rank:
     """Inodes have no request, so any use exceeds it; the last key takes bytes of storage from them, as upstream."""
     rank = priority(candidate)
     used = sum(usage.inodes.get(place, 0) for place in measured)

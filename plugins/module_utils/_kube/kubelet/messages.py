@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the kubelet writes into the status of a pod that it evicts. Private to this collection.
+"""What the kubelet writes into the status of a pod that it evicts.
 
 Kubernetes `pkg/kubelet/eviction` eviction_manager.go localStorageEviction, helpers.go evictionMessage (1.28 - 1.37).
 Both read the kubelet's summary, because a sum over the pod doesn't say which container or volume it was.
@@ -12,9 +12,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Optional
 
-from ..api.objects import mapping, mappings, whole
+from ..api.objects import int_or_default, mapping, mappings
 from ..api.quantity import BINARY_SI, Quantity, parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..resources.requests import is_pod_level_set, pod_limits
 from ..resources.resource_lists import LIMITS, REQUESTS, containers, init_containers, is_sidecar, resources_of
 from ..resources.resource_names import EPHEMERAL_STORAGE, MEMORY
@@ -22,7 +22,7 @@ from ..resources.resource_names import EPHEMERAL_STORAGE, MEMORY
 Object = Mapping[str, Any]
 
 
-def limit_text(spec: Object, summary: Object, dedicated_image_fs: bool, gates: Gates) -> str:
+def limit_text(spec: Object, summary: Object, dedicated_image_fs: bool, gates: FeatureGates) -> str:
     """Why the pod is evicted for exceeding its own limits, before any pressure is looked at; empty if it doesn't."""
     return (
         _volume_text(spec, summary, gates)
@@ -32,7 +32,7 @@ def limit_text(spec: Object, summary: Object, dedicated_image_fs: bool, gates: G
 
 
 def pressure_text(
-    name: str, spec: Object, summary: Optional[Object], resource: str, gates: Gates, threshold: str = ""
+    name: str, spec: Object, summary: Optional[Object], resource: str, gates: FeatureGates, threshold: str = ""
 ) -> str:
     """The message of an eviction under pressure, with the sentence on the threshold where there is one."""
     parts = [f"The node was low on resource: {resource}. ", threshold]
@@ -42,7 +42,7 @@ def pressure_text(
     return "".join(parts)
 
 
-def _volume_text(spec: Object, summary: Object, gates: Gates) -> str:
+def _volume_text(spec: Object, summary: Object, gates: FeatureGates) -> str:
     used = {each.get("name"): each.get("usedBytes") for each in mappings(summary.get("volume"))}
     by_kernel = gates.enabled("InPlacePodVerticalScalingMemoryBackedVolumes")
     for volume in mappings(spec.get("volumes")):
@@ -55,7 +55,7 @@ def _volume_text(spec: Object, summary: Object, gates: Gates) -> str:
     return ""
 
 
-def _pod_text(spec: Object, summary: Object, gates: Gates) -> str:
+def _pod_text(spec: Object, summary: Object, gates: FeatureGates) -> str:
     limit = pod_limits(spec, gates).get(EPHEMERAL_STORAGE)
     usage = _size(_used(summary, "ephemeral-storage", "usedBytes"))
     if limit is None or usage is None or usage <= limit:
@@ -63,25 +63,25 @@ def _pod_text(spec: Object, summary: Object, gates: Gates) -> str:
     return f"Pod ephemeral local storage usage exceeds the total limit of containers {limit.canonical()}. "
 
 
-def _container_text(spec: Object, summary: Object, dedicated_image_fs: bool, gates: Gates) -> str:
+def _container_text(spec: Object, summary: Object, dedicated_image_fs: bool, gates: FeatureGates) -> str:
     limited = list(containers(spec))
     if gates.has("init container ephemeral storage limits evict"):
         limited += [container for container in init_containers(spec) if is_sidecar(container)]
     limits = {each.get("name"): parse(resources_of(each, LIMITS).get(EPHEMERAL_STORAGE)) for each in limited}
     for entry in mappings(summary.get("containers")):
         limit = limits.get(entry.get("name"))
-        used = whole(_used(entry, "logs", "usedBytes"))
-        used += 0 if dedicated_image_fs else whole(_used(entry, "rootfs", "usedBytes"))
+        used = int_or_default(_used(entry, "logs", "usedBytes"))
+        used += 0 if dedicated_image_fs else int_or_default(_used(entry, "rootfs", "usedBytes"))
         if limit and limit < Quantity(used):
             return f'Container {entry.get("name")} exceeded its local ephemeral storage limit "{limit.canonical()}". '
     return ""
 
 
-def _pod_offence(name: str, spec: Object, summary: Object, resource: str, gates: Gates) -> Iterator[str]:
+def _pod_offence(name: str, spec: Object, summary: Object, resource: str, gates: FeatureGates) -> Iterator[str]:
     if resource == MEMORY and gates.has("pod eviction messages name the pod") and is_pod_level_set(spec, gates):
         requests = resources_of(spec, REQUESTS)
         if MEMORY in requests and summary.get("memory") is not None:
-            usage = Quantity(whole(_used(summary, "memory", "workingSetBytes")), format_=BINARY_SI)
+            usage = Quantity(int_or_default(_used(summary, "memory", "workingSetBytes")), format_=BINARY_SI)
             yield _offence("Pod", name, usage, parse(requests[MEMORY]), resource)
 
 
@@ -108,7 +108,7 @@ def _usage(entry: Object, resource: str) -> Optional[Quantity]:
     parts = (
         [_used(entry, place, "usedBytes") for place in ("rootfs", "logs")] if resource == EPHEMERAL_STORAGE else [None]
     )
-    return None if None in parts else _size(sum(map(whole, parts)))
+    return None if None in parts else _size(sum(map(int_or_default, parts)))
 
 
 def _size(value: object) -> Optional[Quantity]:

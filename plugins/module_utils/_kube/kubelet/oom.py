@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How the kernel's out-of-memory killer is told to treat the containers of a pod. Private to this collection.
+"""How the kernel's out-of-memory killer is told to treat the containers of a pod.
 
 Kubernetes `pkg/kubelet/qos/policy.go` GetContainerOOMScoreAdjust (1.28 - 1.37).
 """
@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..api.quantity import parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..resources.qos import BEST_EFFORT, GUARANTEED
 from ..resources.requests import aggregate, pod_level
 from ..resources.resource_lists import REQUESTS, containers, init_containers, resources_of
@@ -25,7 +25,7 @@ NODE_CRITICAL = "system-node-critical"
 
 
 def oom_score_adj(
-    container: Object, spec: Object, qos: str, memory_capacity: int, gates: Gates, *, sidecar: bool = False
+    container: Object, spec: Object, qos: str, memory_capacity: int, gates: FeatureGates, *, sidecar: bool = False
 ) -> int:
     """The value for one container of a defaulted specification on a machine with so many bytes of memory."""
     if spec.get("priorityClassName") == NODE_CRITICAL or qos == GUARANTEED:
@@ -42,7 +42,7 @@ def oom_score_adj(
     return score - 1 if score == UNPROTECTED else score
 
 
-def _pod_level_share(spec: Object, gates: Gates) -> int:
+def _pod_level_share(spec: Object, gates: FeatureGates) -> int:
     """Each container's part of the memory that the pod level requests beyond the containers' own requests."""
     stated = pod_level(spec, REQUESTS, gates).get(MEMORY)
     count = len(containers(spec)) + len(init_containers(spec))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How far a threshold of the kubelet is from what it observes. Private to this collection.
+"""How far a threshold of the kubelet is from what it observes.
 
 Kubernetes `pkg/kubelet/eviction` helpers.go makeSignalObservations, parseThresholdStatement, evictionMessage and
 api/types.go GetThresholdQuantity (1.28 - 1.37); `pkg/kubelet/server/stats/summary.go` adjustForHugePages (1.37).

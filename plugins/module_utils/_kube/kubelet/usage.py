@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What running pods use, from the user's own numbers or the kubelet's summary. Private to this collection.
+"""What running pods use, from the user's own numbers or the kubelet's summary.
 
 Kubernetes `pkg/kubelet/eviction/helpers.go` containerUsage and localVolumeNames, `pkg/volume/util/util.go`
 IsLocalEphemeralVolume and `staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1` (1.28 - 1.37).
@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
 from ..api.errors import Problem
-from ..api.objects import mapping, mappings, whole
+from ..api.objects import int_or_default, mapping, mappings
 from ..api.quantity import QuantityError, parse
 
 Object = Mapping[str, Any]
@@ -65,10 +65,10 @@ def summarized_usage(summary: Object, spec: Object) -> Usage:
         VOLUMES: volumes,
     }
     return Usage(
-        whole(mapping(summary.get("memory")).get("workingSetBytes")),
-        whole(mapping(summary.get("process_stats")).get("process_count")),
-        {place: sum(whole(each.get("usedBytes")) for each in found) for place, found in filesystems.items()},
-        {place: sum(whole(each.get("inodesUsed")) for each in found) for place, found in filesystems.items()},
+        int_or_default(mapping(summary.get("memory")).get("workingSetBytes")),
+        int_or_default(mapping(summary.get("process_stats")).get("process_count")),
+        {place: sum(int_or_default(each.get("usedBytes")) for each in found) for place, found in filesystems.items()},
+        {place: sum(int_or_default(each.get("inodesUsed")) for each in found) for place, found in filesystems.items()},
     )
 
 

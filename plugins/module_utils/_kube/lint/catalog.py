@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects of an input and of its cluster, found by kind and name. Private to this collection."""
+"""The objects of an input and of its cluster, found by kind and name."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from typing import Optional
 
 from ..api.documents import Located
 from ..api.scopes import CLUSTER_WIDE
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..api.workloads import TemplatePaths, is_workload, pods_of
 from ..results.qos import mistakes_of
 from ..scheduling.cluster.snapshot import Snapshot, place_of
-from ..validation.schema.check import Shapes
-from .objects import Entry, Identity, Member, Object, entry_of
+from ..validation.schema.check import SchemaCache
+from .objects import Identity, InputObject, Object, Workload, entry_of
 
 PATCH = "$patch"
 
@@ -28,37 +28,37 @@ class Catalogue:
         self,
         documents: Iterable[Located],
         snapshot: Optional[Snapshot],
-        gates: Gates,
+        gates: FeatureGates,
         template_paths: TemplatePaths,
         namespace: str,
-        shapes: Shapes,
+        shapes: SchemaCache,
     ) -> None:
         self.gates = gates
         self.snapshot = snapshot
-        self.entries: list[Entry] = []
-        self.members: list[Member] = []
-        self.refused: list[Member] = []
+        self.entries: list[InputObject] = []
+        self.members: list[Workload] = []
+        self.refused: list[Workload] = []
         """Those with a field of a wrong type, which validation tells; all that counts here is that they are there."""
-        self._by_kind: dict[str, list[Entry]] = {}
-        self._having: dict[tuple[str, ...], list[Member]] = {}
+        self._by_kind: dict[str, list[InputObject]] = {}
+        self._having: dict[tuple[str, ...], list[Workload]] = {}
         for document in documents:
             if PATCH not in document.value:
                 self._take(entry_of(document.value, document.source, namespace), template_paths, shapes)
 
-    def _take(self, entry: Entry, paths: TemplatePaths, shapes: Shapes) -> None:
+    def _take(self, entry: InputObject, paths: TemplatePaths, shapes: SchemaCache) -> None:
         self.entries.append(entry)
         self._by_kind.setdefault(entry.kind, []).append(entry)
         if not is_workload(entry.value, paths):
             return
         for ref in pods_of(entry.value, paths, entry.namespace):
             members = self.refused if mistakes_of(ref, shapes) else self.members
-            members.append(Member(entry, ref, self.gates))
+            members.append(Workload(entry, ref, self.gates))
 
-    def of(self, kind: str) -> Sequence[Entry]:
+    def of(self, kind: str) -> Sequence[InputObject]:
         """The input's objects of a kind."""
         return self._by_kind.get(kind, ())
 
-    def having(self, *fields: str) -> Iterator[Member]:
+    def having(self, *fields: str) -> Iterator[Workload]:
         """The members whose pod specification has one of the fields."""
         found = self._having.get(fields)
         if found is None:
@@ -68,16 +68,16 @@ class Catalogue:
         yield from found
 
     @cached_property
-    def identities(self) -> dict[Identity, Entry]:
+    def identities(self) -> dict[Identity, InputObject]:
         """The input's objects by what the API server tells them by, the last of each."""
         return {entry.identity: entry for entry in self.entries}
 
-    def workload(self, kind: str, namespace: str, name: str) -> Optional[Entry]:
+    def workload(self, kind: str, namespace: str, name: str) -> Optional[InputObject]:
         """The input's workload of this kind and name."""
         return self._workloads.get((kind, namespace, name))
 
     @cached_property
-    def _workloads(self) -> dict[tuple[str, str, str], Entry]:
+    def _workloads(self) -> dict[tuple[str, str, str], InputObject]:
         return {(member.ref.kind, member.namespace, member.ref.name): member.entry for member in self.members}
 
     def finds(self, kind: str, namespace: str, name: str, group: str = "") -> bool:
@@ -88,9 +88,9 @@ class Catalogue:
         """Whether the cluster has the object already."""
         return (namespace, name) in self._places(kind)
 
-    def gives(self, kind: str) -> bool:
+    def is_complete(self, kind: str) -> bool:
         """Whether an object of this kind that neither input nor cluster has is known not to exist."""
-        return self.snapshot is not None and self.snapshot.gives(kind)
+        return self.snapshot is not None and self.snapshot.is_complete(kind)
 
     def _places(self, kind: str) -> Mapping[tuple[str, str], Object]:
         known = self._places_by_kind.get(kind)

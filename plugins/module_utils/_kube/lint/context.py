@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The whole input and the cluster that it is for, as checks ask about it. Private to this collection."""
+"""The whole input and the cluster that it is for, as checks ask about it."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ from ..api.documents import Located
 from ..api.errors import InputError
 from ..api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ..api.selectors import EVERYTHING, Selector, selects
-from ..api.versions import Gates, newest_gates
+from ..api.versions import FeatureGates, newest_gates
 from ..api.workloads import TemplatePaths
 from ..resources.limit_ranges import LimitRange, limit_range
 from ..scheduling.cluster.cache import Cluster
 from ..scheduling.cluster.node import node_of
-from ..scheduling.cluster.node_set import Bits
+from ..scheduling.cluster.node_set import NodeSet
 from ..scheduling.cluster.pod import is_over
 from ..scheduling.cluster.snapshot import Snapshot
 from ..scheduling.cluster.terms import pod_selector
 from ..scheduling.results.admission import Admission
-from ..validation.field import Errors
-from ..validation.schema.check import Shapes, shape_errors
+from ..validation.field import ErrorList
+from ..validation.schema.check import SchemaCache, schema_errors
 from .catalog import Catalogue
 from .controller_labels import POD_NAME, without_added
 from .label_index import ByLabels
-from .objects import Member, Object
+from .objects import Object, Workload
 
 OWN_GROUPS = frozenset(["", "apps", "autoscaling", "batch", "extensions", "policy"])
 """API groups of Kubernetes itself without a dot; all others of its own end in .k8s.io."""
@@ -42,7 +42,7 @@ class Resident(NamedTuple):
     value: Object
 
 
-class View(Catalogue):
+class CheckContext(Catalogue):
     """What the checks are asked against; everything is worked out at the first question, and once.
 
     `documents` are all objects of the input, of whatever kind; a patch of kustomize is none. Objects of the input stand
@@ -54,10 +54,10 @@ class View(Catalogue):
         self,
         documents: Iterable[Located],
         snapshot: Optional[Snapshot] = None,
-        gates: Optional[Gates] = None,
+        gates: Optional[FeatureGates] = None,
         template_paths: Optional[TemplatePaths] = None,
         namespace: str = "default",
-        shapes: Optional[Shapes] = None,
+        shapes: Optional[SchemaCache] = None,
         rollouts: Optional[Sequence[Mapping[str, Any]]] = None,
         survival: Sequence[Mapping[str, Any]] = (),
     ) -> None:
@@ -67,18 +67,18 @@ class View(Catalogue):
             newest_gates() if gates is None else gates,
             {} if template_paths is None else template_paths,
             namespace,
-            Shapes() if shapes is None else shapes,
+            SchemaCache() if shapes is None else shapes,
         )
         self.rollouts = rollouts
         self.survival = survival
 
     @cached_property
-    def pods(self) -> ByLabels[Member]:
+    def pods(self) -> ByLabels[Workload]:
         """The members by their labels."""
         return ByLabels(self.members)
 
     @cached_property
-    def refused_pods(self) -> ByLabels[Member]:
+    def refused_pods(self) -> ByLabels[Workload]:
         """The refused members by their labels."""
         return ByLabels(self.refused)
 
@@ -117,11 +117,11 @@ class View(Catalogue):
 
     def knows(self, kind: str) -> bool:
         """Whether an object of this kind that is not here neither exists nor comes from a controller of the input."""
-        return self.gives(kind) and not self._has_strangers
+        return self.is_complete(kind) and not self._has_strangers
 
     def knows_limits(self, namespace: str) -> bool:
         """Whether all LimitRanges of a namespace are known, which is so where the input creates it."""
-        return self.gives("LimitRange") or ("", "Namespace", "", namespace) in self.identities
+        return self.is_complete("LimitRange") or ("", "Namespace", "", namespace) in self.identities
 
     @cached_property
     def _has_strangers(self) -> bool:
@@ -131,7 +131,7 @@ class View(Catalogue):
         groups = {entry.group for entry in self.entries}
         return any(group not in OWN_GROUPS and not group.endswith(".k8s.io") for group in groups)
 
-    def selected(self, namespace: str, selector: Selector) -> tuple[Member, ...]:
+    def selected(self, namespace: str, selector: Selector) -> tuple[Workload, ...]:
         """The members of a namespace that a selector selects; what a controller adds to the labels counts as met."""
         stated = without_added(selector)
         found = self.pods.selected(namespace, stated)
@@ -148,7 +148,7 @@ class View(Catalogue):
             or self.refused_pods.selected(namespace, without_added(selector))
         )
 
-    def may_run_already(self, member: Member) -> bool:
+    def may_run_already(self, member: Workload) -> bool:
         """Whether the cluster may have pods of the member."""
         if member.ref.is_pod:
             return self.in_cluster("Pod", member.namespace, member.ref.name)
@@ -201,7 +201,7 @@ class View(Catalogue):
     def _readable_limit_ranges(self) -> dict[tuple[str, str], Object]:
         return {place: value for place, value in self.objects("LimitRange").items() if _is_readable(value)}
 
-    def admitted(self, member: Member) -> Object:
+    def admitted(self, member: Workload) -> Object:
         """The member's specification as its pods are created: defaults, runtime class, priority and limit ranges."""
         found = self._admitted.get(id(member))
         if found is None:
@@ -223,7 +223,7 @@ class View(Catalogue):
         except InputError:
             return Admission(Snapshot(ranges), self.gates)
 
-    def domain_count(self, key: str, nodes: Bits) -> int:
+    def domain_count(self, key: str, nodes: NodeSet) -> int:
         """How many values of a label these nodes have."""
         found = self._domain_counts.get((key, nodes))
         if found is None:
@@ -233,11 +233,11 @@ class View(Catalogue):
         return found
 
     @cached_property
-    def _domain_counts(self) -> dict[tuple[str, Bits], int]:
+    def _domain_counts(self) -> dict[tuple[str, NodeSet], int]:
         return {}
 
 
 def _is_readable(value: Object) -> bool:
-    errors = Errors()
-    shape_errors(value, "LimitRange", errors)
+    errors = ErrorList()
+    schema_errors(value, "LimitRange", errors)
     return not errors

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Labels that controllers add to the pods of a template. Private to this collection.
+"""Labels that controllers add to the pods of a template.
 
 KK pkg/apis/{apps,batch}/types.go and pkg/controller/{daemon,deployment,job,statefulset} (1.28 - 1.37).
 """

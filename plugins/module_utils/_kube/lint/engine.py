@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All checks of relations over one input. Private to this collection."""
+"""All checks of relations over one input."""
 
 from __future__ import annotations
 
 from importlib import import_module
 
 from ..api.findings import Finding, worst_first
-from .context import View
+from .context import CheckContext
 from .rule import Check
 
 NAMES = (
@@ -68,6 +68,6 @@ TOLD_TRAPS = frozenset(["contradiction", "deprecated-label", "spread-misses-itse
 """Rules of `validation/traps.py` that a relation tells with what it knows of the other objects."""
 
 
-def judge(view: View) -> tuple[Finding, ...]:
+def judge(view: CheckContext) -> tuple[Finding, ...]:
     """Everything that the checks find, the worst first."""
     return tuple(worst_first(finding for check in CHECKS for finding in check.run(view)))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects of an input as relations see them. Private to this collection."""
+"""The objects of an input as relations see them."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from typing import Any, NamedTuple, Optional
 from ..api.findings import Subject
 from ..api.objects import mapping, string_map, text
 from ..api.scopes import CLUSTER_WIDE
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, group_of
-from ..scheduling.cluster.pod import Shape
+from ..scheduling.cluster.pod import PodInfo
 from ..scheduling.results.replicas import NEW_REVISION, REVISION_LABELS
 from .trap import Pod
 
@@ -22,7 +22,7 @@ Object = Mapping[str, Any]
 Identity = tuple[str, str, str, str]
 
 
-class Entry(NamedTuple):
+class InputObject(NamedTuple):
     """An object of the input, what it is, and where it was read."""
 
     value: Object
@@ -52,17 +52,17 @@ class Entry(NamedTuple):
         return f"{self.kind} {self.name}"
 
 
-def entry_of(value: Object, source: Mapping[str, Any], namespace: str) -> Entry:
+def entry_of(value: Object, source: Mapping[str, Any], namespace: str) -> InputObject:
     """The entry of an object; `namespace` is for one that names none."""
     kind, metadata = text(value.get("kind")), mapping(value.get("metadata"))
     place = "" if kind in CLUSTER_WIDE else text(metadata.get("namespace")) or namespace
-    return Entry(value, kind, group_of(value), place, text(metadata.get("name")), source)
+    return InputObject(value, kind, group_of(value), place, text(metadata.get("name")), source)
 
 
-class Member:
+class Workload:
     """The pods of one template of the input: all of a workload's, or a pod alone."""
 
-    def __init__(self, entry: Entry, ref: PodTemplateRef, gates: Gates) -> None:
+    def __init__(self, entry: InputObject, ref: PodTemplateRef, gates: FeatureGates) -> None:
         self.entry = entry
         self.ref = ref
         self.gates = gates
@@ -77,9 +77,9 @@ class Member:
         return {**own, **dict.fromkeys(added, NEW_REVISION)} if added else own
 
     @cached_property
-    def shape(self) -> Shape:
+    def shape(self) -> PodInfo:
         """The pods as the scheduler sees them, but for what admission adds."""
-        return Shape(self.namespace, self.labels, self.spec, self.gates)
+        return PodInfo(self.namespace, self.labels, self.spec, self.gates)
 
     @cached_property
     def as_pod(self) -> Pod:

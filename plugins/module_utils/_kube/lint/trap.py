@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a rule about traps gets and gives. Private to this collection."""
+"""What a rule about traps gets and gives."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..validation.pod.node_affinity import PREFERRED, REQUIRED
 
 Object = Mapping[str, Any]
@@ -38,7 +38,7 @@ class Pod(NamedTuple):
     labels: Object
     path: str
     is_pod: bool
-    gates: Gates
+    gates: FeatureGates
 
 
 def listed(owner: Object, *names: str) -> Sequence[Object]:

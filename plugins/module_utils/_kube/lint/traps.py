@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is legal but a trap: accepted by kube-apiserver, and seldom what was meant. Private to this collection.
+"""What is legal but a trap: accepted by kube-apiserver, and seldom what was meant.
 
 Each rule is one function over a pod specification; the tuple at the end is their order.
 """

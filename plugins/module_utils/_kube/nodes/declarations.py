@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What someone declares of a node, read into values that kube-apiserver accepts. Private to this collection."""
+"""What someone declares of a node, read into values that kube-apiserver accepts."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from typing import Any, NamedTuple
 
 from ..api.errors import Problem
 from ..api.objects import Taint
-from ..api.versions import Gates
-from ..validation.context import Review
-from ..validation.field import Errors, go_json
+from ..api.versions import FeatureGates
+from ..validation.context import ValidationContext
+from ..validation.field import ErrorList, go_json
 from ..validation.metadata import check_annotations, check_labels
 from ..validation.pod.taints import EFFECTS, check_taints
 from ..validation.rules import Rules
@@ -51,7 +51,7 @@ NOTHING = Declared()
 class Declarations:
     """Reads declarations by the rules of one release and collects every mistake, each with its place."""
 
-    def __init__(self, gates: Gates) -> None:
+    def __init__(self, gates: FeatureGates) -> None:
         self._rules = Rules(gates)
         self.problems: list[Problem] = []
 
@@ -72,15 +72,15 @@ class Declarations:
 
     def labels(self, value: Any, place: str) -> dict[str, str]:
         """Keys and values of labels."""
-        texts, errors = self._texts(value, place), Errors()
-        check_labels(Review(self._rules, errors), texts, place)
+        texts, errors = self._texts(value, place), ErrorList()
+        check_labels(ValidationContext(self._rules, errors), texts, place)
         self._refuse(errors)
         return texts
 
     def annotations(self, value: Any, place: str) -> dict[str, str]:
         """Keys and values of annotations; the records of what is ours are not among them."""
-        texts, errors = self._texts(value, place), Errors()
-        check_annotations(Review(self._rules, errors), texts, place)
+        texts, errors = self._texts(value, place), ErrorList()
+        check_annotations(ValidationContext(self._rules, errors), texts, place)
         self._refuse(errors)
         for key in texts:
             if key.startswith(RECORD_PREFIX):
@@ -92,8 +92,8 @@ class Declarations:
         found = [self._taint(item, f"{place}[{index}]") for index, item in enumerate(self._items(value, place))]
         # A right one stands where an item is none, so that the paths of the others keep their numbers.
         judged = [taint or Taint(f"unread-{index}", "", EFFECTS[0]) for index, taint in enumerate(found)]
-        errors = Errors()
-        check_taints(Review(self._rules, errors), [taint._asdict() for taint in judged], place)
+        errors = ErrorList()
+        check_taints(ValidationContext(self._rules, errors), [taint._asdict() for taint in judged], place)
         self._refuse(errors)
         return tuple(taint for taint in found if taint is not None)
 
@@ -107,7 +107,7 @@ class Declarations:
             )
             if fields is None:
                 continue
-            errors = Errors()
+            errors = ErrorList()
             errors.invalid_each(f"{here}.key", fields["key"], self._rules.label_key(fields["key"]))
             if fields["effect"] not in ("", *EFFECTS):
                 errors.unsupported(f"{here}.effect", fields["effect"], EFFECTS)
@@ -158,7 +158,7 @@ class Declarations:
         self.problems.append(Problem(place, go_json(item), expected))
         return None
 
-    def _refuse(self, errors: Errors) -> None:
+    def _refuse(self, errors: ErrorList) -> None:
         for error in errors.once():
             found = error.text[len(error.field) + 2 :]
             self.problems.append(Problem(error.field, found, ACCEPTED))

@@ -4,7 +4,7 @@
 """Who owns which label, annotation and taint of a node, and the one patch that makes ours as declared.
 
 An owner's record is an annotation on the node itself. A key is ours when our record names it; every other key is
-someone else's and is neither changed nor removed, also where the declaration names it. Private to this collection.
+someone else's and is neither changed nor removed, also where the declaration names it.
 """
 
 from __future__ import annotations

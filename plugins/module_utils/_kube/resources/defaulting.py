@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the API server fills into a pod before anything looks at it. Private to this collection.
+"""What the API server fills into a pod before anything looks at it.
 
 Kubernetes `pkg/apis/core/v1/defaults.go`, `pkg/api/pod/util.go` DefaultPodLevelResources and
 `pkg/registry/core/pod/strategy.go` (1.28 - 1.37), as far as quality of service, placement, eviction and their
@@ -14,7 +14,7 @@ from collections.abc import Callable, Container, Mapping, Sequence
 from typing import Any
 
 from ..api.quantity import parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from .limit_ranges import LimitRange, with_defaults
 from .requests import aggregate
 from .resource_lists import LIMITS, REQUESTS, every_container, resources_of
@@ -32,7 +32,7 @@ _POD_SPEC = {
 
 
 def default_pod_spec(
-    spec: Spec, gates: Gates, *, template: bool = False, limit_ranges: Sequence[LimitRange] = ()
+    spec: Spec, gates: FeatureGates, *, template: bool = False, limit_ranges: Sequence[LimitRange] = ()
 ) -> dict[str, Any]:
     """The specification as it is stored: fields of gates that are off dropped, then defaults in upstream's order.
 
@@ -63,7 +63,7 @@ def default_pod_spec(
     return result
 
 
-def _without_disabled(spec: Spec, gates: Gates) -> dict[str, Any]:
+def _without_disabled(spec: Spec, gates: FeatureGates) -> dict[str, Any]:
     """The specification without nulls and fields whose gate is off (strategy.go, dropDisabledFields)."""
     result = {name: value for name, value in spec.items() if value is not None}
     if "resources" in result and not gates.enabled("PodLevelResources"):
@@ -79,7 +79,7 @@ def _without_disabled(spec: Spec, gates: Gates) -> dict[str, Any]:
     return dict(without_image_volumes(result, gates))
 
 
-def without_image_volumes(spec: Spec, gates: Gates) -> Spec:
+def without_image_volumes(spec: Spec, gates: FeatureGates) -> Spec:
     """Without the volumes of images, and what mounts them, while they are off (util.go, dropImageVolumes)."""
     if gates.enabled("ImageVolume") or not gates.has("image volumes are known"):
         return spec
@@ -163,7 +163,7 @@ def _rounded(amounts: Spec) -> Spec:
     return {**amounts, **changes} if changes else amounts
 
 
-def _default_pod_level(spec: dict[str, Any], gates: Gates) -> None:
+def _default_pod_level(spec: dict[str, Any], gates: FeatureGates) -> None:
     """Fills the pod level's requests and limits from the containers', where the pod level says anything at all."""
     stated = spec.get("resources") or {}
     requests, limits = dict(stated.get(REQUESTS) or {}), dict(stated.get(LIMITS) or {})
@@ -181,7 +181,9 @@ def _default_pod_level(spec: dict[str, Any], gates: Gates) -> None:
     spec["resources"] = {**stated, **{kind: amounts for kind, amounts in changed.items() if amounts}}
 
 
-def _default_pod_level_requests(spec: Spec, requests: dict[str, Any], limits: Mapping[str, Any], gates: Gates) -> None:
+def _default_pod_level_requests(
+    spec: Spec, requests: dict[str, Any], limits: Mapping[str, Any], gates: FeatureGates
+) -> None:
     for name, amount in aggregate(spec, REQUESTS).items():
         if is_pod_level(name, gates) and is_overcommit_allowed(name):
             requests.setdefault(name, amount.canonical())
@@ -190,7 +192,9 @@ def _default_pod_level_requests(spec: Spec, requests: dict[str, Any], limits: Ma
             requests.setdefault(name, value)
 
 
-def _default_pod_level_limits(spec: Spec, requests: Mapping[str, Any], limits: dict[str, Any], gates: Gates) -> None:
+def _default_pod_level_limits(
+    spec: Spec, requests: Mapping[str, Any], limits: dict[str, Any], gates: FeatureGates
+) -> None:
     """Only where every container has a limit, and then at least the request (1.37, defaultPodLevelLimits)."""
     wanted = [name for name in requests if name not in limits and is_pod_level(name, gates)]
     wanted = [name for name in wanted if all(name in resources_of(each, LIMITS) for each in every_container(spec))]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The smallest changes that make a pod Guaranteed, proven by computing the class again. Private to this collection.
+"""The smallest changes that make a pod Guaranteed, proven by computing the class again.
 
 A limit is kept where there is one: a request is raised to it, never the other way round. Where neither is set, what the
 scheduler assumes of a container without requests is taken (Kubernetes `pkg/scheduler/util/pod_resources.go`).
@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..api.quantity import ZERO, Quantity, parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from .defaulting import default_pod_spec
 from .limit_ranges import LimitRange
 from .qos import COUNTED, GUARANTEED, Holder, decides_pod_level, holders, qos_class
@@ -26,7 +26,7 @@ Object = Mapping[str, Any]
 _ASSUMED = {CPU: parse("100m"), "memory": parse("200Mi")}
 
 
-class Change(NamedTuple):
+class FieldChange(NamedTuple):
     """One field of a pod specification with its value as written (None: absent) and the one it needs."""
 
     field: str
@@ -34,14 +34,14 @@ class Change(NamedTuple):
     after: str
 
 
-def to_guaranteed(spec: Object, gates: Gates, limit_ranges: Sequence[LimitRange] = ()) -> list[Change]:
+def to_guaranteed(spec: Object, gates: FeatureGates, limit_ranges: Sequence[LimitRange] = ()) -> list[FieldChange]:
     """The changes of a specification as written, in the order of its fields; none if it is Guaranteed already."""
     stored = default_pod_spec(spec, gates, limit_ranges=limit_ranges)
     if qos_class(stored, gates) == GUARANTEED:
         return []
     changed = _copied(spec)
     pod_level = decides_pod_level(stored, gates)
-    changes: list[Change] = []
+    changes: list[FieldChange] = []
     for written, effective in zip(holders(changed, pod_level), holders(stored, pod_level)):
         wanted = _pod_level_limits(stored) if pod_level else _limits(effective.value)
         changes += _changes(written, effective, wanted)
@@ -51,13 +51,13 @@ def to_guaranteed(spec: Object, gates: Gates, limit_ranges: Sequence[LimitRange]
     return changes if _is_guaranteed(_applied(spec, changes), gates, limit_ranges) else []
 
 
-def _is_guaranteed(spec: Object, gates: Gates, limit_ranges: Sequence[LimitRange]) -> bool:
+def _is_guaranteed(spec: Object, gates: FeatureGates, limit_ranges: Sequence[LimitRange]) -> bool:
     return qos_class(default_pod_spec(spec, gates, limit_ranges=limit_ranges), gates) == GUARANTEED
 
 
 def _without_idle(
-    spec: Object, changes: list[Change], gates: Gates, limit_ranges: Sequence[LimitRange]
-) -> list[Change]:
+    spec: Object, changes: list[FieldChange], gates: FeatureGates, limit_ranges: Sequence[LimitRange]
+) -> list[FieldChange]:
     """The changes without those that defaulting makes by itself once the others are made."""
     needed = list(changes)
     for change in changes:
@@ -67,7 +67,7 @@ def _without_idle(
     return needed
 
 
-def _applied(spec: Object, changes: list[Change]) -> dict[str, Any]:
+def _applied(spec: Object, changes: list[FieldChange]) -> dict[str, Any]:
     """A copy of the specification with the changes made."""
     result = _copied(spec)
     parts = {part.path: part for pod_level in (True, False) for part in holders(result, pod_level)}
@@ -99,7 +99,7 @@ def _pod_level_limits(spec: Object) -> dict[str, Quantity]:
     return {name: amount if amount > ZERO else _ASSUMED[name] for name, amount in largest.items()}
 
 
-def _changes(written: Holder, effective: Holder, wanted: Mapping[str, Quantity]) -> Iterator[Change]:
+def _changes(written: Holder, effective: Holder, wanted: Mapping[str, Quantity]) -> Iterator[FieldChange]:
     """Sets what differs from the wanted limits in the part as written, and requests that wouldn't follow."""
     for name, limit in wanted.items():
         for kind in (LIMITS, REQUESTS):
@@ -113,7 +113,9 @@ def _changes(written: Holder, effective: Holder, wanted: Mapping[str, Quantity])
             yield _set(written, kind, name, limit)
 
 
-def _pod_level_requests(spec: dict[str, Any], gates: Gates, limit_ranges: Sequence[LimitRange]) -> Iterator[Change]:
+def _pod_level_requests(
+    spec: dict[str, Any], gates: FeatureGates, limit_ranges: Sequence[LimitRange]
+) -> Iterator[FieldChange]:
     """Pins the requests that the containers' own would otherwise fill in at the pod level."""
     stored = default_pod_spec(spec, gates, limit_ranges=limit_ranges)
     part = Holder("", "", spec)
@@ -123,13 +125,13 @@ def _pod_level_requests(spec: dict[str, Any], gates: Gates, limit_ranges: Sequen
             yield _set(part, REQUESTS, name, limit)
 
 
-def _set(part: Holder, kind: str, name: str, amount: Quantity) -> Change:
+def _set(part: Holder, kind: str, name: str, amount: Quantity) -> FieldChange:
     value: Any = part.value
     before = resources_of(value, kind).get(name)
     resources = value["resources"] = dict(value.get("resources") or {})
     resources[kind] = {**(resources.get(kind) or {}), name: amount.canonical()}
     text = None if before is None else parse(before).canonical()
-    return Change(f"{part.path}resources.{kind}.{name}", text, amount.canonical())
+    return FieldChange(f"{part.path}resources.{kind}.{name}", text, amount.canonical())
 
 
 def _first_positive(*amounts: Optional[Quantity]) -> Quantity:

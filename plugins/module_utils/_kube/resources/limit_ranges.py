@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a namespace's LimitRanges make of a pod, and what they refuse. Private to this collection.
+"""What a namespace's LimitRanges make of a pod, and what they refuse.
 
 Kubernetes `plugin/pkg/admission/limitranger/admission.go` and `pkg/apis/core/v1/defaults.go` SetDefaults_LimitRangeItem
 (1.28 - 1.37).
@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..api.amount import MAX_INT64
 from ..api.quantity import ZERO, Quantity
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from .requests import aggregate, pod_level
 from .resource_lists import LIMITS, REQUESTS, every_container, quantities, resources_of, rounded
 
@@ -93,12 +93,12 @@ def with_defaults(container: Object, ranges: Sequence[LimitRange]) -> Object:
     return container
 
 
-def violations(spec: Object, ranges: Sequence[LimitRange], gates: Gates) -> list[str]:
+def violations(spec: Object, ranges: Sequence[LimitRange], gates: FeatureGates) -> list[str]:
     """Why the API server forbids the finished pod, in its own words; each would be one entry of its list."""
     return [text for each in ranges for bounds in each.bounds for text in _violations(spec, bounds, gates)]
 
 
-def _violations(spec: Object, bounds: Bounds, gates: Gates) -> Iterator[str]:
+def _violations(spec: Object, bounds: Bounds, gates: FeatureGates) -> Iterator[str]:
     if bounds.type == CONTAINER:
         regular_first = [*(spec.get("containers") or ()), *(spec.get("initContainers") or ())]
         for container in regular_first:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A pod's quality of service class, and why it is that one. Private to this collection.
+"""A pod's quality of service class, and why it is that one.
 
 - BestEffort: nothing requests or limits cpu or memory.
 - Guaranteed: everything has a limit for both cpu and memory, and requests equal to them.
@@ -18,7 +18,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ..api.quantity import parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from .requests import is_pod_level_set
 from .resource_lists import (
     LIMITS,
@@ -49,7 +49,7 @@ class Holder(NamedTuple):
     value: Object
 
 
-def qos_class(spec: Object, gates: Gates) -> str:
+def qos_class(spec: Object, gates: FeatureGates) -> str:
     """The class of a defaulted pod specification."""
     parts = (spec,) if decides_pod_level(spec, gates) else tuple(every_container(spec))
     blocks = [(resources_of(part, REQUESTS), resources_of(part, LIMITS)) for part in parts]
@@ -61,7 +61,7 @@ def qos_class(spec: Object, gates: Gates) -> str:
     return classes.pop() if classes else BEST_EFFORT
 
 
-def decides_pod_level(spec: Object, gates: Gates) -> bool:
+def decides_pod_level(spec: Object, gates: FeatureGates) -> bool:
     """Whether `spec.resources` decides the class alone: from 1.37 on only where it names what it supports."""
     if spec.get("resources") is None or not gates.enabled("PodLevelResources"):
         return False
@@ -80,7 +80,7 @@ def holders(spec: Object, pod_level: bool) -> Iterator[Holder]:
         yield Holder(f'container "{container.get("name")}"', f"containers[{index}].", container)
 
 
-def reason(spec: Object, gates: Gates, found: str) -> str:
+def reason(spec: Object, gates: FeatureGates, found: str) -> str:
     """Why the defaulted specification is of the class found, in terms of its own containers or pod level."""
     pod_level = decides_pod_level(spec, gates)
     if found == GUARANTEED:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a pod asks of a node: containers, sidecars, start, pod level and overhead. Private to this collection.
+"""What a pod asks of a node: containers, sidecars, start, pod level and overhead.
 
 component-helpers `resource/helpers.go` PodRequests and PodLimits (0.28 - 0.37). Specifications are expected to be
 defaulted (`defaulting.py`); what is no quantity raises `QuantityError`.
@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from typing import Optional
 
 from ..api.quantity import Quantity, parse
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from . import resize
 from .resource_lists import (
     LIMITS,
@@ -32,7 +32,7 @@ from .resource_lists import (
 from .resource_names import CPU, is_pod_level
 
 
-def pod_requests(spec: Object, gates: Gates) -> dict[str, Quantity]:
+def pod_requests(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """The total requests of a pod specification, overhead included."""
     totals = aggregate(spec, REQUESTS)
     totals.update(pod_level(spec, REQUESTS, gates))
@@ -40,7 +40,7 @@ def pod_requests(spec: Object, gates: Gates) -> dict[str, Quantity]:
     return totals
 
 
-def pod_limits(spec: Object, gates: Gates) -> dict[str, Quantity]:
+def pod_limits(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """The total limits of a pod specification; overhead is added where there is a limit that is not zero."""
     totals = aggregate(spec, LIMITS)
     totals.update(pod_level(spec, LIMITS, gates))
@@ -56,14 +56,14 @@ def aggregate(spec: Object, kind: str) -> dict[str, Quantity]:
     )
 
 
-def pod_level(spec: Object, kind: str, gates: Gates) -> dict[str, Quantity]:
+def pod_level(spec: Object, kind: str, gates: FeatureGates) -> dict[str, Quantity]:
     """What `spec.resources` says of the resources that it supports."""
     if not spec.get("resources") or not gates.enabled("PodLevelResources"):
         return {}
     return {name: parse(value) for name, value in resources_of(spec, kind).items() if is_pod_level(name, gates)}
 
 
-def is_pod_level_set(spec: Object, gates: Gates) -> bool:
+def is_pod_level_set(spec: Object, gates: FeatureGates) -> bool:
     """Whether `spec.resources` names a resource that the pod level supports, in any amount (IsPodLevelResourcesSet)."""
     if not spec.get("resources") or not gates.enabled("PodLevelResources"):
         return False
@@ -73,7 +73,7 @@ def is_pod_level_set(spec: Object, gates: Gates) -> bool:
 def effective_requests(
     spec: Object,
     status: Optional[Object],
-    gates: Gates,
+    gates: FeatureGates,
     *,
     use_pod_level: bool = True,
     missing: Optional[Mapping[str, int]] = None,

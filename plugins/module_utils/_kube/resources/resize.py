@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Requests of running pods whose resources are being resized. Private to this collection.
+"""Requests of running pods whose resources are being resized.
 
 component-helpers `resource/helpers.go` with UseStatusResources: until 1.36 each container counts the largest of what is
 specified, allocated and actuated; from 1.37 on these three are added up apart and the totals are compared. Amounts are
@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Optional
 
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from .resource_lists import (
     REQUESTS,
     Object,
@@ -65,7 +65,7 @@ def is_infeasible(status: Object) -> bool:
     return False
 
 
-def container_requests(spec: Object, status: Object, gates: Gates, fill: Mapping[str, int]) -> Amounts:
+def container_requests(spec: Object, status: Object, gates: FeatureGates, fill: Mapping[str, int]) -> Amounts:
     """The containers' requests together; `fill` stands in for what a container requests nothing of."""
     if not gates.has("resize compares totals"):
         return _total(spec, status, fill, _largest_reader(is_infeasible(status)), every_init=False)
@@ -82,7 +82,7 @@ def container_requests(spec: Object, status: Object, gates: Gates, fill: Mapping
     return totals
 
 
-def pod_level_requests(stated: Object, status: Optional[Object], gates: Gates) -> Amounts:
+def pod_level_requests(stated: Object, status: Optional[Object], gates: FeatureGates) -> Amounts:
     """The pod level's requests; `stated` are those of the specification that the pod level supports."""
     if not status or status.get("resources") is None or not gates.enabled(_POD_LEVEL_GATE):
         return millis(stated)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resource lists of pods: read, added up and compared. Private to this collection.
+"""Resource lists of pods: read, added up and compared.
 
 Amounts are either quantities, where their text matters, or integers in thousandths, where only their size
 does; both are exact.

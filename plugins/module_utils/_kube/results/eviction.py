@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `eviction_info` tells of the pods of a node. Private to this collection."""
+"""What `eviction_info` tells of the pods of a node."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Optional
 
 from ..api.errors import InputError, Problem
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, pods_of
 from ..kubelet.admission import CONDITIONS, refusal_text
-from ..kubelet.eviction import SIGNALS, Candidate, Layout, is_critical, ranked, starved_resource, threshold_order
+from ..kubelet.eviction import SIGNALS, Layout, RunningPod, is_critical, ranked, starved_resource, threshold_order
 from ..kubelet.messages import limit_text, pressure_text
 from ..kubelet.oom import oom_score_adj
 from ..kubelet.thresholds import Threshold
@@ -30,8 +30,8 @@ _FINISHED = ("Succeeded", "Failed")
 class Running:
     """The pods of a node that have not finished, with what they use."""
 
-    def __init__(self, gates: Gates, namespace: str = "default") -> None:
-        self.candidates: list[Candidate] = []
+    def __init__(self, gates: FeatureGates, namespace: str = "default") -> None:
+        self.candidates: list[RunningPod] = []
         self.problems: list[Problem] = []
         self._classes: list[str] = []
         self.gates = gates
@@ -118,7 +118,7 @@ class Running:
                 if text:
                     yield {**_named(candidate), "message": text}
 
-    def _message(self, candidate: Candidate, signal: str, threshold: Optional[Threshold]) -> str:
+    def _message(self, candidate: RunningPod, signal: str, threshold: Optional[Threshold]) -> str:
         resource, sentence = starved_resource(signal), threshold.text if threshold else ""
         return pressure_text(candidate.name, candidate.spec, candidate.summary, resource, self.gates, sentence)
 
@@ -137,7 +137,7 @@ class Running:
         spec = default_pod_spec(ref.spec, self.gates)
         stored = (ref.owner.get("status") or {}).get("qosClass")
         self._classes.append(stored if stored in CLASSES else qos_class(spec, self.gates))
-        self.candidates.append(Candidate(ref.namespace, ref.name, spec, ref.metadata, usage(spec), summary))
+        self.candidates.append(RunningPod(ref.namespace, ref.name, spec, ref.metadata, usage(spec), summary))
 
     def _oom_scores(self, memory: int) -> Iterator[dict[str, Any]]:
         for candidate, qos in zip(self.candidates, self._classes):
@@ -150,9 +150,9 @@ class Running:
                 yield _score(candidate, container, "container", oom_score_adj(container, spec, qos, memory, self.gates))
 
 
-def _named(candidate: Candidate) -> dict[str, Any]:
+def _named(candidate: RunningPod) -> dict[str, Any]:
     return {"namespace": candidate.namespace, "name": candidate.name}
 
 
-def _score(candidate: Candidate, container: Object, role: str, score: int) -> dict[str, Any]:
+def _score(candidate: RunningPod, container: Object, role: str, score: int) -> dict[str, Any]:
     return {**_named(candidate), "container": container.get("name") or "", "role": role, "oom_score_adj": score}

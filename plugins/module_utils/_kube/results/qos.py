@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `pod_qos_info` tells of one pod. Private to this collection."""
+"""What `pod_qos_info` tells of one pod."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from typing import Any, Optional
 from ..api.documents import Loaded
 from ..api.objects import integer
 from ..api.quantity import Quantity
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..api.workloads import WORKLOADS, PodTemplateRef, TemplatePaths, pods_of
-from ..kubelet.cgroups import Node, container_cgroup, exclusive_cpus, pod_cgroup
+from ..kubelet.cgroups import NodeMemory, container_cgroup, exclusive_cpus, pod_cgroup
 from ..kubelet.oom import NODE_CRITICAL, oom_score_adj
 from ..resources.defaulting import default_pod_spec
 from ..resources.guarantee import to_guaranteed
@@ -30,8 +30,8 @@ from ..resources.resource_lists import (
     quantities,
     resources_of,
 )
-from ..validation.field import Errors
-from ..validation.schema.check import Shapes, shape_errors
+from ..validation.field import ErrorList
+from ..validation.schema.check import SchemaCache, schema_errors
 
 Object = Mapping[str, Any]
 
@@ -41,11 +41,11 @@ _CRITICAL_CLASSES = (NODE_CRITICAL, "system-cluster-critical")
 
 def told_documents(
     loaded: Loaded,
-    gates: Gates,
+    gates: FeatureGates,
     template_paths: TemplatePaths,
     namespace: str,
-    node: Node,
-    shapes: Optional[Shapes] = None,
+    node: NodeMemory,
+    shapes: Optional[SchemaCache] = None,
 ) -> dict[str, Any]:
     """All pods of an input, how many there are of each class, and what could not be read or is of the wrong type.
 
@@ -81,8 +81,8 @@ def _limit_ranges(
     found: dict[str, tuple[LimitRange, ...]] = {}
     for document in loaded.documents:
         if is_limit_range(document.value):
-            errors = Errors()
-            shape_errors(document.value, "LimitRange", errors)
+            errors = ErrorList()
+            schema_errors(document.value, "LimitRange", errors)
             if errors:
                 unreadable.append({**document.source, "message": "; ".join(error.text for error in errors)})
                 continue
@@ -91,14 +91,16 @@ def _limit_ranges(
     return found
 
 
-def mistakes_of(ref: PodTemplateRef, shapes: Optional[Shapes] = None) -> list[str]:
+def mistakes_of(ref: PodTemplateRef, shapes: Optional[SchemaCache] = None) -> list[str]:
     """What kube-apiserver's decoder would refuse in the object's types (HTTP 400), as field paths with their texts."""
     value, type_name = (ref.owner, ref.kind) if ref.kind in WORKLOADS else (ref.spec, "PodSpec")
-    errors, _unknown = (shapes or Shapes()).of(value, type_name)
+    errors, _unknown = (shapes or SchemaCache()).of(value, type_name)
     return [error.text for error in errors]
 
 
-def told_pod(ref: PodTemplateRef, gates: Gates, node: Node, limit_ranges: Sequence[LimitRange] = ()) -> dict[str, Any]:
+def told_pod(
+    ref: PodTemplateRef, gates: FeatureGates, node: NodeMemory, limit_ranges: Sequence[LimitRange] = ()
+) -> dict[str, Any]:
     """The class, its reason, and what follows from it, in the contract's shape; amounts that are no quantity raise."""
     spec = default_pod_spec(ref.spec, gates, limit_ranges=limit_ranges)
     found = qos_class(spec, gates)
@@ -123,7 +125,7 @@ def told_pod(ref: PodTemplateRef, gates: Gates, node: Node, limit_ranges: Sequen
     }
 
 
-def _containers(spec: Object, qos: str, gates: Gates, node: Node) -> Iterator[dict[str, Any]]:
+def _containers(spec: Object, qos: str, gates: FeatureGates, node: NodeMemory) -> Iterator[dict[str, Any]]:
     for container in init_containers(spec):
         yield _container(container, "sidecar" if is_sidecar(container) else "init", spec, qos, gates, node)
     for container in containers(spec):
@@ -132,7 +134,9 @@ def _containers(spec: Object, qos: str, gates: Gates, node: Node) -> Iterator[di
         yield _container(container or {}, "ephemeral", spec, qos, gates, node)
 
 
-def _container(container: Object, role: str, spec: Object, qos: str, gates: Gates, node: Node) -> dict[str, Any]:
+def _container(
+    container: Object, role: str, spec: Object, qos: str, gates: FeatureGates, node: NodeMemory
+) -> dict[str, Any]:
     score = None
     if node.memory:
         score = oom_score_adj(container, spec, qos, node.memory, gates, sidecar=role == "sidecar")

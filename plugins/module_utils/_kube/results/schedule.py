@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From loaded manifests to what the module returns. Private to this collection."""
+"""From loaded manifests to what the module returns."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from typing import Any, NamedTuple, Optional
 from ..api.documents import Loaded
 from ..api.errors import InputError, Problem
 from ..api.objects import HOSTNAME
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, TemplatePaths, is_workload, pods_of
 from ..scheduling.cluster.node_set import numbers_of
-from ..scheduling.cluster.pod import Shape
+from ..scheduling.cluster.pod import PodInfo
 from ..scheduling.cluster.snapshot import Snapshot
 from ..scheduling.configuration import Profile
-from ..scheduling.results.scheduler import Judging, summary_of
+from ..scheduling.results.scheduler import Scheduler, summary_of
 from ..scheduling.results.suggestions import suggestions_for
 from ..scheduling.scoring import scores_by_node
 from ..scheduling.simulation.rollouts import rollouts_of
-from ..scheduling.simulation.sequence import Run
+from ..scheduling.simulation.sequence import Simulation
 from ..scheduling.simulation.survival import survival_of
 from .qos import mistakes_of
 
@@ -48,12 +48,12 @@ MOST_PODS = 300_000
 """Twice as many pods as Kubernetes supports in one cluster; more are a slip of the pen, and are not placed in turn."""
 
 
-class Question(NamedTuple):
+class ScheduleRequest(NamedTuple):
     """What is asked: manifests, the cluster they are for, and how."""
 
     manifests: Loaded
     snapshot: Snapshot
-    gates: Gates
+    gates: FeatureGates
     template_paths: TemplatePaths
     namespace: str
     profiles: Optional[Mapping[str, Profile]]
@@ -69,7 +69,7 @@ def is_around_pods(document: Mapping[str, Any]) -> bool:
     return document.get("kind") in AROUND_PODS
 
 
-def told_schedule(question: Question) -> dict[str, Any]:
+def schedule_report(question: ScheduleRequest) -> dict[str, Any]:
     """The results of all pods, their summary, and what could not be read or is of a wrong type.
 
     More replicas than any cluster takes raise one `InputError` where each would have to be placed.
@@ -79,7 +79,7 @@ def told_schedule(question: Question) -> dict[str, Any]:
     if question.in_turn or question.rollout or question.survive is not None:
         _refuse_masses(refs)
     around = [found.value for found in question.manifests.documents if is_around_pods(found.value)]
-    judging = Judging(question.snapshot, around, question.gates, question.profiles)
+    judging = Scheduler(question.snapshot, around, question.gates, question.profiles)
     own = [ref for ref, _source in refs]
     survival = _survival(question, judging, own)
     rollouts = list(rollouts_of(judging, own)) if question.rollout else []
@@ -103,16 +103,16 @@ def _refuse_masses(refs: Refs) -> None:
     raise InputError([Problem(place, f"{most.replicas} pods", f"at most {MOST_PODS} of the whole input")])
 
 
-def _survival(question: Question, judging: Judging, refs: list[PodTemplateRef]) -> list[dict[str, Any]]:
+def _survival(question: ScheduleRequest, judging: Scheduler, refs: list[PodTemplateRef]) -> list[dict[str, Any]]:
     """Every loss, with the pods of the input placed before."""
     if question.survive is None:
         return []
-    with judging.cluster.rehearsal():
-        placed = list(Run(judging).all(refs))
+    with judging.cluster.dry_run():
+        placed = list(Simulation(judging).all(refs))
         return list(survival_of(judging, placed, question.survive, question.survive_key))
 
 
-def _each(question: Question, judging: Judging, refs: Refs) -> Iterator[dict[str, Any]]:
+def _each(question: ScheduleRequest, judging: Scheduler, refs: Refs) -> Iterator[dict[str, Any]]:
     """Every pod as if it came alone."""
     for ref, source in refs:
         for judged in judging.each(ref):
@@ -123,13 +123,13 @@ def _each(question: Question, judging: Judging, refs: Refs) -> Iterator[dict[str
             yield told
 
 
-def _in_turn(question: Question, judging: Judging, refs: Refs) -> Iterator[dict[str, Any]]:
+def _in_turn(question: ScheduleRequest, judging: Scheduler, refs: Refs) -> Iterator[dict[str, Any]]:
     """Every replica in turn, each with its node; on a large scale the nodes of pods that fit are only counted."""
-    run = Run(judging, question.scores)
+    run = Simulation(judging, question.scores)
     nodes = len(judging.cluster.nodes)
     pods = sum(nodes if ref.replicas is None else max(ref.replicas, 1) for ref, _source in refs)
     details = pods * nodes <= LARGEST_DETAIL
-    known: dict[Shape, list[dict[str, Any]]] = {}
+    known: dict[PodInfo, list[dict[str, Any]]] = {}
     for ref, source in refs:
         for placed in run.all([ref]):
             told = judging.told(placed.judged, details=details)
@@ -145,7 +145,7 @@ def _in_turn(question: Question, judging: Judging, refs: Refs) -> Iterator[dict[
             yield {**told, "source": source}
 
 
-def _refs(question: Question, unreadable: list[dict[str, Any]]) -> Refs:
+def _refs(question: ScheduleRequest, unreadable: list[dict[str, Any]]) -> Refs:
     """The pods and templates that have the right types, each with its source; the others are told as unreadable."""
     found = []
     for document in question.manifests.documents:

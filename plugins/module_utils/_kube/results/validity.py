@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `affinity_info` tells of an input: every object with its errors and its traps. Private to this collection."""
+"""What `affinity_info` tells of an input: every object with its errors and its traps."""
 
 from __future__ import annotations
 
@@ -10,17 +10,17 @@ from typing import Any, Optional
 
 from ..api.documents import Located
 from ..api.scopes import CLUSTER_WIDE
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, TemplatePaths, group_of, pods_of
 from ..lint.object_traps import name_traps, node_traps, unknown_field_traps
 from ..lint.trap import Pod, Trap
 from ..lint.traps import pod_traps
-from ..validation.context import Review
+from ..validation.context import ValidationContext
 from ..validation.document import Judge
-from ..validation.field import Errors, FieldError
+from ..validation.field import ErrorList, FieldError
 from ..validation.metadata import check_labels
 from ..validation.objects.any_object import Serves, object_errors
-from ..validation.schema.check import Shapes
+from ..validation.schema.check import SchemaCache
 
 Object = Mapping[str, Any]
 
@@ -31,9 +31,9 @@ class Report:
     """Tells of objects by the rules of one release."""
 
     def __init__(
-        self, gates: Gates, template_paths: TemplatePaths, namespace: str, shapes: Optional[Shapes] = None
+        self, gates: FeatureGates, template_paths: TemplatePaths, namespace: str, shapes: Optional[SchemaCache] = None
     ) -> None:
-        self._shapes = shapes or Shapes()
+        self._shapes = shapes or SchemaCache()
         self._judge = Judge(gates, self._shapes)
         self._gates = gates
         self._paths = template_paths
@@ -59,17 +59,17 @@ class Report:
 
     def told_labels(self, labels: Object) -> dict[str, Any]:
         """Labels without an object, judged as those of any object."""
-        errors = Errors()
+        errors = ErrorList()
         for key, value in labels.items():
             if not isinstance(value, str):
                 errors.invalid(f"labels[{key}]", value, "must be a string")
         if not errors:
-            check_labels(Review(self._judge.rules, errors), labels, "labels")
+            check_labels(ValidationContext(self._judge.rules, errors), labels, "labels")
         named = {"kind": "Labels", "api_version": "", "namespace": "", "name": ""}
         source = {"file": "labels", "document": 1, "line": None}
         return {**named, "source": source, **_verdict({}, errors.once(), [])}
 
-    def _custom_errors(self, value: Object, refs: Sequence[PodTemplateRef]) -> Errors:
+    def _custom_errors(self, value: Object, refs: Sequence[PodTemplateRef]) -> ErrorList:
         """Of a custom resource its pod templates are known, and what holds for every kind."""
         errors = object_errors(self._judge.rules, self._shapes, value, lambda _version, _kind: True)
         for ref in refs:
@@ -104,7 +104,7 @@ class Report:
         }
 
 
-def _verdict(value: Object, errors: Errors, traps: Sequence[Trap]) -> dict[str, Any]:
+def _verdict(value: Object, errors: ErrorList, traps: Sequence[Trap]) -> dict[str, Any]:
     return {
         "valid": not errors,
         "errors": [error._asdict() for error in errors],

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a scheduler profile changes: plugins, weights and arguments. Private to this collection."""
+"""What a scheduler profile changes: plugins, weights and arguments."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from typing import NamedTuple, Optional
 
 from ..api.objects import NodeTerm, PreferredNodes, SpreadConstraint
 from ..resources.resource_names import CPU, MEMORY
-from .framework import Check
-from .scorer import Scorer
+from .framework import FilterPlugin
+from .scorer import ScorePlugin
 
 LEAST, MOST_ALLOCATED, RATIO = "LeastAllocated", "MostAllocated", "RequestedToCapacityRatio"
 DEFAULT_RESOURCES = ((CPU, 1), (MEMORY, 1))
@@ -56,7 +56,7 @@ class Profile(NamedTuple):
     percentage_of_nodes: int = 0
     is_kubelet: bool = False
 
-    def checks(self, checks: Sequence[Check]) -> Sequence[Check]:
+    def checks(self, checks: Sequence[FilterPlugin]) -> Sequence[FilterPlugin]:
         """The checks that the profile leaves on."""
         return [check for check in checks if check.name not in self.no_filter] if self.no_filter else checks
 
@@ -72,6 +72,6 @@ class Profile(NamedTuple):
         percentage = self.percentage_of_nodes or max(50 - total // 125, 5)
         return max(total * percentage // 100, FEWEST_NODES)
 
-    def weight_of(self, scorer: Scorer) -> int:
+    def weight_of(self, scorer: ScorePlugin) -> int:
         """The weight of a score plugin, 0 where it is off."""
         return 0 if scorer.name in self.no_score else self.weights.get(scorer.name) or scorer.weight

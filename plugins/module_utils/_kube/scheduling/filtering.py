@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The filters in kube-scheduler's order, and what they say of a pod together. Private to this collection."""
+"""The filters in kube-scheduler's order, and what they say of a pod together."""
 
 from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
-from .ask import Ask
-from .cluster.node_set import Bits
-from .framework import Check, Refusal
+from .ask import CycleState
+from .cluster.node_set import NodeSet
+from .framework import FilterPlugin, Status
 from .plugins.dynamic_resources import CHECK as DYNAMIC_RESOURCES
 from .plugins.inter_pod_affinity import CHECK as INTER_POD_AFFINITY
 from .plugins.node_affinity import CHECK as NODE_AFFINITY
@@ -25,7 +25,7 @@ from .plugins.volume_binding import CHECK as VOLUME_BINDING
 from .plugins.volume_restrictions import CHECK as VOLUME_RESTRICTIONS
 from .plugins.volume_zone import CHECK as VOLUME_ZONE
 
-CHECKS: tuple[Check, ...] = (
+CHECKS: tuple[FilterPlugin, ...] = (
     NODE_NAME,
     NODE_UNSCHEDULABLE,
     TAINT_TOLERATION,
@@ -52,25 +52,25 @@ class Found(NamedTuple):
     """One reason for which a check refuses nodes that no earlier check has refused."""
 
     plugin: str
-    refusal: Refusal
+    refusal: Status
 
 
-class Answer(NamedTuple):
+class FitResult(NamedTuple):
     """Where a pod may go: `feasible` nodes, why not elsewhere, or that it is `rejected` before any node is looked at.
 
     `left_out` are the nodes outside a PreFilter's list, `left_out_reason` what the release says of them, if anything.
     """
 
-    feasible: Bits
+    feasible: NodeSet
     found: tuple[Found, ...] = ()
     rejected: str = ""
-    left_out: Bits = 0
+    left_out: NodeSet = 0
     left_out_reason: str = ""
-    unknown: Bits = 0
+    unknown: NodeSet = 0
     missing: tuple[str, ...] = ()
 
     @property
-    def curable(self) -> Bits:
+    def curable(self) -> NodeSet:
         """The nodes on which removing pods could help: every reason of theirs is curable."""
         nodes = final = 0
         for _plugin, refusal in self.found:
@@ -79,7 +79,7 @@ class Answer(NamedTuple):
         return nodes & ~final
 
 
-def judge(ask: Ask, nodes: Optional[Bits] = None) -> Answer:
+def find_feasible_nodes(ask: CycleState, nodes: Optional[NodeSet] = None) -> FitResult:
     """What all checks say of the pod; each node has the reasons of the first check that refuses it."""
     remaining = ask.cluster.everyone if nodes is None else nodes
     opened = _open(ask, remaining)
@@ -106,7 +106,7 @@ def judge(ask: Ask, nodes: Optional[Bits] = None) -> Answer:
     )
 
 
-def refusals_on(ask: Ask, number: int) -> list[str]:
+def refusals_on(ask: CycleState, number: int) -> list[str]:
     """The reasons of the first check that refuses the node; the pod as a whole isn't asked about again."""
     for check in ask.profile.checks(CHECKS):
         verdict = check.judge(ask, 1 << number)
@@ -115,7 +115,7 @@ def refusals_on(ask: Ask, number: int) -> list[str]:
     return []
 
 
-def _open(ask: Ask, nodes: Bits) -> Answer:
+def _open(ask: CycleState, nodes: NodeSet) -> FitResult:
     """Asks each check once about the pod as a whole (KK framework RunPreFilterPlugins)."""
     listed = nodes
     plugins = []
@@ -124,16 +124,16 @@ def _open(ask: Ask, nodes: Bits) -> Answer:
         if opening is None:
             continue
         if opening.rejected:
-            return Answer(0, rejected=opening.rejected)
+            return FitResult(0, rejected=opening.rejected)
         if opening.only is not None:
             plugins.append(check.name)
             listed &= opening.only
             if len(plugins) > 1 and not listed:
-                return Answer(0, rejected=NO_COMMON_NODE.format(plugins=" ".join(sorted(plugins))))
-    return Answer(0, left_out=nodes & ~listed, left_out_reason=_left_out_reason(ask, plugins) if plugins else "")
+                return FitResult(0, rejected=NO_COMMON_NODE.format(plugins=" ".join(sorted(plugins))))
+    return FitResult(0, left_out=nodes & ~listed, left_out_reason=_left_out_reason(ask, plugins) if plugins else "")
 
 
-def _left_out_reason(ask: Ask, plugins: list[str]) -> str:
+def _left_out_reason(ask: CycleState, plugins: list[str]) -> str:
     gates = ask.gates
     if gates.has("absent values are named by the prefilter"):
         return LEFT_OUT.format(plugins=" ".join(sorted(plugins)))

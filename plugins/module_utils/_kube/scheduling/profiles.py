@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A KubeSchedulerConfiguration as profiles; what it says wrong is told all at once. Private to this collection.
+"""A KubeSchedulerConfiguration as profiles; what it says wrong is told all at once.
 
 KK scheduler/apis/config (v1 defaults and validation), as far as the filters and scores here depend on it.
 """
@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ..api.errors import InputError, Problem
-from ..api.objects import items, mapping, mappings, text, whole
+from ..api.objects import int_or_default, items, mapping, mappings, text
 from .cluster.terms import node_terms, preferred_node_terms, spread_constraints
 from .configuration import LEAST, MOST_ALLOCATED, RATIO, Profile, Strategy
 from .filtering import CHECKS
@@ -47,7 +47,7 @@ def profiles_of(configuration: Object) -> dict[str, Profile]:
         problems.append(Problem(f"{PLACE}.kind", f'"{kind}"', "KubeSchedulerConfiguration"))
     problems += _misshapen(configuration.get("profiles"), f"{PLACE}.profiles", _PROFILES)
     entries = list(mappings(configuration.get("profiles"))) or [{}]
-    common = whole(configuration.get("percentageOfNodesToScore"))
+    common = int_or_default(configuration.get("percentageOfNodesToScore"))
     profiles = [_profile(entry, f"{PLACE}.profiles[{index}]", common, problems) for index, entry in enumerate(entries)]
     names = [profile.scheduler_name for profile in profiles]
     for name in sorted({name for name in names if names.count(name) > 1}):
@@ -84,7 +84,7 @@ def _profile(entry: Object, place: str, percentage: int, problems: list[Problem]
         no_score=disabled["score"],
         no_post_filter=disabled["postFilter"],
         weights=weights,
-        percentage_of_nodes=whole(entry.get("percentageOfNodesToScore")) or percentage,
+        percentage_of_nodes=int_or_default(entry.get("percentageOfNodesToScore")) or percentage,
     )
     for index, config in enumerate(mappings(entry.get("pluginConfig"))):
         read = _ARGUMENTS.get(text(config.get("name")))
@@ -115,7 +115,7 @@ def _disabled(
 
 
 def _named(value: object) -> Iterator[tuple[str, int]]:
-    return ((text(entry.get("name")), whole(entry.get("weight"))) for entry in mappings(value))
+    return ((text(entry.get("name")), int_or_default(entry.get("weight"))) for entry in mappings(value))
 
 
 def _node_affinity(profile: Profile, args: Object, _place: str, _problems: list[Problem]) -> Profile:
@@ -150,7 +150,7 @@ def _balanced(profile: Profile, args: Object, _place: str, _problems: list[Probl
 
 def _inter_pod_affinity(profile: Profile, args: Object, _place: str, _problems: list[Problem]) -> Profile:
     return profile._replace(
-        hard_pod_affinity_weight=whole(args.get("hardPodAffinityWeight"), 1),
+        hard_pod_affinity_weight=int_or_default(args.get("hardPodAffinityWeight"), 1),
         ignores_preferences_of_others=args.get("ignorePreferredTermsOfExistingPods") is True,
     )
 
@@ -172,12 +172,16 @@ def _volume_binding(profile: Profile, args: Object, _place: str, _problems: list
 
 def _shape(points: object) -> tuple[tuple[int, int], ...]:
     """Utilisation in percent, and scores of 0 to 10 brought to percent."""
-    found = ((whole(point.get("utilization")), whole(point.get("score"))) for point in mappings(points))
+    found = (
+        (int_or_default(point.get("utilization")), int_or_default(point.get("score"))) for point in mappings(points)
+    )
     return tuple((utilization, score * 100 // LARGEST_SHAPE_SCORE) for utilization, score in found)
 
 
 def _weighted(resources: object) -> tuple[tuple[str, int], ...]:
-    return tuple((text(entry.get("name")), whole(entry.get("weight"), 1) or 1) for entry in mappings(resources))
+    return tuple(
+        (text(entry.get("name")), int_or_default(entry.get("weight"), 1) or 1) for entry in mappings(resources)
+    )
 
 
 _ARGUMENTS = {

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a score plugin answers. Private to this collection."""
+"""What a score plugin answers."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Callable, NamedTuple, Optional, Union
 
 if TYPE_CHECKING:
-    from .ask import Ask
+    from .ask import CycleState
 
-MOST = 100
+MAX_NODE_SCORE = 100
 Scores = list[int]
 """One score for each of the nodes that were asked about, in their order."""
-Answer = Union[None, int, Scores]
+PluginScores = Union[None, int, Scores]
 """None where a plugin has nothing to say, a number where it says the same of all nodes."""
 
 
-class Scorer(NamedTuple):
+class ScorePlugin(NamedTuple):
     """One score plugin: `score` answers for nodes that passed the filters.
 
     `normalize` brings the answers of all nodes to 0 to 100 where they aren't from the start; it looks at what there is,
@@ -27,7 +27,7 @@ class Scorer(NamedTuple):
 
     name: str
     weight: int
-    score: Callable[[Ask, Sequence[int]], Answer]
+    score: Callable[[CycleState, Sequence[int]], PluginScores]
     normalize: Optional[Callable[[Scores], Scores]] = None
     is_local: bool = False
 
@@ -35,12 +35,12 @@ class Scorer(NamedTuple):
 def share_of_highest(scores: Scores) -> Scores:
     """In percent of the highest; all 0 where that is 0 (plugins/helper DefaultNormalizeScore)."""
     highest = max(scores, default=0)
-    return [MOST * score // highest for score in scores] if highest else [0] * len(scores)
+    return [MAX_NODE_SCORE * score // highest for score in scores] if highest else [0] * len(scores)
 
 
 def lack_of_highest(scores: Scores) -> Scores:
     """The reverse: the highest gets 0, and all get 100 where it is 0."""
-    return [MOST - share for share in share_of_highest(scores)]
+    return [MAX_NODE_SCORE - share for share in share_of_highest(scores)]
 
 
 def broken_line(shape: Sequence[tuple[int, int]], position: int) -> int:

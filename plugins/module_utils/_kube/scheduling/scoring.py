@@ -1,15 +1,15 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The scores of all plugins together. Private to this collection."""
+"""The scores of all plugins together."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from operator import add
 
-from .ask import Ask
-from .scorer import Scorer, Scores
+from .ask import CycleState
+from .scorer import ScorePlugin, Scores
 from .scores.dynamic_resources import SCORER as DYNAMIC_RESOURCES
 from .scores.image_locality import SCORER as IMAGE_LOCALITY
 from .scores.inter_pod_affinity import SCORER as INTER_POD_AFFINITY
@@ -20,7 +20,7 @@ from .scores.pod_topology_spread import SCORER as POD_TOPOLOGY_SPREAD
 from .scores.taint_toleration import SCORER as TAINT_TOLERATION
 from .scores.volume_binding import SCORER as VOLUME_BINDING
 
-SCORERS: tuple[Scorer, ...] = (
+SCORERS: tuple[ScorePlugin, ...] = (
     TAINT_TOLERATION,
     NODE_AFFINITY,
     NODE_RESOURCES_FIT,
@@ -33,7 +33,7 @@ SCORERS: tuple[Scorer, ...] = (
 )
 
 
-def scores_by_node(ask: Ask, numbers: Sequence[int]) -> dict[str, dict[str, int]]:
+def scores_by_node(ask: CycleState, numbers: Sequence[int]) -> dict[str, dict[str, int]]:
     """What each plugin gives every node, normalised and weighted; a plugin that has nothing to say is left out."""
     found: dict[str, dict[str, int]] = {ask.cluster.names[number]: {} for number in numbers}
     for scorer in _scorers(ask) if numbers else ():
@@ -46,7 +46,7 @@ def scores_by_node(ask: Ask, numbers: Sequence[int]) -> dict[str, dict[str, int]
     return found
 
 
-def best_of(ask: Ask, numbers: Sequence[int]) -> int:
+def best_of(ask: CycleState, numbers: Sequence[int]) -> int:
     """The node with the highest total; the first of several, where the scheduler takes any."""
     totals: Scores = ask.by_state("local", numbers, _local)
     for scorer in _scorers(ask):
@@ -62,7 +62,7 @@ def best_of(ask: Ask, numbers: Sequence[int]) -> int:
     return numbers[totals.index(max(totals))]
 
 
-def _local(ask: Ask, numbers: Sequence[int]) -> Scores:
+def _local(ask: CycleState, numbers: Sequence[int]) -> Scores:
     """The weighted sum of what depends on each node's own state alone."""
     totals = [0] * len(numbers)
     for scorer in _scorers(ask):
@@ -73,5 +73,5 @@ def _local(ask: Ask, numbers: Sequence[int]) -> Scores:
     return totals
 
 
-def _scorers(ask: Ask) -> Iterator[Scorer]:
+def _scorers(ask: CycleState) -> Iterator[ScorePlugin]:
     return (scorer for scorer in SCORERS if ask.profile.weight_of(scorer))

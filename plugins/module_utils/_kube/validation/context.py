@@ -1,23 +1,23 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The state of one review: what the validators of a pod specification share. Private to this collection."""
+"""The state of one review: what the validators of a pod specification share."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from typing import Any, Optional
 
-from .field import Errors
+from .field import ErrorList
 from .rules import Rules
 
 Pair = tuple[str, Mapping[str, Any]]
 
 
-class Review:
+class ValidationContext:
     """The errors found so far and what several themes need to know of the pod; `name` is None in templates."""
 
-    def __init__(self, rules: Rules, errors: Errors, is_pod: bool = False) -> None:
+    def __init__(self, rules: Rules, errors: ErrorList, is_pod: bool = False) -> None:
         self.rules = rules
         self.errors = errors
         self.is_pod = is_pod

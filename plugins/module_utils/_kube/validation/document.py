@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One object of any judged kind: what kube-apiserver would say when it is created. Private to this collection."""
+"""One object of any judged kind: what kube-apiserver would say when it is created."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from collections.abc import Mapping
 from typing import Any, Callable, Optional
 
 from ..api.objects import text
-from ..api.versions import Gates
-from .context import Review
-from .field import Errors
+from ..api.versions import FeatureGates
+from .context import ValidationContext
+from .field import ErrorList
 from .metadata import check_object_meta
 from .objects.any_object import refuse_version
 from .objects.controllers import (
@@ -27,13 +27,15 @@ from .objects.nodes import check_node
 from .objects.removed_apis import retirement
 from .pod.spec import check_pod, check_template
 from .rules import Rules
-from .schema.check import Shapes, shape_errors
+from .schema.check import SchemaCache, schema_errors
 
-Check = Callable[[Rules, Errors, Mapping[str, Any]], None]
+Check = Callable[[Rules, ErrorList, Mapping[str, Any]], None]
 
 
-def _check_pod_template(rules: Rules, errors: Errors, template: Mapping[str, Any]) -> None:
-    check_object_meta(Review(rules, errors), template.get("metadata") or {}, rules.dns_subdomain, scoped=True)
+def _check_pod_template(rules: Rules, errors: ErrorList, template: Mapping[str, Any]) -> None:
+    check_object_meta(
+        ValidationContext(rules, errors), template.get("metadata") or {}, rules.dns_subdomain, scoped=True
+    )
     check_template(rules, errors, template.get("template"), "template")
 
 
@@ -55,20 +57,20 @@ KINDS = frozenset(kind for _version, kind in _CHECKS)
 class Judge:
     """Judges the objects of one input by the rules of one release."""
 
-    def __init__(self, gates: Gates, shapes: Optional[Shapes] = None) -> None:
+    def __init__(self, gates: FeatureGates, shapes: Optional[SchemaCache] = None) -> None:
         self.rules = Rules(gates)
         self._shapes = shapes
 
-    def errors(self, document: Mapping[str, Any]) -> Errors:
+    def errors(self, document: Mapping[str, Any]) -> ErrorList:
         """Everything that kube-apiserver refuses; nothing is validated where a type is wrong, as in the server."""
-        errors = Errors()
+        errors = ErrorList()
         kind = document.get("kind")
         check = self._check(document)
         if check is None or not isinstance(kind, str):
             self._not_served(errors, document.get("apiVersion"), kind)
             return errors
         if self._shapes is None:
-            errors.has_unknown_fields = shape_errors(document, kind, errors)
+            errors.has_unknown_fields = schema_errors(document, kind, errors)
         else:
             found, errors.has_unknown_fields = self._shapes.of(document, kind)
             errors.extend(found)
@@ -78,12 +80,12 @@ class Judge:
         check(self.rules, errors, document)
         return self._told(errors)
 
-    def template_errors(self, template: Any, path: str) -> Errors:
+    def template_errors(self, template: Any, path: str) -> ErrorList:
         """The same for a pod template of a custom resource."""
-        errors = Errors()
-        shape_errors(template, "PodTemplateSpec", errors)
+        errors = ErrorList()
+        schema_errors(template, "PodTemplateSpec", errors)
         if errors:
-            below = Errors()
+            below = ErrorList()
             below.readable = False
             for error in errors:
                 below.add(error.type, f"{path}.{error.field}", error.value, error.message)
@@ -91,11 +93,11 @@ class Judge:
         check_template(self.rules, errors, template, path)
         return self._told(errors)
 
-    def _told(self, errors: Errors) -> Errors:
+    def _told(self, errors: ErrorList) -> ErrorList:
         """A line that repeats is told once from 1.37 on (apiserver registry/rest/validate.go)."""
         return errors.once() if self.rules.repeated_once else errors
 
-    def _not_served(self, errors: Errors, version: Any, kind: Any) -> None:
+    def _not_served(self, errors: ErrorList, version: Any, kind: Any) -> None:
         """An old or unknown version of a kind."""
         gone = retirement(text(version), text(kind), self.rules.gates)
         served = [known for known, name in _CHECKS if name == kind]

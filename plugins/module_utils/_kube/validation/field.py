@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Field errors as kube-apiserver prints them. Private to this collection.
+"""Field errors as kube-apiserver prints them.
 
 The form is that of k8s.io/apimachinery `pkg/util/validation/field/errors.go` (0.28 - 0.37).
 """
@@ -47,14 +47,14 @@ class FieldError(NamedTuple):
     text: str
 
 
-class Printed(NamedTuple):
+class FormattedValue(NamedTuple):
     """A value whose printed form is not that of a plain string, number or mapping."""
 
     value: Any
     text: str
 
 
-class Errors(list[FieldError]):
+class ErrorList(list[FieldError]):
     """The errors of one object in the order in which kube-apiserver finds them.
 
     Where the object is not `readable`, types are wrong, and nothing has been validated.
@@ -65,14 +65,14 @@ class Errors(list[FieldError]):
 
     def add(self, type_: str, path: str, value: Any, detail: str) -> None:
         """Adds an error; a `Printed` value brings its own text."""
-        shown, text = (value.value, value.text) if isinstance(value, Printed) else (value, "")
+        shown, text = (value.value, value.text) if isinstance(value, FormattedValue) else (value, "")
         line = f"{path}: {type_}"
         if type_ not in _WITHOUT_VALUE and shown is not OMITTED:
             line = f"{line}: {text or printed(shown)}"
         found = None if type_ in _WITHOUT_VALUE or shown is OMITTED else shown
         self.append(FieldError(path, type_, found, detail, f"{line}: {detail}" if detail else line))
 
-    def once(self) -> Errors:
+    def once(self) -> ErrorList:
         """The errors without those whose whole line has come before, as the server tells them."""
         if len(self) < 2:
             return self
@@ -81,7 +81,7 @@ class Errors(list[FieldError]):
             first.setdefault(error.text, error)
         if len(first) == len(self):
             return self
-        kept = Errors(first.values())
+        kept = ErrorList(first.values())
         kept.has_unknown_fields = self.has_unknown_fields
         return kept
 
@@ -152,19 +152,19 @@ def go_json(value: Any) -> str:
     return text.translate(_HTML)
 
 
-def named(text: str) -> Printed:
+def named(text: str) -> FormattedValue:
     """A value of a named string type of the API (an operator, an effect): printed as JSON."""
-    return Printed(text, go_json(text))
+    return FormattedValue(text, go_json(text))
 
 
-def mapping(value: Any, as_json: bool) -> Printed:
+def mapping(value: Any, as_json: bool) -> FormattedValue:
     """A map of texts: keys sorted, an absent one `null`; in Go's own syntax up to 1.33."""
     if as_json:
-        return Printed(value, go_json(dict(sorted(value.items())) if value is not None else None))
+        return FormattedValue(value, go_json(dict(sorted(value.items())) if value is not None else None))
     if value is None:
-        return Printed(value, "map[string]string(nil)")
+        return FormattedValue(value, "map[string]string(nil)")
     entries = ", ".join(f"{quoted(key)}:{quoted(text or '')}" for key, text in sorted(value.items()))
-    return Printed(value, f"map[string]string{{{entries}}}")
+    return FormattedValue(value, f"map[string]string{{{entries}}}")
 
 
 def _escaped(character: str) -> str:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Formats of texts: ports, variables, keys, headers, addresses, paths. Private to this collection.
+"""Formats of texts: ports, variables, keys, headers, addresses, paths.
 
 Each function returns the API's reasons against a text, none where it is valid (k8s.io/apimachinery
 `pkg/util/validation/{validation,ip}.go`, 0.28 - 0.37).

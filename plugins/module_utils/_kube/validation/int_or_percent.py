@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Numbers that can be shares as well, such as `25%`, as kube-apiserver refuses them. Private to this collection.
+"""Numbers that can be shares as well, such as `25%`, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/apps/validation/validation.go` ValidatePositiveIntOrPercent, IsNotMoreThan100Percent,
 getIntOrPercentValue (1.28 - 1.37).
@@ -12,14 +12,14 @@ from __future__ import annotations
 from typing import Union
 
 from ..api.selectors import go_integer
-from .context import Review
-from .field import Printed, go_json
+from .context import ValidationContext
+from .field import FormattedValue, go_json
 from .formats import percent
 
 Amount = Union[int, str]
 
 
-def check_amount(review: Review, amount: Amount, path: str) -> None:
+def check_amount(review: ValidationContext, amount: Amount, path: str) -> None:
     """A text is a share, and a number is not negative."""
     if isinstance(amount, str):
         review.errors.invalid_each(path, amount_shown(amount), percent(amount))
@@ -27,7 +27,7 @@ def check_amount(review: Review, amount: Amount, path: str) -> None:
         review.errors.non_negative(path, amount)
 
 
-def check_at_most_all(review: Review, amount: Amount, path: str) -> None:
+def check_at_most_all(review: ValidationContext, amount: Amount, path: str) -> None:
     if isinstance(amount, str) and not percent(amount) and number(amount) > 100:
         review.errors.invalid(path, amount_shown(amount), "must not be greater than 100%")
 
@@ -41,5 +41,5 @@ def number(amount: Amount) -> int:
     return 0 if found is None else found
 
 
-def amount_shown(amount: Amount) -> Printed:
-    return Printed(amount, go_json(amount))
+def amount_shown(amount: Amount) -> FormattedValue:
+    return FormattedValue(amount, go_json(amount))

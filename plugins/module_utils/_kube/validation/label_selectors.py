@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Label selectors of objects, as kube-apiserver refuses them. Private to this collection.
+"""Label selectors of objects, as kube-apiserver refuses them.
 
 Rules: k8s.io/apimachinery `pkg/apis/meta/v1/validation/validation.go` ValidateLabelSelector (0.28 - 0.37).
 """
@@ -12,8 +12,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
 from ..api.selectors import SelectorError, label_selector, selects
-from .context import Review
-from .field import Printed, go_json, named
+from .context import ValidationContext
+from .field import FormattedValue, go_json, named
 from .metadata import check_labels
 from .pod.node_affinity import NEEDS_VALUES, TAKES_NO_VALUES, UNKNOWN_OPERATOR, check_label_values
 
@@ -22,7 +22,7 @@ _NO_SELECTOR = "must not be specified when labelSelector is not set"
 _TWICE = "exists in both matchLabelKeys and labelSelector"
 
 
-def check_label_selector(review: Review, selector: Optional[Mapping[str, Any]], path: str) -> None:
+def check_label_selector(review: ValidationContext, selector: Optional[Mapping[str, Any]], path: str) -> None:
     """A null selector is legal and selects nothing."""
     if not selector:
         return
@@ -33,7 +33,7 @@ def check_label_selector(review: Review, selector: Optional[Mapping[str, Any]], 
         _requirement(review, requirement or {}, f"{path}.matchExpressions[{index}]")
 
 
-def _requirement(review: Review, requirement: Mapping[str, Any], path: str) -> None:
+def _requirement(review: ValidationContext, requirement: Mapping[str, Any], path: str) -> None:
     operator = requirement.get("operator") or ""
     values = requirement.get("values") or ()
     if operator not in OPERATORS:
@@ -48,7 +48,7 @@ def _requirement(review: Review, requirement: Mapping[str, Any], path: str) -> N
     check_label_values(review, values, path)
 
 
-def selector_matches(review: Review, selector: Optional[Mapping[str, Any]], labels: Any) -> Optional[bool]:
+def selector_matches(review: ValidationContext, selector: Optional[Mapping[str, Any]], labels: Any) -> Optional[bool]:
     """Whether the selector selects the labels; None where it cannot be read (metav1.LabelSelectorAsSelector)."""
     if selector is None:
         return False
@@ -66,10 +66,10 @@ def selector_matches(review: Review, selector: Optional[Mapping[str, Any]], labe
     return selects(parsed, {key: value or "" for key, value in (labels or {}).items()})
 
 
-def selector_shown(selector: Any) -> Printed:
+def selector_shown(selector: Any) -> FormattedValue:
     """A selector as errors print it: fields that are empty are left out."""
     if selector is None:
-        return Printed(None, "null")
+        return FormattedValue(None, "null")
     shown: dict[str, Any] = {}
     if selector.get("matchLabels"):
         shown["matchLabels"] = dict(sorted(selector["matchLabels"].items()))
@@ -82,10 +82,10 @@ def selector_shown(selector: Any) -> Printed:
             }
             for item in selector["matchExpressions"]
         ]
-    return Printed(selector, go_json(shown))
+    return FormattedValue(selector, go_json(shown))
 
 
-def merged_selector(review: Review, owner: Mapping[str, Any]) -> Optional[Mapping[str, Any]]:
+def merged_selector(review: ValidationContext, owner: Mapping[str, Any]) -> Optional[Mapping[str, Any]]:
     """The selector of an affinity term or spread constraint with the keys that the registry appends on creation.
 
     Each key of matchLabelKeys and mismatchLabelKeys that the pod carries becomes an expression before validation
@@ -104,7 +104,7 @@ def merged_selector(review: Review, owner: Mapping[str, Any]) -> Optional[Mappin
     return {**selector, "matchExpressions": [*(selector.get("matchExpressions") or ()), *appended]}
 
 
-def check_label_keys(review: Review, owner: Mapping[str, Any], merged: Any, path: str) -> None:
+def check_label_keys(review: ValidationContext, owner: Mapping[str, Any], merged: Any, path: str) -> None:
     """matchLabelKeys and mismatchLabelKeys; a key that the merged selector holds twice was one of its own."""
     match, differ = owner.get("matchLabelKeys") or (), owner.get("mismatchLabelKeys") or ()
     if not match and not differ:
@@ -120,7 +120,7 @@ def check_label_keys(review: Review, owner: Mapping[str, Any], merged: Any, path
             )
 
 
-def check_match_label_keys_of_old(review: Review, owner: Mapping[str, Any], path: str) -> None:
+def check_match_label_keys_of_old(review: ValidationContext, owner: Mapping[str, Any], path: str) -> None:
     """matchLabelKeys of a spread constraint where nothing is merged into the selector (up to 1.33, or the gate off)."""
     keys = owner.get("matchLabelKeys") or ()
     if not keys:
@@ -137,7 +137,7 @@ def check_match_label_keys_of_old(review: Review, owner: Mapping[str, Any], path
             review.errors.invalid(place, key or "", _TWICE)
 
 
-def _key_names(review: Review, keys: Sequence[Any], selector: Any, path: str) -> None:
+def _key_names(review: ValidationContext, keys: Sequence[Any], selector: Any, path: str) -> None:
     if keys and selector is None:
         review.errors.forbidden(path, _NO_SELECTOR)
         return
@@ -145,7 +145,7 @@ def _key_names(review: Review, keys: Sequence[Any], selector: Any, path: str) ->
         review.errors.invalid_each(f"{path}[{index}]", key or "", review.rules.label_key(key or ""))
 
 
-def _keys_in_selector(review: Review, match: Sequence[Any], selector: Mapping[str, Any], path: str) -> None:
+def _keys_in_selector(review: ValidationContext, match: Sequence[Any], selector: Mapping[str, Any], path: str) -> None:
     """The index of the key stands right after the term's, as upstream has it."""
     positions = {key or "": index for index, key in enumerate(match)}
     used = set(selector.get("matchLabels") or ())

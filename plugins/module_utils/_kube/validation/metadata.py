@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names, labels, annotations, owners and finalizers of objects. Private to this collection.
+"""Names, labels, annotations, owners and finalizers of objects.
 
 Rules: k8s.io/apimachinery `pkg/api/validation/objectmeta.go`, kubernetes `pkg/apis/core/validation/validation.go`
 ValidateObjectMeta (1.28 - 1.37).
@@ -13,8 +13,8 @@ from collections.abc import Callable, Mapping
 from typing import Any, Optional
 
 from ..api.names import byte_length, masked_prefix
-from .context import Review
-from .field import Errors, Printed, go_json
+from .context import ValidationContext
+from .field import ErrorList, FormattedValue, go_json
 from .rules import Reasons
 
 ANNOTATION_BYTES = 256 * 1024
@@ -24,7 +24,7 @@ _FINALIZERS = frozenset(["kubernetes", "orphan", "foregroundDeletion"])
 
 
 def check_object_meta(
-    review: Review,
+    review: ValidationContext,
     meta: Mapping[str, Any],
     name_reasons: Callable[[str], Reasons],
     scoped: bool,
@@ -54,7 +54,7 @@ def has_name(meta: Mapping[str, Any]) -> bool:
     return bool(meta.get("name") or meta.get("generateName"))
 
 
-def name_required(errors: Errors) -> None:
+def name_required(errors: ErrorList) -> None:
     """Adds that it has none."""
     errors.required("metadata.name", "name or generateName is required")
 
@@ -65,7 +65,7 @@ def generated_name(meta: Mapping[str, Any]) -> str:
     return base[:_GENERATED_BYTES] + _GENERATED if base else ""
 
 
-def check_labels(review: Review, labels: Mapping[str, Any], path: str) -> None:
+def check_labels(review: ValidationContext, labels: Mapping[str, Any], path: str) -> None:
     """Bad keys and bad values alike are told at the path of the map."""
     key_reasons, value_reasons = review.rules.label_key, review.rules.label_value
     for key, value in labels.items():
@@ -75,7 +75,7 @@ def check_labels(review: Review, labels: Mapping[str, Any], path: str) -> None:
             review.errors.invalid(path, value or "", reason)
 
 
-def check_annotations(review: Review, annotations: Mapping[str, Any], path: str) -> None:
+def check_annotations(review: ValidationContext, annotations: Mapping[str, Any], path: str) -> None:
     """Keys are label keys in which case does not matter; all together hold at most 256 KiB."""
     size = 0
     for key, value in annotations.items():
@@ -86,7 +86,7 @@ def check_annotations(review: Review, annotations: Mapping[str, Any], path: str)
         review.errors.too_long(path, ANNOTATION_BYTES)
 
 
-def _owners(review: Review, owners: Any, path: str) -> None:
+def _owners(review: ValidationContext, owners: Any, path: str) -> None:
     errors = review.errors
     controller = ""
     for index, item in enumerate(owners):
@@ -98,7 +98,7 @@ def _owners(review: Review, owners: Any, path: str) -> None:
         if controller:
             errors.invalid(
                 path,
-                Printed(owners, go_json([_owner_json(each or {}) for each in owners])),
+                FormattedValue(owners, go_json([_owner_json(each or {}) for each in owners])),
                 'Only one reference can have Controller set to true. Found "true" in references for '
                 f"{controller} and {current}",
             )
@@ -106,7 +106,7 @@ def _owners(review: Review, owners: Any, path: str) -> None:
             controller = current
 
 
-def _owner(review: Review, owner: Mapping[str, Any], path: str) -> None:
+def _owner(review: ValidationContext, owner: Mapping[str, Any], path: str) -> None:
     errors, indexed = review.errors, review.rules.owners_are_indexed
     version, kind = owner.get("apiVersion") or "", owner.get("kind") or ""
     if not version:
@@ -124,7 +124,7 @@ def _owner(review: Review, owner: Mapping[str, Any], path: str) -> None:
         else:
             errors.invalid(f"{path}.{name}", "", "must not be empty")
     if (version, kind) == ("v1", "Event"):
-        shown = Printed(owner, go_json(_owner_json(owner)))
+        shown = FormattedValue(owner, go_json(_owner_json(owner)))
         errors.invalid(path, shown, "/v1, Kind=Event is disallowed from being an owner")
 
 
@@ -135,7 +135,7 @@ def _owner_json(owner: Mapping[str, Any]) -> Mapping[str, Any]:
     return shown
 
 
-def _finalizers(review: Review, finalizers: Any, path: str) -> None:
+def _finalizers(review: ValidationContext, finalizers: Any, path: str) -> None:
     errors = review.errors
     for name in finalizers:
         errors.invalid_each(path, name or "", review.rules.label_key(name or ""))

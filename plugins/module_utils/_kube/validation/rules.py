@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the rules of validation depend on: one release with its gates, asked once. Private to this collection."""
+"""What the rules of validation depend on: one release with its gates, asked once."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Callable
 
 from ..api import names
-from ..api.versions import Gates
+from ..api.versions import FeatureGates
 from ..resources.resource_names import is_extended
 
 Reasons = tuple[str, ...]
@@ -19,7 +19,7 @@ _CACHED = 8192
 class Rules:
     """The validators and switches of one release; made once for a whole input."""
 
-    def __init__(self, gates: Gates) -> None:
+    def __init__(self, gates: FeatureGates) -> None:
         on, has = gates.enabled, gates.has
         self.gates = gates
         self.label_key: Callable[[str], Reasons] = lru_cache(_CACHED)(lambda text: names.label_key(text, gates))

@@ -11,9 +11,9 @@ from typing import Any
 
 from ..reader import Reader
 from . import images, qos, replicas, resources, schedulable, spread_over, survive_node_loss, validity
-from .requirement import Breach, Requirement, Workload
+from .requirement import Requirement, Violation, WorkloadReport
 
-__all__ = ("REQUIREMENTS", "Breach", "Requirement", "Workload")
+__all__ = ("REQUIREMENTS", "Requirement", "Violation", "WorkloadReport")
 
 REQUIREMENTS: Mapping[str, Callable[[Reader, Any, str], Requirement | None]] = MappingProxyType(
     {

@@ -10,7 +10,7 @@ from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
 from ..reader import Reader, within
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 KEYS = ("digest", "forbidden", "from", "tagged")
 
@@ -32,14 +32,14 @@ class Images(NamedTuple):
     digest: bool
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One for each container and demand."""
         for container in workload.containers:
             name = container.value.get("image")
             if not isinstance(name, str) or not name:
                 continue
             for message, fix in self._mistakes(name):
-                yield Breach(f'container "{container.name}": {message}', fix, f"{container.field}.image")
+                yield Violation(f'container "{container.name}": {message}', fix, f"{container.field}.image")
 
     def _mistakes(self, name: str) -> Iterator[tuple[str, str]]:
         image = parsed(name)

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from ....module_utils._kube.resources.qos import CLASSES
 from ..reader import Reader
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 
 class Qos(NamedTuple):
@@ -19,12 +19,12 @@ class Qos(NamedTuple):
     classes: tuple[str, ...]
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One, with the smallest change that makes the pod Guaranteed where that is a way out."""
         pod = workload.pod
         if pod is not None and pod["qos_class"] not in self.classes:
             wanted = " or ".join(self.classes)
-            yield Breach(f"is {pod['qos_class']}, not {wanted}: {pod['reason']}", _fix(pod, self.classes))
+            yield Violation(f"is {pod['qos_class']}, not {wanted}: {pod['reason']}", _fix(pod, self.classes))
 
 
 def _fix(pod: Any, classes: tuple[str, ...]) -> str:

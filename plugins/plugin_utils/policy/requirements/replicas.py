@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from ..reader import Reader
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 
 class MinReplicas(NamedTuple):
@@ -18,10 +18,10 @@ class MinReplicas(NamedTuple):
     least: int
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One."""
         if workload.replicas is not None and 0 < workload.replicas < self.least:
-            yield Breach(f"runs {workload.replicas} of at least {self.least} pods", field="spec.replicas")
+            yield Violation(f"runs {workload.replicas} of at least {self.least} pods", field="spec.replicas")
 
 
 def read(reader: Reader, value: Any, place: str) -> MinReplicas | None:

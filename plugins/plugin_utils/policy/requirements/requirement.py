@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, Protocol
 Entry = Mapping[str, Any]
 
 
-class Breach(NamedTuple):
+class Violation(NamedTuple):
     """How a workload falls short, and what mends it; `open` is what could not be decided with what was given."""
 
     message: str
@@ -45,7 +45,7 @@ class Stuck(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Workload:
+class WorkloadReport:
     """A pod template with all that the gate found out about it."""
 
     value: Entry
@@ -81,5 +81,5 @@ class Requirement(Protocol):
     def losses(self) -> frozenset[int]:
         """How many nodes at once have to be lost in the gate's simulation for it to be judged."""
 
-    def breaches(self, workload: Workload) -> Iterable[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterable[Violation]:
         """How the workload falls short of it."""

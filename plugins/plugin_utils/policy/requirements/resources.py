@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from ....module_utils._kube.api.quantity import Quantity, parse
 from ..reader import Reader, shown, within
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 USUAL = ("cpu", "memory")
 
@@ -22,7 +22,7 @@ class Set(NamedTuple):
     resources: tuple[str, ...]
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One for each container that lacks some."""
         if workload.pod is None or self._is_set(workload.pod):
             return
@@ -31,7 +31,7 @@ class Set(NamedTuple):
             lacking = [name for name in self.resources if name not in found]
             if lacking:
                 listed = " and ".join(lacking)
-                yield Breach(
+                yield Violation(
                     f'container "{container.name}" has no {listed} {self.what[:-1]}',
                     f"set resources.{self.what} for {listed}",
                     f"{container.field}.resources.{self.what}",
@@ -52,7 +52,7 @@ class Most(NamedTuple):
     amounts: Mapping[str, Quantity]
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One for each resource."""
         pod = workload.pod
         if pod is None:
@@ -60,9 +60,9 @@ class Most(NamedTuple):
         for name, most in self.amounts.items():
             found = pod[self.what].get(name)
             if found is None and self.what == "limits":
-                yield Breach(f"{name} has no limit, at most {most.canonical()} is allowed", f"limit {name}")
+                yield Violation(f"{name} has no limit, at most {most.canonical()} is allowed", f"limit {name}")
             elif found is not None and parse(found) > most:
-                yield Breach(
+                yield Violation(
                     f"the {self.what[:-1]} for {name} is {found}, at most {most.canonical()} is allowed",
                     f"lower the {self.what} of its containers by {(parse(found) - most).canonical()} together",
                 )
@@ -74,7 +74,7 @@ class Ratio(NamedTuple):
     ratios: Mapping[str, float]
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One for each container and resource."""
         for container in workload.containers:
             for name, ratio in self.ratios.items():
@@ -86,7 +86,7 @@ class Ratio(NamedTuple):
                     or parse(limit).milli_value() <= ratio * parse(request).milli_value()
                 ):
                     continue
-                yield Breach(
+                yield Violation(
                     f'container "{container.name}" may use {limit} of {name} and requests {request}: '
                     f"more than {ratio:g} times as much",
                     f"raise the request or lower the limit of {name}",

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from ..reader import Reader, shown
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 PROVEN = "proven"
 
@@ -20,22 +20,24 @@ class Schedulable(NamedTuple):
     proven: bool
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One for the first pod that does not fit, else one for the first that is not decided."""
         if not workload.results:
             if workload.replicas != 0:
-                yield Breach("no nodes were given to place it on", "give a snapshot or a cluster", open=not self.proven)
+                yield Violation(
+                    "no nodes were given to place it on", "give a snapshot or a cluster", open=not self.proven
+                )
             return
         refused = next((entry for entry in workload.results if entry["schedulable"] == "no"), None)
         if refused is not None:
             suggestions = refused.get("suggestions") or ()
             fix = suggestions[0]["text"] if suggestions else ""
-            yield Breach(refused["message"] or refused.get("waiting") or "fits on no node", fix)
+            yield Violation(refused["message"] or refused.get("waiting") or "fits on no node", fix)
             return
         unknown = next((entry for entry in workload.results if entry["schedulable"] == "unknown"), None)
         if unknown is not None:
             missing = ", ".join(unknown["missing"])
-            yield Breach(f"depends on {missing}", "add it to the input or the snapshot", open=not self.proven)
+            yield Violation(f"depends on {missing}", "add it to the input or the snapshot", open=not self.proven)
 
 
 def read(reader: Reader, value: Any, place: str) -> Schedulable | None:

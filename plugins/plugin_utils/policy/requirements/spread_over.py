@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from ....module_utils._kube.api.objects import mapping, mappings
 from ....module_utils._kube.api.selectors import SelectorError, label_selector, selects
 from ..reader import Reader, within
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 KEYS = ("key", "preferred")
 
@@ -27,18 +27,18 @@ class SpreadOver(NamedTuple):
     preferred: bool
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One, at the place where the constraint would stand."""
         if workload.replicas is None or workload.replicas < 2 or self._is_spread(workload):
             return
-        yield Breach(
+        yield Violation(
             f"{workload.replicas} replicas may all run in one {self.key}",
             f"add a topologySpreadConstraint with topologyKey {self.key}, whenUnsatisfiable "
             f"{'ScheduleAnyway' if self.preferred else 'DoNotSchedule'} and the workload's own labels",
             f"{workload.spec_path}.topologySpreadConstraints",
         )
 
-    def _is_spread(self, workload: Workload) -> bool:
+    def _is_spread(self, workload: WorkloadReport) -> bool:
         return any(
             rule.get("topologyKey") == self.key and _selects(rule.get("labelSelector"), workload.labels)
             for rule in self._rules(workload.spec)

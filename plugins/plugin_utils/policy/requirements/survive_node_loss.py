@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from ..reader import Reader
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 
 class SurviveNodeLoss(NamedTuple):
@@ -22,17 +22,17 @@ class SurviveNodeLoss(NamedTuple):
         """The number that has to be simulated."""
         return frozenset([self.nodes])
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One, with the first loss that is not survived and how many there are."""
         losses = workload.survival.get(self.nodes)
         if losses is None:
             told = f"the loss of {self.nodes} node{'' if self.nodes == 1 else 's'} was not simulated"
-            yield Breach(told, "give a snapshot or a cluster with more nodes than that", open=True)
+            yield Violation(told, "give a snapshot or a cluster with more nodes than that", open=True)
             return
         stuck = losses.stuck.get(workload.key)
         if stuck:
             lost, pod = ", ".join(stuck[0].nodes), stuck[0].pods[0]
-            yield Breach(
+            yield Violation(
                 f"{len(stuck)} of {losses.total} losses leave pods without a node; without {lost}: "
                 f"{pod['pod']}: {pod['message']}",
                 "leave room for it on the other nodes, or let it run with fewer replicas",

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from ..reader import Reader
-from .requirement import Breach, Workload
+from .requirement import Violation, WorkloadReport
 
 
 class Valid(NamedTuple):
@@ -17,10 +17,10 @@ class Valid(NamedTuple):
 
     losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: Workload) -> Iterator[Breach]:
+    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
         """One for each error of the API server."""
         for error in workload.judged["errors"] if workload.judged else ():
-            yield Breach(error["text"], field=error["field"])
+            yield Violation(error["text"], field=error["field"])
 
 
 def read(reader: Reader, value: Any, place: str) -> Valid | None:

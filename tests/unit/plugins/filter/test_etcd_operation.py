@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.filter.etcd_keeper_problems import etcd_keeper_problems
-from ansible_collections.quorum.kube.plugins.filter.etcd_key_problems import etcd_key_problems
+from ansible_collections.quorum.kube.plugins.filter.etcd_ca_host_problems import etcd_ca_host_problems
+from ansible_collections.quorum.kube.plugins.filter.etcd_ca_key_problems import etcd_ca_key_problems
 from ansible_collections.quorum.kube.plugins.filter.etcd_table import etcd_table
-from ansible_collections.quorum.kube.plugins.filter.etcd_upgrade import etcd_upgrade
+from ansible_collections.quorum.kube.plugins.filter.etcd_upgrade_plan import etcd_upgrade_plan
 from ansible_collections.quorum.kube.plugins.filter.etcd_urls import etcd_urls
 
 MIB = 1 << 20
@@ -60,14 +60,14 @@ def test_a_way_that_is_refused_has_its_reasons_and_nothing_else():
         ],
     }
 
-    found = etcd_upgrade({"m1": ""}, "3.5.2")
+    found = etcd_upgrade_plan({"m1": ""}, "3.5.2")
 
     assert "is not safe" in found["problems"][0]
     assert expected == {**found, "problems": found["problems"][1:]}
 
 
 def test_a_way_that_is_open_has_no_reasons():
-    found = etcd_upgrade({"m1": "3.6.14"}, "3.7.3")
+    found = etcd_upgrade_plan({"m1": "3.6.14"}, "3.7.3")
 
     assert ("minor", ["m1"], True, []) == (found["kind"], found["members"], found["settle_log"], found["problems"])
 
@@ -85,9 +85,9 @@ def test_who_may_not_keep_the_authority_s_key_is_told_as_a_sentence():
     members = [{"name": "m1", "address": "10.77.0.11"}]
     expected = "(expected localhost, or another host of the inventory)"
 
-    assert [] == etcd_keeper_problems(members, "localhost", "", ["m1"])
-    assert [] == etcd_keeper_problems(members, "safe", "10.77.0.40", ["m1", "safe"])
-    assert [f"etcd_ca_host: safe is a member {expected}"] == etcd_keeper_problems(
+    assert [] == etcd_ca_host_problems(members, "localhost", "", ["m1"])
+    assert [] == etcd_ca_host_problems(members, "safe", "10.77.0.40", ["m1", "safe"])
+    assert [f"etcd_ca_host: safe is a member {expected}"] == etcd_ca_host_problems(
         members, "safe", "10.77.0.11", ["m1", "safe"]
     )
 
@@ -95,17 +95,17 @@ def test_who_may_not_keep_the_authority_s_key_is_told_as_a_sentence():
 def test_why_the_authority_cannot_sign_is_told_as_a_sentence(tmp_path):
     certificate = tmp_path / "ca.crt"
 
-    assert [] == etcd_key_problems("", "", "safe:/ca.key", str(certificate))
+    assert [] == etcd_ca_key_problems("", "", "safe:/ca.key", str(certificate))
     certificate.touch()
     assert [
         (
             f"etcd_ca_dir: {certificate} is there, and of safe:/ca.key: it is empty "
             "(expected both, from a backup or moved from where the key was, or neither)"
         )
-    ] == etcd_key_problems("", "", "safe:/ca.key", str(certificate))
+    ] == etcd_ca_key_problems("", "", "safe:/ca.key", str(certificate))
     assert [
         (
             "etcd_ca_passphrase: safe:/ca.key does not open with it "
             "(expected the passphrase of safe:/ca.key, or none when the key has none)"
         )
-    ] == etcd_key_problems("no key", "secret", "safe:/ca.key", str(certificate))
+    ] == etcd_ca_key_problems("no key", "secret", "safe:/ca.key", str(certificate))

@@ -26,7 +26,7 @@ EXPRESSIONS: list[tuple[str, Any]] = [
         "topology | quorum.kube.hosts_entries",
         [{"name": "m1", "addresses": ["10.0.0.1"]}, {"name": "api.lan", "addresses": ["10.0.0.9"], "type": "endpoint"}],
     ),
-    ("topology | quorum.kube.trust_hosts", [{"name": "m1", "aliases": ["m1.lan"], "addresses": ["10.0.0.1"]}]),
+    ("topology | quorum.kube.ssh_trust_hosts", [{"name": "m1", "aliases": ["m1.lan"], "addresses": ["10.0.0.1"]}]),
     (
         "logins | quorum.kube.login_matrix",
         ["from / to  m2  m3", "m1         ok  FAIL", "m1 -> m3: Permission denied"],

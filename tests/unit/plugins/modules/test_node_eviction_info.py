@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.module_utils._clients.kubelet import NodeState
+from ansible_collections.quorum.kube.plugins.module_utils._clients.kubelet import KubeletStats
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import Layout
 from ansible_collections.quorum.kube.plugins.modules.node_eviction_info import told
@@ -21,7 +21,7 @@ SUMMARY = {"pods": [{"podRef": {"name": "web", "namespace": "shop"}, "containers
 
 
 def node(**changes):
-    return NodeState("n", [POD], "4Gi", ("MemoryPressure",), SUMMARY)._replace(**changes)
+    return KubeletStats("n", [POD], "4Gi", ("MemoryPressure",), SUMMARY)._replace(**changes)
 
 
 def test_the_pods_are_ranked_by_what_their_kubelet_says():

@@ -20,9 +20,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings imp
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import Question, told_schedule
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
@@ -53,11 +53,11 @@ def gated(
     judged = found._replace(documents=[each for each in found.documents if is_workload(each.value)])
     nodes = cluster if cluster is not None else [each.value for each in load([str(NODES)]).documents]
     snapshot = Snapshot(list(nodes))
-    schedule = told_schedule(
-        Question(judged, snapshot, gates, {}, "default", None, in_turn, survive=survive, rollout=rollout)
+    schedule = schedule_report(
+        ScheduleRequest(judged, snapshot, gates, {}, "default", None, in_turn, survive=survive, rollout=rollout)
     )
     report = Report(gates, {}, "default")
-    qos = told_documents(judged, gates, {}, "default", Node(MEMORY, None))
+    qos = told_documents(judged, gates, {}, "default", NodeMemory(MEMORY, None))
     result = {
         "objects": [report.told(each) for each in judged.documents],
         "pods": qos["pods"],

@@ -10,10 +10,10 @@ from datetime import timedelta
 
 import pytest
 from ansible.errors import AnsibleActionFail
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates import Wanted, reasons
-from ansible_collections.quorum.kube.plugins.plugin_utils.ca import Authority, now, serial
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates import DesiredCertificate, reasons
+from ansible_collections.quorum.kube.plugins.plugin_utils.ca import CertificateAuthority, now, serial
 
-WANT = Wanted(
+WANT = DesiredCertificate(
     "m1", "", frozenset({"m1", "m1.k8s.lan"}), frozenset({"10.77.0.1", "fd77::1"}), frozenset({"server", "client"})
 )
 CURVE = ("-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256")
@@ -42,7 +42,7 @@ def folder(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def authority(folder):
-    return Authority(*make(folder, "ours"), "")
+    return CertificateAuthority(*make(folder, "ours"), "")
 
 
 @pytest.fixture(scope="module")
@@ -68,7 +68,7 @@ def test_what_is_signed_says_what_is_wanted_and_nothing_more(authority, public_k
 
 
 def test_a_certificate_ends_with_its_authority(folder, public_key):
-    short = Authority(*make(folder, "short", days=10), "")
+    short = CertificateAuthority(*make(folder, "short", days=10), "")
 
     ends = short.sign(public_key, WANT, 365, now())[1]
 
@@ -77,7 +77,7 @@ def test_a_certificate_ends_with_its_authority(folder, public_key):
 
 def test_another_authoritys_certificate_is_told_from_ours_though_it_has_its_name(authority, folder, public_key):
     (folder / "other").mkdir()
-    other = Authority(*make(folder / "other", "ours"), "")
+    other = CertificateAuthority(*make(folder / "other", "ours"), "")
 
     found = authority.found(other.sign(public_key, WANT, 365, now())[0], public_key)
 
@@ -104,7 +104,7 @@ def test_in_a_bundle_the_certificate_of_the_key_signs(folder, public_key):
     bundle = folder / "bundle.crt"
     bundle.write_text(old.read_text() + new.read_text())
 
-    before, after = Authority(bundle, old_key, ""), Authority(bundle, new_key, "")
+    before, after = CertificateAuthority(bundle, old_key, ""), CertificateAuthority(bundle, new_key, "")
     text = before.sign(public_key, WANT, 365, now())[0]
 
     assert (True, False) == (before.found(text, public_key).signed, after.found(text, public_key).signed)
@@ -124,7 +124,7 @@ def test_a_wrong_passphrase_is_refused_and_not_shown(folder, expected, passphras
         make(folder, "sealed", "right")
 
     with pytest.raises(AnsibleActionFail) as refused:
-        Authority(certificate, key, passphrase)
+        CertificateAuthority(certificate, key, passphrase)
 
     assert str(refused.value).startswith(f"{key}: the authority's key cannot be read ({expected})")
 
@@ -132,9 +132,9 @@ def test_a_wrong_passphrase_is_refused_and_not_shown(folder, expected, passphras
 def test_a_key_that_is_kept_elsewhere_is_given_as_text_and_shown_in_no_refusal(folder, public_key):
     certificate, key = make(folder, "elsewhere", "right")
 
-    given = Authority(certificate, key.read_text(), "right")
+    given = CertificateAuthority(certificate, key.read_text(), "right")
     with pytest.raises(AnsibleActionFail) as refused:
-        Authority(certificate, key.read_text(), "wrong")
+        CertificateAuthority(certificate, key.read_text(), "wrong")
 
     assert [] == reasons(given.found(given.sign(public_key, WANT, 365, now())[0], public_key), WANT, now(), 90)
     assert str(refused.value).startswith("ca_key_content: the authority's key cannot be read (expected its passphrase)")
@@ -145,9 +145,9 @@ def test_a_key_of_another_authority_is_refused(folder):
     dummy, key = make(folder, "two")
 
     with pytest.raises(AnsibleActionFail, match="belongs to no certificate of"):
-        Authority(certificate, key, "")
+        CertificateAuthority(certificate, key, "")
 
 
 def test_a_file_that_is_missing_is_told(tmp_path):
     with pytest.raises(AnsibleActionFail, match="expected the authority's file on the controller"):
-        Authority(tmp_path / "ca.crt", tmp_path / "ca.key", "")
+        CertificateAuthority(tmp_path / "ca.crt", tmp_path / "ca.key", "")

@@ -183,7 +183,7 @@ def test_all_mistakes_are_raised_at_once():
         ),
         (
             "inventory: etcd: 2 members (expected an odd number: 2 members survive the loss of 0, as 1 do; "
-            "make it 1 or 3 members, or set kube_etcd_even_members: true)"
+            "make it 1 or 3 members, or set kube_etcd_allow_even_members: true)"
         ),
         (
             "n2: kube_node_ip: 10.77.0.12, which is m2's (expected an address of its own for each host; "
@@ -267,7 +267,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             id="N7 etcd of four",
         ),
         pytest.param(
-            changed(kube_etcd_even_members=True),
+            changed(kube_etcd_allow_even_members=True),
             regrouped(etcd=["m1", "m2"]),
             [],
             id="N7 etcd of two by explicit choice",
@@ -603,17 +603,17 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             id="a variable of the site's own",
         ),
         pytest.param(
-            changed(kube_ha_adress="10.77.0.100", kube_preflight_accept=["spelling"]),
+            changed(kube_ha_adress="10.77.0.100", kube_preflight_ignore=["spelling"]),
             GROUPS,
             ["warning spelling inventory kube_ha_adress: a variable that nothing reads (kube_ha_address)"],
             id="an accepted check warns",
         ),
         pytest.param(
-            changed(kube_preflight_accept=["clocks"]),
+            changed(kube_preflight_ignore=["clocks"]),
             GROUPS,
             [
                 (
-                    "error spelling inventory kube_preflight_accept: 'clocks', which is no check that can be accepted "
+                    "error spelling inventory kube_preflight_ignore: 'clocks', which is no check that can be accepted "
                     "(clock)"
                 )
             ],
@@ -660,7 +660,7 @@ def test_a_group_that_is_nearly_ours_is_a_mistake(name, meant):
     assert [f"error spelling inventory {name}: a group that nothing reads, with n1, n2 ({meant})"] == told(
         five_hosts(), groups
     )
-    assert ["warning"] == [line.split()[0] for line in told(changed(kube_preflight_accept=["spelling"]), groups)]
+    assert ["warning"] == [line.split()[0] for line in told(changed(kube_preflight_ignore=["spelling"]), groups)]
 
 
 @pytest.mark.parametrize(

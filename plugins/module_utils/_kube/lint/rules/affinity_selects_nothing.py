@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pod affinity to pods that are not there. Private to this collection."""
+"""Pod affinity to pods that are not there."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from ...api.findings import BLOCKED, DEAD, Finding
 from ...api.selectors import selector_text
 from ...scheduling.cluster.pod import AFFINITY
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.near_matches import near_miss
 from ..support.pod_terms import of_side
@@ -19,7 +19,7 @@ RULE = "affinity-selects-nothing"
 FIX = "make the term's labelSelector and namespaces select the pods that are meant, or leave the term out"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.having("affinity"):
         for term in of_side(view, member, AFFINITY):
             if any(view.is_selected(namespace, term.selector) for namespace in term.reached):

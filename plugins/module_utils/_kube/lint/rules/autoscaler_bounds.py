@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An autoscaler that has nothing to choose. Private to this collection.
+"""An autoscaler that has nothing to choose.
 
 Kubernetes `pkg/apis/autoscaling/validation/validation.go` (1.28 - 1.37).
 """
@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...api.findings import DEAD, IMPOSSIBLE, Finding
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.autoscalers import autoscalers
 
@@ -19,7 +19,7 @@ RULE = "autoscaler-bounds"
 FIELD = "spec.maxReplicas"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for each in autoscalers(view):
         subject, low, high = each.entry.subject, each.minimum, each.maximum
         if high < max(low, 1):

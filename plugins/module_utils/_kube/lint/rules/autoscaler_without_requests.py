@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An autoscaler by a share of requests that the pods do not state. Private to this collection.
+"""An autoscaler by a share of requests that the pods do not state.
 
 KK pkg/controller/podautoscaler/replica_calculator.go calculatePodRequests (1.28 - 1.37): one container without the
 request is enough for `missing request for cpu`, and nothing is scaled by that metric.
@@ -15,8 +15,8 @@ from ...api.findings import DEAD, Finding
 from ...api.objects import mapping, mappings, text
 from ...resources.requests import pod_level
 from ...resources.resource_lists import REQUESTS, containers, init_containers, is_sidecar, resources_of
-from ..context import View
-from ..objects import Member, Object
+from ..context import CheckContext
+from ..objects import Object, Workload
 from ..rule import Check
 from ..support.autoscalers import Autoscaler, autoscalers, place_of_member
 
@@ -25,12 +25,12 @@ FIX = "state the request in every container, or give the metric an averageValue"
 FIX_OF_NAME = "name a container of the pods; one that is only added when they are created is not known here"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     """Of a workload that the input has more than once, every one has to lack the request.
 
     A note where a LimitRange that is not known may give it.
     """
-    targets: dict[tuple[str, str, str], list[Member]] = {}
+    targets: dict[tuple[str, str, str], list[Workload]] = {}
     for member in view.members:
         targets.setdefault(place_of_member(member), []).append(member)
     for each in autoscalers(view):
@@ -40,7 +40,7 @@ def _run(view: View) -> Iterator[Finding]:
 
 
 def _of(
-    view: View, autoscaler: Autoscaler, members: list[Member], resource: str, container: str, field: str
+    view: CheckContext, autoscaler: Autoscaler, members: list[Workload], resource: str, container: str, field: str
 ) -> Iterator[Finding]:
     subject, member = autoscaler.entry.subject, members[-1]
     found = [_without(view, each, resource, container) for each in members]
@@ -56,7 +56,7 @@ def _of(
         yield Finding.certain(RULE, DEAD, subject, message, FIX, field, note=note)
 
 
-def _has(member: Member, name: str) -> bool:
+def _has(member: Workload, name: str) -> bool:
     return any(container.get("name") == name for _path, container in member.containers())
 
 
@@ -76,7 +76,7 @@ def _shares(autoscaler: Autoscaler) -> Iterator[tuple[str, str, str]]:
                 yield text(source.get("name")), text(source.get("container")), f"spec.metrics[{index}].{kind}"
 
 
-def _without(view: View, member: Member, resource: str, container: str) -> list[str]:
+def _without(view: CheckContext, member: Workload, resource: str, container: str) -> list[str]:
     """The containers that have no such request when they are created."""
     spec = view.admitted(member)
     if not container and resource in pod_level(spec, REQUESTS, view.gates):

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An autoscaler of something that the input does not have. Private to this collection."""
+"""An autoscaler of something that the input does not have."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.autoscalers import autoscalers
 from ..support.budgets import SCALED
@@ -18,7 +18,7 @@ RULE = "autoscaler-without-target"
 FIX = "make spec.scaleTargetRef name the workload that is meant"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for each in autoscalers(view):
         kind, namespace, name = each.target
         if kind not in SCALED or view.workload(kind, namespace, name) or view.finds(kind, namespace, name):

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A PodDisruptionBudget under which no pod may ever go. Private to this collection."""
+"""A PodDisruptionBudget under which no pod may ever go."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from ...api.findings import FRAGILE, Finding
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.autoscalers import scaled_by_others
 from ..support.budgets import Protected, disruptions, protected
@@ -17,7 +17,7 @@ RULE = "budget-allows-no-disruption"
 FIX = "let one pod be unavailable, such as with maxUnavailable: 1, or run one replica more"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     others = scaled_by_others(view)
     for each in protected(view):
         spec = each.entry.spec

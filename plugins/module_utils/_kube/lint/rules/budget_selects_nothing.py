@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A PodDisruptionBudget that protects no pod. Private to this collection."""
+"""A PodDisruptionBudget that protects no pod."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from ...api.findings import DEAD, Finding
 from ...api.selectors import selector_text
 from ...scheduling.cluster.terms import pod_selector
-from ..context import View
-from ..objects import Entry
+from ..context import CheckContext
+from ..objects import InputObject
 from ..rule import Check
 from ..support.near_matches import near_miss
 
@@ -20,7 +20,7 @@ NO_SELECTOR = "without a selector the budget protects no pod"
 FIX = "make spec.selector select the pods that are meant"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for entry in view.of("PodDisruptionBudget"):
         if _is_unreadable(entry):
             continue
@@ -35,7 +35,7 @@ def _run(view: View) -> Iterator[Finding]:
             yield Finding.certain(RULE, DEAD, entry.subject, message, FIX, "spec.selector", note=note)
 
 
-def _is_unreadable(budget: Entry) -> bool:
+def _is_unreadable(budget: InputObject) -> bool:
     """Whether its selector is of a wrong type or form, which validation tells."""
     spec = budget.value.get("spec") or {}
     stated = spec.get("selector") if isinstance(spec, dict) else spec

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Budgets that have to know how many pods are wanted, over pods of which nobody says so. Private to this collection.
+"""Budgets that have to know how many pods are wanted, over pods of which nobody says so.
 
 KK pkg/controller/disruption/disruption.go getExpectedPodCount (1.28 - 1.37): `maxUnavailable` and shares are taken of
 the scale of the pods' controllers. One that has none lets the budget allow nothing; pods without any count as none.
@@ -13,8 +13,8 @@ from collections.abc import Iterator
 
 from ...api.findings import FRAGILE, Finding
 from ...scheduling.cluster.terms import pod_selector
-from ..context import View
-from ..objects import Entry
+from ..context import CheckContext
+from ..objects import InputObject
 from ..rule import Check
 from ..support.budgets import GROUP, KIND
 
@@ -23,7 +23,7 @@ FIX = "state minAvailable as a number of pods, or leave the budget out"
 WITHOUT_SCALE = frozenset(["CronJob", "DaemonSet", "Job"])
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for entry in view.of(KIND):
         field = _field(entry) if entry.group == GROUP else ""
         if not field:
@@ -40,7 +40,7 @@ def _run(view: View) -> Iterator[Finding]:
             yield Finding.certain(RULE, FRAGILE, entry.subject, message, FIX, f"spec.{field}")
 
 
-def _field(entry: Entry) -> str:
+def _field(entry: InputObject) -> str:
     """The field that needs the number; empty where none does."""
     if entry.spec.get("maxUnavailable") is not None:
         return "maxUnavailable"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Replicas that share a claim which one node, or one pod, may use at a time. Private to this collection."""
+"""Replicas that share a claim which one node, or one pod, may use at a time."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from ...api.findings import BLOCKED, FRAGILE, Finding
 from ...api.objects import HOSTNAME, items, mapping, text
 from ...api.selectors import selects
 from ...scheduling.simulation.rollout_limits import pace_of
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from ..rule import Check
 from ..support.crowding import domains_of
 from ..support.references import CLAIM, Reference, claims
@@ -23,7 +23,7 @@ WAIT_THEIR_TURN = frozenset(["CronJob", "Job"])
 ONE_POD = "ReadWriteOncePod"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     objects = view.objects(CLAIM)
     for member in view.having("volumes") if objects else ():
         for claim in claims(member):
@@ -33,7 +33,7 @@ def _run(view: View) -> Iterator[Finding]:
                 yield from _of(view, member, claim, ONE_POD in modes)
 
 
-def _of(view: View, member: Member, claim: Reference, one_pod: bool) -> Iterator[Finding]:
+def _of(view: CheckContext, member: Workload, claim: Reference, one_pod: bool) -> Iterator[Finding]:
     replicas = member.replicas
     if member.ref.kind in WAIT_THEIR_TURN:
         return
@@ -53,7 +53,7 @@ def _of(view: View, member: Member, claim: Reference, one_pod: bool) -> Iterator
         yield Finding.certain(RULE, BLOCKED, member.subject, message, fix, claim.field)
 
 
-def _is_kept_together(view: View, member: Member) -> bool:
+def _is_kept_together(view: CheckContext, member: Workload) -> bool:
     """Whether its own rules put all of its pods on one node."""
     return any(
         term.topology_key == HOSTNAME

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Claims that a StatefulSet makes for each pod and that no container uses. Private to this collection."""
+"""Claims that a StatefulSet makes for each pod and that no container uses."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.objects import mapping, mappings, text
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from ..rule import Check
 
 RULE = "claim-template-without-mount"
 FIX = "mount it with volumeMounts of that name, or leave the template out"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.members:
         if member.ref.kind != "StatefulSet":
             continue
@@ -30,7 +30,7 @@ def _run(view: View) -> Iterator[Finding]:
                 yield Finding.certain(RULE, DEAD, member.subject, message, FIX, field)
 
 
-def _used(member: Member) -> Iterator[str]:
+def _used(member: Workload) -> Iterator[str]:
     """The volumes that containers mount, or use as devices."""
     for _path, container in member.containers():
         for kind in ("volumeMounts", "volumeDevices"):

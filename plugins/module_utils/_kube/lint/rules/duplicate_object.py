@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An object that the input has more than once. Private to this collection."""
+"""An object that the input has more than once."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from collections.abc import Iterator
 
 from ...api.findings import FRAGILE, STYLE, Finding
 from ...api.objects import mapping
-from ..context import View
-from ..objects import Entry, Identity
+from ..context import CheckContext
+from ..objects import Identity, InputObject
 from ..rule import Check
 
 RULE = "duplicate-object"
@@ -19,8 +19,8 @@ HOOK = "helm.sh/hook"
 FIX = "keep one of them"
 
 
-def _run(view: View) -> Iterator[Finding]:
-    first: dict[Identity, Entry] = {}
+def _run(view: CheckContext) -> Iterator[Finding]:
+    first: dict[Identity, InputObject] = {}
     for entry in view.entries:
         if HOOK in mapping(mapping(entry.value.get("metadata")).get("annotations")):
             continue

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A StatefulSet whose Service does not name its pods in DNS. Private to this collection.
+"""A StatefulSet whose Service does not name its pods in DNS.
 
 Names of pods belong to the endpoints of a Service without an address (DNS-Based Service Discovery for Kubernetes
 1.1.0, 2.4), and endpoints are the pods that it selects.
@@ -14,8 +14,8 @@ from collections.abc import Iterator
 from ...api.findings import DEAD, STYLE, Finding
 from ...api.objects import string_map, text
 from ...api.selectors import pairs, selector_text
-from ..context import View
-from ..objects import Entry, Member
+from ..context import CheckContext
+from ..objects import InputObject, Workload
 from ..rule import Check
 
 RULE = "governing-service-without-names"
@@ -23,7 +23,7 @@ HEADLESS = "None"
 FIX = "name a Service with clusterIP: None that selects the pods"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     services = {(entry.namespace, entry.name): entry for entry in view.of("Service") if not entry.group}
     for member in view.members if services else ():
         if member.ref.kind == "StatefulSet":
@@ -32,7 +32,7 @@ def _run(view: View) -> Iterator[Finding]:
                 yield Finding.certain(RULE, certainty, member.subject, message, FIX, "spec.serviceName")
 
 
-def _said(service: Entry, member: Member) -> Iterator[tuple[str, str]]:
+def _said(service: InputObject, member: Workload) -> Iterator[tuple[str, str]]:
     labels = string_map(service.spec.get("selector"))
     if service.spec.get("type") == "ExternalName":
         yield DEAD, f"the Service {service.name} is the name of another host: its pods have no names in DNS"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Workloads that want a port which a DaemonSet holds on all their nodes. Private to this collection."""
+"""Workloads that want a port which a DaemonSet holds on all their nodes."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, Finding
 from ...api.objects import HostPort
-from ...scheduling.ask import Ask
+from ...scheduling.ask import CycleState
 from ...scheduling.cluster.cache import Cluster
-from ...scheduling.cluster.node_set import Bits
+from ...scheduling.cluster.node_set import NodeSet
 from ...scheduling.configuration import Profile
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from ..rule import Check
 
 RULE = "host-port-conflict"
@@ -23,11 +23,11 @@ _DAEMONS_COMPARED = 8
 _SELECTIONS = ("affinity", "nodeName", "nodeSelector")
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     """One finding for each workload and the first DaemonSet that is in its way, with all ports that they share."""
-    found: dict[tuple[int, int], tuple[Member, Member, list[str]]] = {}
+    found: dict[tuple[int, int], tuple[Workload, Workload, list[str]]] = {}
     for users in _users(view).values():
-        daemons: list[tuple[Member, HostPort]] = []
+        daemons: list[tuple[Workload, HostPort]] = []
         for user in sorted(users, key=lambda user: not _is_daemon(user[0])):
             member, port = user
             holder = next((daemon for daemon, held in daemons if _meet(view, member, daemon, port, held)), None)
@@ -42,9 +42,9 @@ def _run(view: View) -> Iterator[Finding]:
         yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
 
 
-def _users(view: View) -> dict[tuple[str, int], list[tuple[Member, HostPort]]]:
+def _users(view: CheckContext) -> dict[tuple[str, int], list[tuple[Workload, HostPort]]]:
     """Who wants a host port, by protocol and number; an object that the input has twice counts once."""
-    found: dict[tuple[str, int], list[tuple[Member, HostPort]]] = {}
+    found: dict[tuple[str, int], list[tuple[Workload, HostPort]]] = {}
     for member in view.members:
         if member.has_ports and view.identities[member.entry.identity] is member.entry and member.replicas != 0:
             for port in member.shape.ports:
@@ -52,11 +52,11 @@ def _users(view: View) -> dict[tuple[str, int], list[tuple[Member, HostPort]]]:
     return {place: users for place, users in found.items() if len(users) > 1}
 
 
-def _is_daemon(member: Member) -> bool:
+def _is_daemon(member: Workload) -> bool:
     return member.ref.kind == "DaemonSet"
 
 
-def _meet(view: View, member: Member, daemon: Member, port: HostPort, held: HostPort) -> bool:
+def _meet(view: CheckContext, member: Workload, daemon: Workload, port: HostPort, held: HostPort) -> bool:
     """Whether two DaemonSets share a node, or another workload finds none without the DaemonSet."""
     if member is daemon or not (port.anywhere or held.anywhere or port.address == held.address):
         return False
@@ -66,16 +66,16 @@ def _meet(view: View, member: Member, daemon: Member, port: HostPort, held: Host
     return bool(own & theirs) if _is_daemon(member) else bool(own) and not own & ~theirs
 
 
-def _nodes(cluster: Cluster, member: Member) -> Bits:
-    ask = Ask(member.shape, cluster, Profile())
+def _nodes(cluster: Cluster, member: Workload) -> NodeSet:
+    ask = CycleState(member.shape, cluster, Profile())
     return ask.selected & ~ask.repelled
 
 
-def _is_unselective(member: Member) -> bool:
+def _is_unselective(member: Workload) -> bool:
     return not any(member.spec.get(name) for name in _SELECTIONS)
 
 
-def _tolerates_no_more(member: Member, daemon: Member) -> bool:
+def _tolerates_no_more(member: Workload, daemon: Workload) -> bool:
     """Whether the DaemonSet is wherever the member may be; of two DaemonSets both are on nodes without taints."""
     return _is_daemon(member) or set(member.shape.tolerations) <= set(daemon.shape.tolerations)
 

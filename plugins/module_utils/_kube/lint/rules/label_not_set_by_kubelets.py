@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Selected node labels of Kubernetes' own that no kubelet may give itself. Private to this collection.
+"""Selected node labels of Kubernetes' own that no kubelet may give itself.
 
 KK pkg/kubelet/apis/well_known_labels.go and plugin/pkg/admission/noderestriction: within kubernetes.io and k8s.io a
 kubelet sets a few labels only; every other one has to be put on the node by an administrator.
@@ -13,8 +13,8 @@ from collections.abc import Iterator
 
 from ...api.findings import STYLE, Finding
 from ...api.objects import text
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from ..rule import Check
 from ..trap import listed, node_terms
 from ..traps import DEPRECATED_LABELS
@@ -38,7 +38,7 @@ GUARDED = "node-restriction.kubernetes.io"
 DOMAINS = ("kubernetes.io", "k8s.io")
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.having("affinity", "nodeSelector"):
         for field, key in _wanted(member):
             if _is_forbidden(key) and not (view.cluster and view.cluster.having(key)):
@@ -46,7 +46,7 @@ def _run(view: View) -> Iterator[Finding]:
                 yield Finding.certain(RULE, STYLE, member.subject, message, FIX, field)
 
 
-def _wanted(member: Member) -> Iterator[tuple[str, str]]:
+def _wanted(member: Workload) -> Iterator[tuple[str, str]]:
     """The labels that a node must have, with their places."""
     for key in member.shape.node_selector:
         yield member.field(f"nodeSelector[{key}]"), key

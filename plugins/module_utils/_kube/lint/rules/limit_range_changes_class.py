@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods that get another QoS class by a LimitRange than their manifest reads. Private to this collection."""
+"""Pods that get another QoS class by a LimitRange than their manifest reads."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from collections.abc import Iterator
 from ...api.findings import STYLE, Finding
 from ...resources.defaulting import default_pod_spec
 from ...resources.qos import qos_class
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 
 RULE = "limit-range-changes-class"
 FIX = "state in the containers what they are to get"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     if not view.limit_ranges:
         return
     for member in view.members:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods that a LimitRange of their namespace forbids. Private to this collection."""
+"""Pods that a LimitRange of their namespace forbids."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from collections.abc import Iterator
 
 from ...api.findings import IMPOSSIBLE, Finding
 from ...resources.limit_ranges import violations
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 
 RULE = "limit-range-refuses"
 FIX = "state requests and limits within the LimitRange, or change it"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     if not view.limit_ranges:
         return
     for member in view.members:

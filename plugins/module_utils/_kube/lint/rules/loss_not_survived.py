@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Workloads that lose pods for good when nodes are lost. Private to this collection."""
+"""Workloads that lose pods for good when nodes are lost."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from ...api.findings import FRAGILE, Finding
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 
 RULE = "loss-not-survived"
 FIX = "make room on the other nodes, loosen the placement rules, or run fewer replicas"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     found: dict[tuple[str, str, str], list[tuple[str, int, str]]] = {}
     for loss in view.survival:
         counts: dict[tuple[str, str, str], list[str]] = {}

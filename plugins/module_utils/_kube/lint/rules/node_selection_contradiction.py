@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A nodeSelector and node affinity that exclude each other. Private to this collection."""
+"""A nodeSelector and node affinity that exclude each other."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, IMPOSSIBLE, Finding
 from .. import trap
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..traps import pod_traps
 
@@ -17,7 +17,7 @@ RULE = "node-selection-contradiction"
 FIX = "take one of the values away, or make them equal"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.having("affinity"):
         if member.shape.required_nodes is None:
             continue

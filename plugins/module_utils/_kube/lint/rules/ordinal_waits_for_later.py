@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pods of a StatefulSet that need one which is only created after them. Private to this collection.
+"""The pods of a StatefulSet that need one which is only created after them.
 
 With `podManagementPolicy: OrderedReady` a pod is created when all before it are ready (KK
 pkg/controller/statefulset/stateful_set_control.go), and required pod affinity wants a pod that runs already.
@@ -12,12 +12,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, Finding
-from ...api.objects import mapping, whole
+from ...api.objects import int_or_default, mapping
 from ...api.selectors import Selector, selector_text, selects
 from ...scheduling.cluster.pod import AFFINITY
-from ..context import View
+from ..context import CheckContext
 from ..controller_labels import POD_INDEX, POD_NAME
-from ..objects import Member
+from ..objects import Workload
 from ..rule import Check
 from ..support.pod_terms import Term, of_side
 
@@ -26,7 +26,7 @@ FIX = "set spec.podManagementPolicy to Parallel, or let the term select pods tha
 MOST_LOOKED_AT = 1000
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.having("affinity"):
         if not member.is_ordered or not member.replicas:
             continue
@@ -43,11 +43,11 @@ def _run(view: View) -> Iterator[Finding]:
                 yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, term.field, note=note)
 
 
-def _later(member: Member, selector: Selector) -> str:
+def _later(member: Workload, selector: Selector) -> str:
     """The first pod of the member that meets the selector, if that is a later one."""
     if not {POD_INDEX, POD_NAME} & {requirement.key for requirement in selector or ()}:
         return ""
-    first = whole(mapping(member.entry.spec.get("ordinals")).get("start"))
+    first = int_or_default(mapping(member.entry.spec.get("ordinals")).get("start"))
     for number in range(min(member.replicas or 0, MOST_LOOKED_AT)):
         name = f"{member.ref.name}-{first + number}"
         if selects(selector, {**member.labels, POD_NAME: name, POD_INDEX: str(first + number)}):
@@ -55,7 +55,7 @@ def _later(member: Member, selector: Selector) -> str:
     return ""
 
 
-def _is_met(view: View, member: Member, term: Term) -> bool:
+def _is_met(view: CheckContext, member: Workload, term: Term) -> bool:
     """Whether a pod of others meets the term, in the input or in the cluster."""
     for namespace in term.reached:
         others = (other for other in view.selected(namespace, term.selector) if other is not member)

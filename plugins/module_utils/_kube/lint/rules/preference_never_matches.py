@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Preferred node terms that match no node which the pod may use. Private to this collection."""
+"""Preferred node terms that match no node which the pod may use."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.objects import mapping, mappings
-from ...scheduling.ask import Ask
+from ...scheduling.ask import CycleState
 from ...scheduling.cluster.terms import PREFERRED, node_term
 from ...scheduling.configuration import Profile
-from ..context import View
-from ..objects import Member, Object
+from ..context import CheckContext
+from ..objects import Object, Workload
 from ..rule import Check
 from ..support.contradictions import impossible_keys
 from ..trap import listed
@@ -22,7 +22,7 @@ RULE = "preference-never-matches"
 FIX = "correct the labels of the preference, or leave it out"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.having("affinity"):
         affinity = mapping(mapping(member.spec.get("affinity")).get("nodeAffinity"))
         for index, preferred in enumerate(mappings(affinity.get(PREFERRED))):
@@ -32,7 +32,7 @@ def _run(view: View) -> Iterator[Finding]:
                 yield Finding.certain(RULE, DEAD, member.subject, reason, FIX, field)
 
 
-def _reason(view: View, member: Member, preference: Object) -> str:
+def _reason(view: CheckContext, member: Workload, preference: Object) -> str:
     """Why the preference counts for nothing; empty where it counts, and where it is empty."""
     expressions = listed(preference, "matchExpressions")
     keys = impossible_keys(member.shape.node_selector, expressions)
@@ -41,7 +41,7 @@ def _reason(view: View, member: Member, preference: Object) -> str:
     term, cluster = node_term(preference), view.cluster
     if cluster is None or not term.valid or not (term.expressions or term.fields):
         return ""
-    allowed = Ask(member.shape, cluster, Profile()).selected
+    allowed = CycleState(member.shape, cluster, Profile()).selected
     if not allowed or cluster.in_term(term) & allowed:
         return ""
     return (

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Probes of a port whose name their container does not have. Private to this collection.
+"""Probes of a port whose name their container does not have.
 
 KK pkg/probe/util.go ResolveContainerPort: a name is looked up among the container's own ports. The error is no result
 (pkg/kubelet/prober/worker.go), so that a container stays what it was before its first probe: not ready, not started,
@@ -14,8 +14,8 @@ from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, DEAD, Finding
 from ...api.objects import mapping, mappings, text
-from ..context import View
-from ..objects import Member, Object
+from ..context import CheckContext
+from ..objects import Object, Workload
 from ..rule import Check
 
 RULE = "probe-port-missing"
@@ -27,14 +27,14 @@ EFFECTS = {
 }
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.members:
         for path, container in member.containers():
             for probe, effect in EFFECTS.items():
                 yield from _of(member, container, f"{path}.{probe}", mapping(container.get(probe)), effect)
 
 
-def _of(member: Member, container: Object, path: str, probe: Object, effect: str) -> Iterator[Finding]:
+def _of(member: Workload, container: Object, path: str, probe: Object, effect: str) -> Iterator[Finding]:
     for handler in ("httpGet", "tcpSocket"):
         port = mapping(probe.get(handler)).get("port")
         if not isinstance(port, str) or port.isdigit() or port in _names(container):
@@ -51,7 +51,7 @@ def _names(container: Object) -> list[str]:
     return [text(port.get("name")) for port in mappings(container.get("ports")) if port.get("name")]
 
 
-def _order(member: Member) -> str:
+def _order(member: Workload) -> str:
     """What becomes of the pods after the first one."""
     if not member.is_ordered or (member.replicas or 0) < 2:
         return ""

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Workloads and objects that together want more than a ResourceQuota allows. Private to this collection."""
+"""Workloads and objects that together want more than a ResourceQuota allows."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, FRAGILE, STYLE, Finding
 from ...api.quantity import ZERO, Quantity
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.quota_objects import Demand, demands
 from ..support.quota_shares import Share, Shares
@@ -23,7 +23,7 @@ FIX_OF_MAXIMUM = "lower maxReplicas, or raise the quota"
 COUNTED_AS_PODS = frozenset(["count/pods"])
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     by_namespace = quotas(view)
     if not by_namespace:
         return

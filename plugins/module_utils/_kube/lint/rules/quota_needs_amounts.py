@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods that leave out what a ResourceQuota of their namespace counts. Private to this collection."""
+"""Pods that leave out what a ResourceQuota of their namespace counts."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from ...api.findings import IMPOSSIBLE, Finding
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.quotas import counts, quotas, unstated
 
 RULE = "quota-needs-amounts"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     by_namespace = quotas(view)
     for member in view.members if by_namespace else ():
         for quota in by_namespace.get(member.namespace, ()):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An update that starts a pod more than a ResourceQuota allows. Private to this collection.
+"""An update that starts a pod more than a ResourceQuota allows.
 
 With `maxUnavailable` 0 (25% of three replicas is none) no old pod goes before a new one is ready, and that one is
 refused; KK pkg/controller/deployment/rolling.go, plugin/pkg/admission/resourcequota.
@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from ...api.findings import BLOCKED, Finding
 from ...api.quantity import ZERO, Quantity
 from ...scheduling.simulation.rollout_limits import pace_of
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.quota_shares import Share, Shares
 from ..support.quotas import Quota, quotas, times
@@ -23,7 +23,7 @@ RULE = "rollout-exceeds-quota"
 FIX = "raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     by_namespace = quotas(view)
     if not by_namespace:
         return

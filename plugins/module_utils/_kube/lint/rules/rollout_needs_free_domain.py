@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A rollout that starts a new pod before an old one goes, and finds no place for it. Private to this collection.
+"""A rollout that starts a new pod before an old one goes, and finds no place for it.
 
 With `maxUnavailable` 0 (25% of three replicas is none) all old pods stay until a new one is ready; KK
 pkg/controller/deployment/rolling.go.
@@ -13,8 +13,8 @@ from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, FRAGILE, Finding
 from ...scheduling.simulation.rollout_limits import pace_of
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from ..rule import Check
 from ..support.crowding import separations
 
@@ -22,7 +22,7 @@ RULE = "rollout-needs-free-domain"
 FIX = "set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     if view.rollouts is not None:
         return
     for member in view.members:
@@ -30,7 +30,7 @@ def _run(view: View) -> Iterator[Finding]:
             yield from _of(view, member, member.replicas)
 
 
-def _of(view: View, member: Member, replicas: int) -> Iterator[Finding]:
+def _of(view: CheckContext, member: Workload, replicas: int) -> Iterator[Finding]:
     for each in separations(view, member):
         if not each.between_revisions or (each.domains is not None and each.domains != replicas):
             continue

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rollouts that the simulation against the cluster does not bring to their end. Private to this collection."""
+"""Rollouts that the simulation against the cluster does not bring to their end."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, Finding
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 
 RULE = "rollout-stuck"
@@ -20,7 +20,7 @@ FIXES = {
 }
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for told in view.rollouts or ():
         entry = view.workload(told["kind"], told["namespace"], told["name"])
         if told["finishes"] or not told["stuck"] or entry is None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods that contradict their runtime class, which the API server forbids. Private to this collection.
+"""Pods that contradict their runtime class, which the API server forbids.
 
 KK plugin/pkg/admission/runtimeclass/admission.go (1.28 - 1.37) validateOverhead and setScheduling.
 """
@@ -13,15 +13,15 @@ from collections.abc import Iterator
 from ...api.findings import IMPOSSIBLE, Finding
 from ...api.objects import mapping, string_map, text
 from ...api.quantity import QuantityError, parse
-from ..context import View
-from ..objects import Member, Object
+from ..context import CheckContext
+from ..objects import Object, Workload
 from ..rule import Check
 
 RULE = "runtime-class-conflict"
 FIX = "leave to the RuntimeClass what it sets"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     classes = view.objects("RuntimeClass", "node.k8s.io")
     for member in view.having("runtimeClassName"):
         found = classes.get(("", text(member.spec.get("runtimeClassName"))))
@@ -29,7 +29,7 @@ def _run(view: View) -> Iterator[Finding]:
             yield Finding.certain(RULE, IMPOSSIBLE, member.subject, message, FIX, member.field(field))
 
 
-def _conflicts(member: Member, runtime: Object) -> Iterator[tuple[str, str]]:
+def _conflicts(member: Workload, runtime: Object) -> Iterator[tuple[str, str]]:
     name = text(member.spec.get("runtimeClassName"))
     wanted = string_map(mapping(runtime.get("scheduling")).get("nodeSelector"))
     for key, value in member.shape.node_selector.items():

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods of a ServiceAccount that does not exist. Private to this collection.
+"""Pods of a ServiceAccount that does not exist.
 
 KK plugin/pkg/admission/serviceaccount/admission.go (1.28 - 1.37): such a pod is forbidden.
 """
@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, Finding
 from ...api.objects import text
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 
 RULE = "service-account-missing"
@@ -20,7 +20,7 @@ FIX = "add the ServiceAccount to the input, or correct the name"
 KIND = "ServiceAccount"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     """Once for each account, at the first workload that names it.
 
     Without the cluster's accounts only where the input has accounts of that namespace, as most charts do.

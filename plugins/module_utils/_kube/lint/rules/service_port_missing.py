@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A Service that sends to a port which its pods do not have. Private to this collection.
+"""A Service that sends to a port which its pods do not have.
 
 KK staging/src/k8s.io/endpointslice and pkg/api/pod FindPort: a port by name has to be one of the containers', with the
 same protocol; a number needs no containerPort, which only informs.
@@ -14,8 +14,8 @@ from collections.abc import Iterator
 from ...api.findings import DEAD, Finding
 from ...api.objects import mappings, string_map, text
 from ...api.selectors import pairs
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from ..rule import Check
 
 RULE = "service-port-missing"
@@ -23,7 +23,7 @@ FIX = "make targetPort a port name or number of the containers"
 Ports = set[tuple[str, str]]
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for entry in view.of("Service"):
         labels = string_map(entry.spec.get("selector"))
         if entry.group or not labels or entry.spec.get("type") == "ExternalName":
@@ -41,7 +41,7 @@ def _run(view: View) -> Iterator[Finding]:
                 yield Finding.certain(RULE, DEAD, entry.subject, message, FIX, field)
 
 
-def _names(member: Member) -> Ports:
+def _names(member: Workload) -> Ports:
     """The named ports of the containers that keep running, with their protocols."""
     return {
         (text(port.get("name")), text(port.get("protocol")) or "TCP")
@@ -52,12 +52,12 @@ def _names(member: Member) -> Ports:
     }
 
 
-def _near(members: tuple[Member, ...]) -> str:
+def _near(members: tuple[Workload, ...]) -> str:
     names = sorted({name for member in members for name, _protocol in _names(member)})
     return f"; there is {', '.join(names)}" if names else ""
 
 
-def _titles(members: tuple[Member, ...]) -> str:
+def _titles(members: tuple[Workload, ...]) -> str:
     more = f" and {len(members) - 1} more" if len(members) > 1 else ""
     return f"{members[0].title}{more}"
 

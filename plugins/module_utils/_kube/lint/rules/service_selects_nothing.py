@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A Service without a pod to send anything to. Private to this collection."""
+"""A Service without a pod to send anything to."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from ...api.findings import DEAD, Finding
 from ...api.objects import string_map
 from ...api.selectors import pairs, selector_text
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.near_matches import near_miss
 
@@ -18,7 +18,7 @@ RULE = "service-selects-nothing"
 FIX = "make spec.selector equal to labels of the pods that are meant"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for entry in view.of("Service"):
         labels = string_map(entry.spec.get("selector"))
         if entry.group or not labels or entry.spec.get("type") == "ExternalName":

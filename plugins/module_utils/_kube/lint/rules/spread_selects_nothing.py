@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A spread constraint that counts no pod at all. Private to this collection."""
+"""A spread constraint that counts no pod at all."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.selectors import selector_text
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 from ..support.near_matches import near_miss
 from ..support.spread import strangers_of
@@ -18,7 +18,7 @@ RULE = "spread-selects-nothing"
 FIX = "make the constraint's labelSelector select the pod's own labels"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     for member, field, selector in strangers_of(view):
         if not view.is_selected(member.namespace, selector):
             near = near_miss(view, member.namespace, selector)

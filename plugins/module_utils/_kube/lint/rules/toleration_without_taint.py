@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tolerations of taints that no node has. Private to this collection."""
+"""Tolerations of taints that no node has."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.objects import Taint, Toleration
-from ..context import View
+from ..context import CheckContext
 from ..rule import Check
 
 RULE = "toleration-without-taint"
@@ -23,7 +23,7 @@ KEPT_BY_KUBERNETES = (
 """What keys begin with that come and go with a node's condition, that kubeadm sets, or that are a convention."""
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     """A note only, since nodes with the taint may join later."""
     cluster = view.cluster
     if cluster is None:

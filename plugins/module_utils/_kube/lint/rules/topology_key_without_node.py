@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rules that keep pods apart by a label which no node has. Private to this collection.
+"""Rules that keep pods apart by a label which no node has.
 
 Required affinity and hard spread by such a label leave no node, which the verdict on the pod itself tells; what is left
 here has no effect (KK plugins/interpodaffinity and plugins/podtopologyspread).
@@ -13,8 +13,8 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.objects import text
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from ..rule import Check
 from ..support.near_matches import close_name
 from ..trap import listed, pod_terms
@@ -23,7 +23,7 @@ RULE = "topology-key-without-node"
 FIX = "make topologyKey a label of the nodes"
 
 
-def _run(view: View) -> Iterator[Finding]:
+def _run(view: CheckContext) -> Iterator[Finding]:
     cluster = view.cluster
     if cluster is None:
         return
@@ -37,7 +37,7 @@ def _run(view: View) -> Iterator[Finding]:
                 yield Finding.certain(RULE, DEAD, member.subject, message, FIX, field)
 
 
-def _keys(member: Member) -> Iterator[tuple[str, str]]:
+def _keys(member: Workload) -> Iterator[tuple[str, str]]:
     """The keys without which a pod is scheduled all the same, with their places."""
     for path, term, kind, required in pod_terms(member.as_pod):
         if kind == "podAntiAffinity" or not required:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""PodDisruptionBudgets, and how many evictions they leave. Private to this collection.
+"""PodDisruptionBudgets, and how many evictions they leave.
 
 KK pkg/controller/disruption/disruption.go getExpectedPodCount (1.28 - 1.37): shares of either field round up.
 """
@@ -14,8 +14,8 @@ from typing import NamedTuple
 from ...api.selectors import Selector
 from ...scheduling.cluster.terms import pod_selector
 from ...scheduling.simulation.rollout_limits import share_of
-from ..context import View
-from ..objects import Entry, Member, Object
+from ..context import CheckContext
+from ..objects import InputObject, Object, Workload
 from .autoscalers import bounds_of, by_target, place_of_member
 
 GROUP, KIND = "policy", "PodDisruptionBudget"
@@ -26,18 +26,18 @@ SCALED = frozenset(["Deployment", "ReplicaSet", "ReplicationController", "Statef
 class Protected(NamedTuple):
     """The workloads of the input that a budget of the input is about, and their wanted pods at least and at most."""
 
-    entry: Entry
-    members: tuple[Member, ...]
+    entry: InputObject
+    members: tuple[Workload, ...]
     fewest: int
     most: int
 
 
-def budgets(view: View) -> dict[tuple[str, str], Selector]:
+def budgets(view: CheckContext) -> dict[tuple[str, str], Selector]:
     """The selector of each budget of input and cluster by namespace and name."""
     return {place: pod_selector(_spec(value).get("selector")) for place, value in view.objects(KIND, GROUP).items()}
 
 
-def protected(view: View) -> Iterator[Protected]:
+def protected(view: CheckContext) -> Iterator[Protected]:
     """The budgets of the input over workloads whose number of pods is known and not zero."""
     scaled = by_target(view)
     for entry in view.of(KIND):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Node selections that no node can ever meet. Private to this collection.
+"""Node selections that no node can ever meet.
 
 Decided from the selection alone: a label has one value, so that `zone In [a]` and `zone In [b]` exclude each other
 whatever the nodes are (semantics: component-helpers `scheduling/corev1/nodeaffinity`, 0.28 - 0.37).

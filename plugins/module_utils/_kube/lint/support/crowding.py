@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What keeps the pods of one workload apart, and for how many of them there is room. Private to this collection."""
+"""What keeps the pods of one workload apart, and for how many of them there is room."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from typing import NamedTuple, Optional
 
 from ...api.objects import HOSTNAME, PodTerm
 from ...api.selectors import selects
-from ...scheduling.ask import Ask
+from ...scheduling.ask import CycleState
 from ...scheduling.cluster.terms import REQUIRED
 from ...scheduling.configuration import Profile
 from ...scheduling.results.replicas import HASH, OLD_REVISION
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 
 
 class Separation(NamedTuple):
@@ -40,7 +40,7 @@ class Separation(NamedTuple):
         return f"1 {self.place}" if count == 1 else f"{count} {plural}"
 
 
-def separations(view: View, member: Member) -> Iterator[Separation]:
+def separations(view: CheckContext, member: Workload) -> Iterator[Separation]:
     """The rules that keep the pods of a member apart: required anti-affinity to themselves, and host ports."""
     if member.ref.kind == "DaemonSet":
         return
@@ -60,20 +60,20 @@ def separations(view: View, member: Member) -> Iterator[Separation]:
         yield Separation(member.field("containers"), f"the host port {port.number}", HOSTNAME, domains, True)
 
 
-def _reaches_itself(view: View, member: Member, term: PodTerm) -> bool:
+def _reaches_itself(view: CheckContext, member: Workload, term: PodTerm) -> bool:
     return member.namespace in view.reached(term)
 
 
-def domains_of(view: View, member: Member, key: str) -> Optional[int]:
+def domains_of(view: CheckContext, member: Workload, key: str) -> Optional[int]:
     """How many domains have a node that the member's rules and the nodes' taints leave to it."""
     cluster = view.cluster
     if cluster is None:
         return _pinned(member, key)
-    ask = Ask(member.shape, cluster, Profile())
+    ask = CycleState(member.shape, cluster, Profile())
     return view.domain_count(key, ask.selected & ~ask.repelled & ~cluster.cordoned)
 
 
-def _pinned(member: Member, key: str) -> Optional[int]:
+def _pinned(member: Workload, key: str) -> Optional[int]:
     """How many values of the label the member's own rules name, where they name all."""
     if key in member.shape.node_selector:
         return 1

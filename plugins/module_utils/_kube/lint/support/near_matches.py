@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a selector that selects nothing may have meant. Private to this collection."""
+"""What a selector that selects nothing may have meant."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from difflib import get_close_matches
 
 from ...api.selectors import Selector
-from ..context import View
+from ..context import CheckContext
 
 _NAMESPACES_LOOKED_AT = 20
 _NEIGHBOURS = 2
@@ -27,7 +27,7 @@ def close_name(wanted: str, names: Sequence[str], alike: float = _ALIKE) -> str:
     return next(iter(get_close_matches(wanted, around, n=1, cutoff=alike)), "")
 
 
-def near_miss(view: View, namespace: str, selector: Selector) -> str:
+def near_miss(view: CheckContext, namespace: str, selector: Selector) -> str:
     """A clause on the pod of the input that comes nearest; empty where none does."""
     for missed in selector or ():
         values = view.pods.others(namespace, selector, missed)

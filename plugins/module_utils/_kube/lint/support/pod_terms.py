@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The terms of pod affinity and anti-affinity with their places. Private to this collection."""
+"""The terms of pod affinity and anti-affinity with their places."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from ...api.objects import PodTerm, items
 from ...api.selectors import Selector
 from ...scheduling.cluster.pod import AFFINITY
 from .. import trap
-from ..context import View
+from ..context import CheckContext
 from ..controller_labels import REVISIONS
-from ..objects import Member
+from ..objects import Workload
 
 
 class Term(NamedTuple):
@@ -27,7 +27,7 @@ class Term(NamedTuple):
     reached: frozenset[str]
 
 
-def of_side(view: View, member: Member, side: str) -> Iterator[Term]:
+def of_side(view: CheckContext, member: Workload, side: str) -> Iterator[Term]:
     """The terms of one side that select by something; those that leave out revisions depend on what is not known."""
     shape = member.shape
     if side == AFFINITY:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects that come into being with an input, as quotas count them. Private to this collection.
+"""The objects that come into being with an input, as quotas count them.
 
 KK pkg/quota/v1/evaluator/core/{persistent_volume_claims,registry,services}.go (1.28 - 1.37): any kind counts by
 `count/<plural>.<group>`, some of the core group by their name as well, claims by their storage and by their class.
@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ...api.objects import mapping, mappings, string_map, text, whole
+from ...api.objects import int_or_default, mapping, mappings, string_map, text
 from ...api.quantity import Quantity, QuantityError, parse
-from ..context import View
-from ..objects import Entry, Member, Object
+from ..context import CheckContext
+from ..objects import InputObject, Object, Workload
 from .quota_shares import Shares
 from .quotas import times
 from .references import CLAIM
@@ -33,17 +33,19 @@ _MADE_BY = {"CronJob": "count/jobs.batch", "Deployment": "count/replicasets.apps
 class Demand(NamedTuple):
     """An object of the input with what it adds to quotas; whether that is new to the cluster, None if not known."""
 
-    entry: Entry
+    entry: InputObject
     amounts: Mapping[str, Quantity]
     is_new: Optional[bool]
 
 
-def demands(view: View, namespaces: Collection[str]) -> dict[str, list[Demand]]:
+def demands(view: CheckContext, namespaces: Collection[str]) -> dict[str, list[Demand]]:
     """Of each of the namespaces the objects of the input, then the claims that its workloads make."""
     found: dict[str, list[Demand]] = {namespace: [] for namespace in namespaces}
     for entry in view.identities.values():
         if entry.namespace in found:
-            is_new = not view.in_cluster(entry.kind, entry.namespace, entry.name) if view.gives(entry.kind) else None
+            is_new = (
+                not view.in_cluster(entry.kind, entry.namespace, entry.name) if view.is_complete(entry.kind) else None
+            )
             found[entry.namespace].append(Demand(entry, dict(_of_object(entry)), is_new))
     shares = Shares(view)
     for member in view.members if found else ():
@@ -52,7 +54,7 @@ def demands(view: View, namespaces: Collection[str]) -> dict[str, list[Demand]]:
     return found
 
 
-def _of_object(entry: Entry) -> Iterator[tuple[str, Quantity]]:
+def _of_object(entry: InputObject) -> Iterator[tuple[str, Quantity]]:
     plural = _plural(entry.kind.lower())
     yield f"count/{plural}.{entry.group}" if entry.group else f"count/{plural}", ONE
     if entry.kind in _MADE_BY:
@@ -100,19 +102,19 @@ def _storage(spec: Object) -> Optional[Quantity]:
         return None
 
 
-def _of_member(view: View, member: Member, pods: int) -> Iterator[Demand]:
+def _of_member(view: CheckContext, member: Workload, pods: int) -> Iterator[Demand]:
     """The claims of a StatefulSet's templates, and those of generic ephemeral volumes, that are not there already."""
-    is_new = True if view.gives(CLAIM) else None
+    is_new = True if view.is_complete(CLAIM) else None
     for claim, names in _claims_made(member, min(pods, MOST_CLAIMS)):
         count = sum(1 for name in names if not view.finds(CLAIM, member.namespace, name))
         of_one = {**dict(_of_claim(claim)), "persistentvolumeclaims": ONE, "count/persistentvolumeclaims": ONE}
         yield Demand(member.entry, {name: times(each, count) for name, each in of_one.items()}, is_new)
 
 
-def _claims_made(member: Member, pods: int) -> Iterator[tuple[Object, list[str]]]:
+def _claims_made(member: Workload, pods: int) -> Iterator[tuple[Object, list[str]]]:
     spec, name = member.entry.spec, member.ref.name
     if member.ref.kind == "StatefulSet":
-        first = whole(mapping(spec.get("ordinals")).get("start"))
+        first = int_or_default(mapping(spec.get("ordinals")).get("start"))
         for template in mappings(spec.get("volumeClaimTemplates")):
             of = text(mapping(template.get("metadata")).get("name"))
             yield template, [f"{of}-{name}-{first + number}" for number in range(pods)]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the pods of the input count for in a quota. Private to this collection."""
+"""What the pods of the input count for in a quota."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from typing import NamedTuple, Optional
 from ...api.objects import HOSTNAME
 from ...api.quantity import Quantity
 from ...api.selectors import EVERYTHING
-from ..context import View
-from ..objects import Member
+from ..context import CheckContext
+from ..objects import Workload
 from .autoscalers import Autoscaler, bounds_of, by_target, place_of_member, scaled_by_others
 from .crowding import domains_of
 from .quotas import Quota, counts, usage
@@ -24,7 +24,7 @@ RUNS = frozenset(["CronJob", "Job"])
 class Share(NamedTuple):
     """A workload within a quota: what one pod counts for, and how many there are at the least and at most."""
 
-    member: Member
+    member: Workload
     of_one: Mapping[str, Quantity]
     fewest: int
     most: int
@@ -39,7 +39,7 @@ class Share(NamedTuple):
 class Shares:
     """The shares of the input's workloads in quotas."""
 
-    def __init__(self, view: View) -> None:
+    def __init__(self, view: CheckContext) -> None:
         self._view = view
         self._scaled = by_target(view)
         self._others = scaled_by_others(view)
@@ -57,7 +57,7 @@ class Shares:
                 autoscaler = self._scaled.get(place_of_member(member))
                 yield Share(member, of_one, *self.bounds(member), autoscaler)
 
-    def bounds(self, member: Member) -> tuple[int, int]:
+    def bounds(self, member: Workload) -> tuple[int, int]:
         """How many pods of the member there are at least and at most; none where another kind of autoscaler decides."""
         if (member.namespace, member.ref.name) in self._others:
             return 0, 0
@@ -69,5 +69,5 @@ class Shares:
     def used(self, quota: Quota) -> Mapping[str, Quantity]:
         """What pods of others use, as far as the cluster tells it: nothing where some of the input may run there."""
         members = self._view.pods.selected(quota.namespace, EVERYTHING)
-        is_new = self._view.gives("Pod") and not any(self._view.may_run_already(member) for member in members)
+        is_new = self._view.is_complete("Pod") and not any(self._view.may_run_already(member) for member in members)
         return quota.used if is_new else {}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ResourceQuotas: which pods they count, what each counts for, and what they demand. Private to this collection.
+"""ResourceQuotas: which pods they count, what each counts for, and what they demand.
 
 KK pkg/quota/v1/evaluator/core/pods.go and pkg/apis/core/v1/helper (1.28 - 1.37).
 """
@@ -13,11 +13,11 @@ from typing import NamedTuple
 
 from ...api.objects import items, mapping, mappings, text
 from ...api.quantity import ZERO, Quantity, QuantityError, parse
-from ...api.versions import Gates
+from ...api.versions import FeatureGates
 from ...resources.qos import BEST_EFFORT, qos_class
 from ...resources.requests import is_pod_level_set, pod_limits, pod_requests
 from ...resources.resource_lists import LIMITS, REQUESTS, every_container, quantities, resources_of
-from ..context import View
+from ..context import CheckContext
 from ..objects import Object
 
 COMPUTE = frozenset(["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
@@ -37,7 +37,7 @@ class Quota(NamedTuple):
     """What the cluster says is used, by pods of the input that run already as well."""
 
 
-def quotas(view: View) -> dict[str, list[Quota]]:
+def quotas(view: CheckContext) -> dict[str, list[Quota]]:
     """The quotas of input and cluster by namespace."""
     found: dict[str, list[Quota]] = {}
     for (namespace, name), value in view.objects("ResourceQuota").items():
@@ -48,12 +48,12 @@ def quotas(view: View) -> dict[str, list[Quota]]:
     return found
 
 
-def counts(quota: Quota, spec: Object, gates: Gates) -> bool:
+def counts(quota: Quota, spec: Object, gates: FeatureGates) -> bool:
     """Whether the quota is about a pod with this finished specification."""
     return all(_in_scope(scope, spec, gates) for scope in quota.scopes)
 
 
-def usage(spec: Object, gates: Gates) -> dict[str, Quantity]:
+def usage(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """What one pod counts for, under every name that a quota may use."""
     found = {"pods": parse("1"), "count/pods": parse("1")}
     for name, amount in pod_requests(spec, gates).items():
@@ -65,7 +65,7 @@ def usage(spec: Object, gates: Gates) -> dict[str, Quantity]:
     return found
 
 
-def unstated(quota: Quota, spec: Object, gates: Gates) -> Iterator[tuple[str, str]]:
+def unstated(quota: Quota, spec: Object, gates: FeatureGates) -> Iterator[tuple[str, str]]:
     """What the quota limits and a container does not state, with the container's name: such a pod is refused."""
     if is_pod_level_set(spec, gates):
         return
@@ -92,7 +92,7 @@ def _scopes(spec: Object) -> Iterator[tuple[str, str, tuple[str, ...]]]:
         yield text(each.get("scopeName")), text(each.get("operator")), values
 
 
-def _in_scope(scope: tuple[str, str, tuple[str, ...]], spec: Object, gates: Gates) -> bool:
+def _in_scope(scope: tuple[str, str, tuple[str, ...]], spec: Object, gates: FeatureGates) -> bool:
     name, operator, values = scope
     if name in ("Terminating", "NotTerminating"):
         return (spec.get("activeDeadlineSeconds") is not None) == (name == "Terminating")

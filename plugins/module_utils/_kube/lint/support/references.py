@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects that pods name. Private to this collection."""
+"""The objects that pods name."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ...api.objects import mapping, mappings, text
-from ..objects import Member, Object
+from ..objects import Object, Workload
 
 CONFIG_MAP, SECRET, CLAIM = "ConfigMap", "Secret", "PersistentVolumeClaim"
 
@@ -22,7 +22,7 @@ class Reference(NamedTuple):
     field: str
 
 
-def references(member: Member) -> Iterator[Reference]:
+def references(member: Workload) -> Iterator[Reference]:
     """What a pod names and needs: optional ones and those that come with it are left out."""
     for index, volume in enumerate(mappings(member.spec.get("volumes"))):
         yield from _of_volume(volume, member.field(f"volumes[{index}]"))
@@ -30,7 +30,7 @@ def references(member: Member) -> Iterator[Reference]:
         yield from _of_container(container, path)
 
 
-def claims(member: Member) -> Iterator[Reference]:
+def claims(member: Workload) -> Iterator[Reference]:
     """The claims that a pod names in its volumes; those of a StatefulSet's templates come into being with it."""
     own = {
         text(mapping(template.get("metadata")).get("name"))

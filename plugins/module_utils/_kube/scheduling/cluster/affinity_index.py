@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pod terms of placed pods, found by the pods that they select. Private to this collection."""
+"""The pod terms of placed pods, found by the pods that they select."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Callable, Generic, NamedTuple, Optional, TypeV
 
 from ...api.objects import PodTerm
 from ...api.selectors import selects
-from .domain_counts import Tally, anchors, reaches
-from .pod import Shape
+from .domain_counts import DomainCounts, anchors, reaches
+from .pod import PodInfo
 
 if TYPE_CHECKING:
     from .cache import Cluster
@@ -27,13 +27,13 @@ class Weighted(NamedTuple):
     hard: bool = False
 
 
-class Terms(Generic[Owned]):
+class AffinityTermIndex(Generic[Owned]):
     """Where the owners of each term are; a term is found by a label pair that whatever it selects must have."""
 
     def __init__(self, cluster: Cluster, term_of: Callable[[Owned], PodTerm]) -> None:
         self._cluster = cluster
         self._term_of = term_of
-        self._tallies: dict[Owned, Tally] = {}
+        self._tallies: dict[Owned, DomainCounts] = {}
         self._by_pair: dict[Optional[tuple[str, str]], dict[Owned, None]] = {}
 
     def add(self, owned: Owned, number: int, sign: int) -> None:
@@ -42,12 +42,12 @@ class Terms(Generic[Owned]):
         if tally is None:
             term, cluster = self._term_of(owned), self._cluster
             key = term.topology_key
-            tally = self._tallies[owned] = Tally(cluster.domains(key), cluster.values(key))
+            tally = self._tallies[owned] = DomainCounts(cluster.domains(key), cluster.values(key))
             for pair in anchors(term.selector):
                 self._by_pair.setdefault(pair, {})[owned] = None
         tally.add(number, sign)
 
-    def selecting(self, shape: Shape) -> Iterator[tuple[Owned, Tally]]:
+    def selecting(self, shape: PodInfo) -> Iterator[tuple[Owned, DomainCounts]]:
         """The terms that select the incoming pod, with where their owners are."""
         labels = self._cluster.namespace_labels(shape.namespace)
         for pair in (None, *shape.labels.items()):
@@ -55,7 +55,7 @@ class Terms(Generic[Owned]):
                 if reaches(self._term_of(owned), shape, labels):
                     yield owned, self._tallies[owned]
 
-    def undecided(self, shape: Shape) -> bool:
+    def undecided(self, shape: PodInfo) -> bool:
         """Whether labels of the pod's namespace that weren't given decide if one of the terms selects it."""
         return any(
             self._cluster.undecided(self._term_of(owned), shape.namespace)
@@ -65,7 +65,7 @@ class Terms(Generic[Owned]):
         )
 
 
-def soft_terms(shape: Shape) -> Iterator[Weighted]:
+def soft_terms(shape: PodInfo) -> Iterator[Weighted]:
     """What a placed pod is worth to others: its preferences, and its required affinity."""
     for preferred in shape.preferred_affinity:
         yield Weighted(preferred.weight, preferred.term)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The indexed state of a cluster that checks are asked against. Private to this collection."""
+"""The indexed state of a cluster that checks are asked against."""
 
 from __future__ import annotations
 
@@ -12,16 +12,16 @@ from typing import Optional, cast
 
 from ...api.objects import NAMESPACE_NAME, HostPort, PodTerm, mapping, string_map, text
 from ...api.selectors import Selector, selects
-from ...api.versions import Gates
-from .affinity_index import Terms, Weighted, soft_terms
+from ...api.versions import FeatureGates
+from .affinity_index import AffinityTermIndex, Weighted, soft_terms
 from .columns import Column
-from .domain_counts import Scope, SpreadTally, Tally, Watch, anchors
-from .node import Node
+from .domain_counts import DomainCounts, PodMatcher, Scope, SpreadTally, anchors
+from .node import NodeInfo
 from .node_groups import States
-from .node_index import Topology
-from .node_set import Bits
-from .pod import Pod, Shape
-from .pod_index import Population
+from .node_index import NodeIndex
+from .node_set import NodeSet
+from .pod import Pod, PodInfo
+from .pod_index import PodIndex
 from .snapshot import Snapshot
 from .storage import Claim, Storage
 
@@ -30,18 +30,18 @@ EXCLUSIONS = ("NotIn", "DoesNotExist")
 _TALLIES_KEPT = 256
 
 
-class Cluster(Topology):
+class Cluster(NodeIndex):
     """Nodes, the pods on them and the objects around them.
 
     `place` and `remove` keep every index up to date, so that a question costs what has changed since it was last asked.
     """
 
-    def __init__(self, nodes: Sequence[Node], pods: Iterable[Pod], snapshot: Snapshot, gates: Gates) -> None:
+    def __init__(self, nodes: Sequence[NodeInfo], pods: Iterable[Pod], snapshot: Snapshot, gates: FeatureGates) -> None:
         super().__init__(nodes)
         self.gates = gates
         self.snapshot = snapshot
         self.storage = Storage(snapshot)
-        self.population = Population(len(self.nodes))
+        self.population = PodIndex(len(self.nodes))
         self.namespaces = {
             name: string_map(mapping(document.get("metadata")).get("labels"))
             for name, document in snapshot.by_name("Namespace").items()
@@ -53,11 +53,11 @@ class Cluster(Topology):
         self._assumed: dict[str, list[int]] = {}
         self._ports: dict[tuple[str, int], dict[str, dict[int, int]]] = {}
         self._claim_users: dict[tuple[str, str], int] = {}
-        self._tallies: dict[object, tuple[Tally, Watch]] = {}
-        self.refusing: Terms[PodTerm] = Terms(self, lambda term: term)
-        self.drawing: Terms[Weighted] = Terms(self, lambda weighted: weighted.term)
+        self._tallies: dict[object, tuple[DomainCounts, PodMatcher]] = {}
+        self.refusing: AffinityTermIndex[PodTerm] = AffinityTermIndex(self, lambda term: term)
+        self.drawing: AffinityTermIndex[Weighted] = AffinityTermIndex(self, lambda weighted: weighted.term)
         self.removed: list[tuple[Pod, int]] = []
-        self.lost: Bits = 0
+        self.lost: NodeSet = 0
         self._journal: Optional[list[tuple[Pod, int, bool]]] = None
         for pod in pods:
             number = self.number.get(pod.node_name)
@@ -84,7 +84,7 @@ class Cluster(Topology):
         self.removed.append((pod, number))
 
     @contextmanager
-    def rehearsal(self, lost: Bits = 0) -> Iterator[None]:
+    def dry_run(self, lost: NodeSet = 0) -> Iterator[None]:
         """Whatever is placed, removed or claimed inside has never been afterwards; `lost` nodes are down meanwhile."""
         before, self._journal = self._journal, []
         claims, volumes = dict(self.claims), dict(self.storage.volumes)
@@ -138,7 +138,7 @@ class Cluster(Topology):
             if watch.counts(pod):
                 tally.add(number, sign)
 
-    def _count_ports_and_claims(self, shape: Shape, number: int, sign: int) -> None:
+    def _count_ports_and_claims(self, shape: PodInfo, number: int, sign: int) -> None:
         for port in shape.ports:
             users = self._ports.setdefault((port.protocol, port.number), {}).setdefault(port.bound_address, {})
             users[number] = users.get(number, 0) + sign
@@ -197,7 +197,7 @@ class Cluster(Topology):
         """The pods on a node, in the order they came."""
         return self.population.by_node[number]
 
-    def users_of(self, port: HostPort) -> Bits:
+    def users_of(self, port: HostPort) -> NodeSet:
         """The nodes on which the port is taken: same protocol and number, and an address in common."""
         nodes = 0
         for address, users in self._ports.get((port.protocol, port.number), {}).items():
@@ -212,9 +212,9 @@ class Cluster(Topology):
         return dict(self.storage.claims)
 
     @cached_property
-    def images(self) -> dict[str, tuple[int, Bits]]:
+    def images(self) -> dict[str, tuple[int, NodeSet]]:
         """The images on the nodes: the size that the first of them tells, and which nodes have them."""
-        found: dict[str, tuple[int, Bits]] = {}
+        found: dict[str, tuple[int, NodeSet]] = {}
         for number, node in enumerate(self.nodes):
             for image, size in node.images.items():
                 first, nodes = found.get(image, (size, 0))
@@ -236,7 +236,7 @@ class Cluster(Topology):
         found = self.namespaces.get(namespace)
         if found is not None:
             return found
-        return {} if self.snapshot.gives("Namespace") else {NAMESPACE_NAME: namespace}
+        return {} if self.snapshot.is_complete("Namespace") else {NAMESPACE_NAME: namespace}
 
     def scope(self, term: PodTerm) -> Scope:
         """The namespaces that a term of the incoming pod reaches (interpodaffinity mergeAffinityTermNamespaces)."""
@@ -248,13 +248,13 @@ class Cluster(Topology):
         known: dict[str, Mapping[str, str]] = dict(self.namespaces) if selector else {}
         for namespace in self.population.namespaces if selector else ():
             known.setdefault(namespace, self.namespace_labels(namespace))
-        if self.snapshot.gives("Namespace"):
+        if self.snapshot.is_complete("Namespace"):
             known = {name: labels for name, labels in known.items() if name in self.namespaces}
         return Scope(term.namespaces | {name for name, labels in known.items() if selects(selector, labels)})
 
     def undecided(self, term: PodTerm, namespace: str) -> bool:
         """Whether it depends on labels that weren't given if a term reaches a namespace."""
-        if namespace in term.namespaces or namespace in self.namespaces or self.snapshot.gives("Namespace"):
+        if namespace in term.namespaces or namespace in self.namespaces or self.snapshot.is_complete("Namespace"):
             return False
         named = [
             entry.matches({NAMESPACE_NAME: namespace})
@@ -269,26 +269,28 @@ class Cluster(Topology):
         has = self.gates.has
         return has("exclusions of namespaces match all") and not has("exclusions of namespaces hold again")
 
-    def tally(self, terms: Sequence[PodTerm], key: str) -> Tally:
+    def tally(self, terms: Sequence[PodTerm], key: str) -> DomainCounts:
         """Where pods are that every one of the incoming pod's terms selects, by the values of a node label."""
         question = (tuple(terms), key)
         found = self._tallies.get(question)
         if found is None:
-            watch = Watch([(term.selector, self.scope(term)) for term in terms])
-            found = self._counted(question, Tally(self.domains(key), self.values(key)), watch, terms[0].selector)
+            watch = PodMatcher([(term.selector, self.scope(term)) for term in terms])
+            found = self._counted(question, DomainCounts(self.domains(key), self.values(key)), watch, terms[0].selector)
         return found[0]
 
-    def spread_tally(self, namespace: str, selector: Selector, key: str, counted: Bits) -> SpreadTally:
+    def spread_tally(self, namespace: str, selector: Selector, key: str, counted: NodeSet) -> SpreadTally:
         """Where living pods of a namespace are that a spread constraint selects, on the counted nodes only."""
         question = (namespace, selector, key, counted)
         found = self._tallies.get(question)
         if found is None:
-            watch = Watch([(selector, Scope(frozenset([namespace])))], living_only=True)
+            watch = PodMatcher([(selector, Scope(frozenset([namespace])))], living_only=True)
             tally = SpreadTally(self.domains(key), self.values(key), counted)
             found = self._counted(question, tally, watch, selector)
         return cast("SpreadTally", found[0])
 
-    def _counted(self, question: object, tally: Tally, watch: Watch, selector: Selector) -> tuple[Tally, Watch]:
+    def _counted(
+        self, question: object, tally: DomainCounts, watch: PodMatcher, selector: Selector
+    ) -> tuple[DomainCounts, PodMatcher]:
         if len(self._tallies) >= _TALLIES_KEPT:
             self._tallies.clear()
         for pod, number in self.population.with_labels(anchors(selector)):

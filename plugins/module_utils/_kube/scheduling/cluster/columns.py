@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One resource over all nodes, asked by amount. Private to this collection."""
+"""One resource over all nodes, asked by amount."""
 
 from __future__ import annotations
 
 from bisect import bisect_left, insort
 from collections.abc import Sequence
 
-from .node_set import Bits, bits_of
+from .node_set import NodeSet, bits_of
 
 _REMEMBERED = 32
 
@@ -25,12 +25,12 @@ class Column:
         numbers: dict[int, list[int]] = {}
         for number, amount in enumerate(self.amounts):
             numbers.setdefault(amount, []).append(number)
-        self._sets: dict[int, Bits] = {amount: bits_of(members) for amount, members in numbers.items()}
+        self._sets: dict[int, NodeSet] = {amount: bits_of(members) for amount, members in numbers.items()}
         self._order = sorted(self._sets)
         self._all = (1 << len(self.amounts)) - 1
-        self._answers: dict[int, Bits] = {}
+        self._answers: dict[int, NodeSet] = {}
 
-    def below(self, amount: int) -> Bits:
+    def below(self, amount: int) -> NodeSet:
         """The nodes that have less than `amount`."""
         answer = self._answers.get(amount)
         if answer is None:
@@ -40,7 +40,7 @@ class Column:
             self._answers[amount] = answer
         return answer
 
-    def _below(self, amount: int) -> Bits:
+    def _below(self, amount: int) -> NodeSet:
         position = bisect_left(self._order, amount)
         answer = 0
         if position * 2 <= len(self._order):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How many pods of a kind are in each topology domain, kept up to date. Private to this collection."""
+"""How many pods of a kind are in each topology domain, kept up to date."""
 
 from __future__ import annotations
 
@@ -10,18 +10,18 @@ from typing import Optional
 
 from ...api.objects import PodTerm
 from ...api.selectors import Selector, selects
-from .node_set import Bits, numbers_of
-from .pod import Pod, Shape
+from .node_set import NodeSet, numbers_of
+from .pod import Pod, PodInfo
 
 
-class Tally:
+class DomainCounts:
     """Pods per value of one node label; `occupied` are the nodes in domains with at least one."""
 
-    def __init__(self, domains: Mapping[str, Bits], values: Sequence[Optional[str]]) -> None:
+    def __init__(self, domains: Mapping[str, NodeSet], values: Sequence[Optional[str]]) -> None:
         self._domains = domains
         self._values = values
         self.counts: dict[str, int] = {}
-        self.occupied: Bits = 0
+        self.occupied: NodeSet = 0
 
     def add(self, number: int, difference: int) -> None:
         """Counts a pod on the node in or out; a node without the label has no domain."""
@@ -41,21 +41,21 @@ class Tally:
             self.occupied ^= self._domains[value]
 
 
-class SpreadTally(Tally):
+class SpreadTally(DomainCounts):
     """A tally that counts on some nodes only and knows which nodes are in domains with how many pods.
 
     `levels` maps a count to the nodes in domains with that count; only domains with a counted node enter the minimum.
     `by_node` are the pods on each counted node.
     """
 
-    def __init__(self, domains: Mapping[str, Bits], values: Sequence[Optional[str]], counted: Bits) -> None:
+    def __init__(self, domains: Mapping[str, NodeSet], values: Sequence[Optional[str]], counted: NodeSet) -> None:
         super().__init__(domains, values)
         self._counted = counted
         self.by_node = [0] * len(values)
         everywhere = 0
         for nodes in domains.values():
             everywhere |= nodes
-        self.levels: dict[int, Bits] = {0: everywhere}
+        self.levels: dict[int, NodeSet] = {0: everywhere}
         present = {values[number] for number in numbers_of(counted)}
         self.present = frozenset(value for value in present if value is not None)
         self._present_nodes = 0
@@ -74,7 +74,7 @@ class SpreadTally(Tally):
         """The smallest count over the domains; 0 where there is none."""
         return min((count for count, nodes in self.levels.items() if nodes & self._present_nodes), default=0)
 
-    def above(self, limit: int) -> Bits:
+    def above(self, limit: int) -> NodeSet:
         """The nodes in domains with more pods than the limit."""
         nodes = 0
         for count, members in self.levels.items():
@@ -104,13 +104,13 @@ class Scope:
         return self.names is None or namespace in self.names
 
 
-class Watch:
+class PodMatcher:
     """Which placed pods a tally counts: those that every one of the terms selects, in its scope."""
 
     def __init__(self, terms: Sequence[tuple[Selector, Scope]], living_only: bool = False) -> None:
         self._terms = tuple(terms)
         self._living_only = living_only
-        self._known: dict[int, tuple[Shape, bool]] = {}
+        self._known: dict[int, tuple[PodInfo, bool]] = {}
 
     def counts(self, pod: Pod) -> bool:
         if self._living_only and pod.terminating:
@@ -124,7 +124,7 @@ class Watch:
             self._known[id(shape)] = known
         return known[1]
 
-    def selects(self, shape: Shape) -> bool:
+    def selects(self, shape: PodInfo) -> bool:
         return all(scope.holds(shape.namespace) and selects(selector, shape.labels) for selector, scope in self._terms)
 
 
@@ -142,7 +142,7 @@ def anchors(selector: Selector) -> tuple[Optional[tuple[str, str]], ...]:
     return pairs
 
 
-def reaches(term: PodTerm, shape: Shape, namespace_labels: Mapping[str, str]) -> bool:
+def reaches(term: PodTerm, shape: PodInfo, namespace_labels: Mapping[str, str]) -> bool:
     """Whether a term of a placed pod selects the incoming pod (KK framework AffinityTerm.Matches)."""
     if shape.namespace not in term.namespaces and not selects(term.namespace_selector, namespace_labels):
         return False

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From a snapshot to a cluster with its pods in place. Private to this collection."""
+"""From a snapshot to a cluster with its pods in place."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ from contextlib import contextmanager
 
 from ...api.errors import InputError, Problem
 from ...api.objects import mapping, string_map, text
-from ...api.versions import Gates
+from ...api.versions import FeatureGates
 from ...resources import resize
 from ...resources.defaulting import default_pod_spec
-from ...validation.field import Errors
-from ...validation.schema.check import shape_errors
+from ...validation.field import ErrorList
+from ...validation.schema.check import schema_errors
 from .cache import Cluster
 from .node import node_of
-from .pod import Pod, Shape, is_over, pod_of
+from .pod import Pod, PodInfo, is_over, pod_of
 from .snapshot import Document, Snapshot, place_of
 
 _UNREADABLE = (ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
 
 
-def cluster_of(snapshot: Snapshot, gates: Gates) -> Cluster:
+def cluster_of(snapshot: Snapshot, gates: FeatureGates) -> Cluster:
     """The nodes of the snapshot with every pod that has one of them and is not over.
 
     Raises `InputError` where there is no node, a node has no name or one that another has, or a pod can't be read.
@@ -65,11 +65,11 @@ class _Shapes:
     The node is no part of it: who creates such a pod anew names none.
     """
 
-    def __init__(self, gates: Gates) -> None:
+    def __init__(self, gates: FeatureGates) -> None:
         self._gates = gates
-        self._known: dict[str, Shape] = {}
+        self._known: dict[str, PodInfo] = {}
 
-    def of(self, document: Document) -> Shape:
+    def of(self, document: Document) -> PodInfo:
         metadata, status = mapping(document.get("metadata")), mapping(document.get("status"))
         spec = {name: value for name, value in mapping(document.get("spec")).items() if name != "nodeName"}
         told = resize.relevant(status) if self._gates.enabled("InPlacePodVerticalScaling") else {}
@@ -77,7 +77,7 @@ class _Shapes:
         key = repr((namespace, labels, spec, told))
         shape = self._known.get(key)
         if shape is None:
-            shape = Shape(namespace, labels, default_pod_spec(spec, self._gates), self._gates, told)
+            shape = PodInfo(namespace, labels, default_pod_spec(spec, self._gates), self._gates, told)
             _requests = shape.requests  # read here, where an amount that is no quantity can still be told
             self._known[key] = shape
         return shape
@@ -92,7 +92,7 @@ def _placed(snapshot: Snapshot, shapes: _Shapes, problems: list[Problem]) -> Ite
             yield pod_of(document, shapes.of(document))
         except _UNREADABLE as error:
             place = "snapshot: Pod {}/{}".format(*place_of(document))
-            errors = Errors()
-            shape_errors(document, "Pod", errors)
+            errors = ErrorList()
+            schema_errors(document, "Pod", errors)
             found = "; ".join(each.text for each in errors) or str(error)
             problems.append(Problem(place, found, "a pod as the API server returns it"))

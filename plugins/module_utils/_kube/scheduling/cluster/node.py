@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A node as the scheduler sees it. Private to this collection."""
+"""A node as the scheduler sees it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
-from ...api.objects import Taint, items, mapping, mappings, string_map, text, whole
+from ...api.objects import Taint, int_or_default, items, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse
 
 
-class Node(NamedTuple):
+class NodeInfo(NamedTuple):
     """A node's name, labels, taints and what it offers: cpu in thousandths, everything else in whole units."""
 
     name: str
@@ -36,7 +36,7 @@ def amounts(resources: object) -> dict[str, int]:
     return found
 
 
-def node_of(document: Mapping[str, Any]) -> Node:
+def node_of(document: Mapping[str, Any]) -> NodeInfo:
     """The view of a Node object; `allocatable` defaults to `capacity` (KK pkg/apis/core/v1/defaults.go)."""
     metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
     taints = tuple(
@@ -44,7 +44,7 @@ def node_of(document: Mapping[str, Any]) -> Node:
         for taint in mappings(spec.get("taints"))
     )
     allocatable = status.get("allocatable")
-    return Node(
+    return NodeInfo(
         name=text(metadata.get("name")),
         labels=string_map(metadata.get("labels")),
         taints=taints,
@@ -61,5 +61,7 @@ def _features(value: object) -> Optional[frozenset[str]]:
 
 def _images(value: object) -> dict[str, int]:
     return {
-        text(name): whole(image.get("sizeBytes")) for image in mappings(value) for name in items(image.get("names"))
+        text(name): int_or_default(image.get("sizeBytes"))
+        for image in mappings(value)
+        for name in items(image.get("names"))
     }

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What never changes about the nodes while pods are placed, indexed for questions. Private to this collection."""
+"""What never changes about the nodes while pods are placed, indexed for questions."""
 
 from __future__ import annotations
 
@@ -10,28 +10,28 @@ from typing import Optional
 
 from ...api.objects import NodeTerm, Taint
 from ...api.selectors import Requirement, Selector
-from .node import Node
-from .node_set import Bits, bits_of
+from .node import NodeInfo
+from .node_set import NodeSet, bits_of
 
 NODE_ITSELF = "metadata.name"
 """A topology key of which every node is a domain of its own."""
 
 
-class Topology:
+class NodeIndex:
     """Nodes by number, by label, by taints: every question is answered with the set of nodes it holds for."""
 
-    def __init__(self, nodes: Sequence[Node]) -> None:
+    def __init__(self, nodes: Sequence[NodeInfo]) -> None:
         self.nodes = tuple(nodes)
         self.names = tuple(node.name for node in nodes)
         self.number = {name: number for number, name in enumerate(self.names)}
-        self.everyone: Bits = (1 << len(self.nodes)) - 1
+        self.everyone: NodeSet = (1 << len(self.nodes)) - 1
         self.cordoned = bits_of(number for number, node in enumerate(nodes) if node.unschedulable)
         self.tainted = self._grouped_taints()
-        self._domains: dict[str, dict[str, Bits]] = {}
+        self._domains: dict[str, dict[str, NodeSet]] = {}
         self._values: dict[str, list[Optional[str]]] = {}
-        self._selected: dict[object, Bits] = {}
+        self._selected: dict[object, NodeSet] = {}
 
-    def _grouped_taints(self) -> dict[tuple[Taint, ...], Bits]:
+    def _grouped_taints(self) -> dict[tuple[Taint, ...], NodeSet]:
         members: dict[tuple[Taint, ...], list[int]] = {}
         for number, node in enumerate(self.nodes):
             if node.taints:
@@ -46,7 +46,7 @@ class Topology:
             self._values[key] = found
         return found
 
-    def domains(self, key: str) -> Mapping[str, Bits]:
+    def domains(self, key: str) -> Mapping[str, NodeSet]:
         """The label's values, each with the nodes that have it."""
         found = self._domains.get(key)
         if found is None:
@@ -57,7 +57,7 @@ class Topology:
             found = self._domains[key] = {value: bits_of(numbers) for value, numbers in members.items()}
         return found
 
-    def having(self, key: str) -> Bits:
+    def having(self, key: str) -> NodeSet:
         """The nodes that have the label, whatever its value."""
         question = ("having", key)
         found = self._selected.get(question)
@@ -66,14 +66,14 @@ class Topology:
             self._selected[question] = found
         return found
 
-    def meeting(self, requirement: Requirement) -> Bits:
+    def meeting(self, requirement: Requirement) -> NodeSet:
         """The nodes whose labels meet the requirement."""
         found = self._selected.get(requirement)
         if found is None:
             found = self._selected[requirement] = self._meeting(requirement)
         return found
 
-    def _meeting(self, requirement: Requirement) -> Bits:
+    def _meeting(self, requirement: Requirement) -> NodeSet:
         key, operator, values = requirement
         if operator == "Exists":
             return self.having(key)
@@ -90,7 +90,7 @@ class Topology:
                 nodes |= members
         return nodes
 
-    def selected(self, selector: Selector) -> Bits:
+    def selected(self, selector: Selector) -> NodeSet:
         """The nodes whose labels a selector matches."""
         if selector is None:
             return 0
@@ -99,7 +99,7 @@ class Topology:
             nodes &= self.meeting(requirement)
         return nodes
 
-    def in_term(self, term: NodeTerm, with_fields: bool = True) -> Bits:
+    def in_term(self, term: NodeTerm, with_fields: bool = True) -> NodeSet:
         """The nodes that a node selector term matches; without fields, `matchFields` count as met."""
         if not term.valid or not (term.expressions or term.fields):
             return 0
@@ -109,14 +109,14 @@ class Topology:
             nodes &= named if field.operator == "In" else self.everyone ^ named
         return nodes
 
-    def in_any_term(self, terms: Sequence[NodeTerm], with_fields: bool = True) -> Bits:
+    def in_any_term(self, terms: Sequence[NodeTerm], with_fields: bool = True) -> NodeSet:
         """The nodes that any of the terms matches; no term matches no node."""
         nodes = 0
         for term in terms:
             nodes |= self.in_term(term, with_fields)
         return nodes
 
-    def with_labels(self, labels: Mapping[str, str]) -> Bits:
+    def with_labels(self, labels: Mapping[str, str]) -> NodeSet:
         """The nodes that carry every one of the labels (nodeSelector)."""
         nodes = self.everyone
         for key, value in labels.items():

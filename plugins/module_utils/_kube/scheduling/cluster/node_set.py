@@ -1,19 +1,19 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sets of nodes as Python integers: node number i is bit i. Private to this collection."""
+"""Sets of nodes as Python integers: node number i is bit i."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import compress, count, islice
 
-Bits = int
+NodeSet = int
 
 _FLAGS = bytes.maketrans(b"01", b"\0\1")
 
 
-def bits_of(numbers: Iterable[int]) -> Bits:
+def bits_of(numbers: Iterable[int]) -> NodeSet:
     """The set of the given node numbers; many numbers cost one pass over the largest."""
     present = list(numbers)
     if len(present) < 16:
@@ -27,7 +27,7 @@ def bits_of(numbers: Iterable[int]) -> Bits:
     return int.from_bytes(octets, "little")
 
 
-def numbers_of(bits: Bits) -> Iterator[int]:
+def numbers_of(bits: NodeSet) -> Iterator[int]:
     """The node numbers of a set, smallest first."""
     text = bin(bits)[:1:-1]
     number = text.find("1")
@@ -36,17 +36,17 @@ def numbers_of(bits: Bits) -> Iterator[int]:
         number = text.find("1", number + 1)
 
 
-def first_of(bits: Bits, start: int, most: int) -> list[int]:
+def first_of(bits: NodeSet, start: int, most: int) -> list[int]:
     """Up to `most` node numbers of a set, from `start` on."""
     shifted = bits >> start
     return list(islice(compress(count(start), bin(shifted)[:1:-1].encode().translate(_FLAGS)), most))
 
 
-def names_of(bits: Bits, names: Sequence[str]) -> list[str]:
+def names_of(bits: NodeSet, names: Sequence[str]) -> list[str]:
     """The names of the nodes in a set, in node order."""
     return list(compress(names, bin(bits)[:1:-1].encode().translate(_FLAGS)))
 
 
-def count_of(bits: Bits) -> int:
+def count_of(bits: NodeSet) -> int:
     """How many nodes are in a set."""
     return bin(bits).count("1")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A pod as the scheduler sees it. Private to this collection."""
+"""A pod as the scheduler sees it."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ from ...api.objects import (
     SpreadConstraint,
     Toleration,
     Volume,
+    int_or_default,
     items,
     mapping,
     mappings,
     string_map,
     text,
-    whole,
 )
 from ...api.selectors import EVERYTHING, Selector
-from ...api.versions import Gates
+from ...api.versions import FeatureGates
 from ...resources.requests import effective_requests
 from ...resources.resource_names import CPU, MEMORY
 from . import terms
@@ -36,7 +36,7 @@ AFFINITY, ANTI_AFFINITY = "podAffinity", "podAntiAffinity"
 ASSUMED = {CPU: 100, MEMORY: 200 << 20}
 
 
-class Shape:
+class PodInfo:
     """Everything of a pod that scheduling depends on but its name; replicas of one template share one shape.
 
     Each field is read from the specification when it is first asked for, and once. `owner` is the selector of the
@@ -48,7 +48,7 @@ class Shape:
         namespace: str,
         labels: Mapping[str, str],
         spec: Mapping[str, Any],
-        gates: Gates,
+        gates: FeatureGates,
         status: Optional[Mapping[str, Any]] = None,
         owner: Selector = EVERYTHING,
     ) -> None:
@@ -59,10 +59,10 @@ class Shape:
         self.owner = owner
         self._gates = gates
 
-    def varied(self, **changes: Any) -> Shape:
+    def varied(self, **changes: Any) -> PodInfo:
         """The same but for the given arguments of a shape."""
         own = {name: getattr(self, name) for name in ("namespace", "labels", "spec", "status", "owner")}
-        return Shape(**{**own, **changes}, gates=self._gates)
+        return PodInfo(**{**own, **changes}, gates=self._gates)
 
     @cached_property
     def requests(self) -> dict[str, int]:
@@ -167,7 +167,7 @@ class Shape:
 
     @cached_property
     def priority(self) -> int:
-        return whole(self.spec.get("priority"))
+        return int_or_default(self.spec.get("priority"))
 
     @property
     def never_preempts(self) -> bool:
@@ -205,7 +205,7 @@ class Pod:
     def __init__(
         self,
         name: str,
-        shape: Shape,
+        shape: PodInfo,
         node_name: str = "",
         terminating: bool = False,
         start: str = "",
@@ -224,7 +224,7 @@ class Pod:
         return f"Pod({self.shape.namespace}/{self.name})"
 
 
-def pod_of(document: Mapping[str, Any], shape: Shape) -> Pod:
+def pod_of(document: Mapping[str, Any], shape: PodInfo) -> Pod:
     """The view of a Pod object whose shape has been read."""
     metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
     return Pod(
@@ -242,8 +242,8 @@ def is_over(document: Mapping[str, Any]) -> bool:
 
 
 def _host_port(port: Mapping[str, Any], host_network: bool) -> int:
-    number = whole(port.get("hostPort"))
-    return whole(port.get("containerPort")) if host_network and not number else number
+    number = int_or_default(port.get("hostPort"))
+    return int_or_default(port.get("containerPort")) if host_network and not number else number
 
 
 def _volume(volume: Mapping[str, Any]) -> Volume:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The placed pods, found by node and by label. Private to this collection."""
+"""The placed pods, found by node and by label."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from .pod import Pod
 Pair = Optional[tuple[str, str]]
 
 
-class Population:
+class PodIndex:
     """Pods by node, and by each of their label pairs."""
 
     def __init__(self, nodes: int) -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Objects of a cluster by kind, and which kinds have been given at all. Private to this collection."""
+"""Objects of a cluster by kind, and which kinds have been given at all."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class Snapshot:
         """The objects of a kind."""
         return self._objects.get(kind, [])
 
-    def gives(self, kind: str) -> bool:
+    def is_complete(self, kind: str) -> bool:
         """Whether an object of this kind that is not here is known not to exist."""
         return self._complete or kind in self._given
 

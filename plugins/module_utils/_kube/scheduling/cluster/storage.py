@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Volumes, claims and what provisions them, as the volume filters see them. Private to this collection."""
+"""Volumes, claims and what provisions them, as the volume filters see them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
-from ...api.objects import NodeTerm, items, mapping, mappings, string_map, text, whole
+from ...api.objects import NodeTerm, int_or_default, items, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse
 from ...api.selectors import Requirement, Selector
 from .snapshot import Document, Snapshot, place_of
@@ -231,7 +231,7 @@ def _drivers(document: Document) -> dict[str, Optional[int]]:
     found: dict[str, Optional[int]] = {}
     for driver in mappings(mapping(document.get("spec")).get("drivers")):
         count = mapping(driver.get("allocatable")).get("count")
-        found[text(driver.get("name"))] = None if count is None else whole(count)
+        found[text(driver.get("name"))] = None if count is None else int_or_default(count)
     return found
 
 

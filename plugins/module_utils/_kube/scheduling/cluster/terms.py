@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Affinity, spread and toleration fields of a pod specification, read once. Private to this collection."""
+"""Affinity, spread and toleration fields of a pod specification, read once."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from ...api.objects import (
     PreferredPods,
     SpreadConstraint,
     Toleration,
+    int_or_default,
     items,
     mapping,
     mappings,
     text,
-    whole,
 )
 from ...api.selectors import NODE_OPERATORS, NOTHING, Requirement, Selector, SelectorError, label_selector, requirement
 
@@ -69,7 +69,8 @@ def preferred_nodes(spec: Mapping[str, Any]) -> tuple[PreferredNodes, ...]:
 
 def preferred_node_terms(value: object) -> tuple[PreferredNodes, ...]:
     found = (
-        PreferredNodes(whole(entry.get("weight")), node_term(entry.get("preference"))) for entry in mappings(value)
+        PreferredNodes(int_or_default(entry.get("weight")), node_term(entry.get("preference")))
+        for entry in mappings(value)
     )
     return tuple(entry for entry in found if entry.weight and (entry.term.expressions or entry.term.fields))
 
@@ -89,7 +90,8 @@ def preferred_pods(
     affinity = mapping(mapping(spec.get("affinity")).get(side))
     return tuple(
         PreferredPods(
-            whole(entry.get("weight")), _pod_term(mapping(entry.get("podAffinityTerm")), namespace, labels, merge_keys)
+            int_or_default(entry.get("weight")),
+            _pod_term(mapping(entry.get("podAffinityTerm")), namespace, labels, merge_keys),
         )
         for entry in mappings(affinity.get(PREFERRED))
     )
@@ -127,8 +129,8 @@ def spread_constraints(
         found.append(
             SpreadConstraint(
                 topology_key=text(constraint.get("topologyKey")),
-                max_skew=whole(constraint.get("maxSkew")),
-                min_domains=whole(constraint.get("minDomains"), 1),
+                max_skew=int_or_default(constraint.get("maxSkew")),
+                min_domains=int_or_default(constraint.get("minDomains"), 1),
                 hard=constraint.get("whenUnsatisfiable") == "DoNotSchedule",
                 selector=selector,
                 honor_affinity=not (inclusion_policies and constraint.get("nodeAffinityPolicy") == "Ignore"),

@@ -5,16 +5,16 @@
 
 from __future__ import annotations
 
-from ..ask import Ask
-from ..cluster.node_set import Bits
-from ..framework import PASS, Check, Verdict
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
+from ..framework import SUCCESS, FilterPlugin, FilterResult
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     claims = ask.shape.resource_claims
     if not claims or not ask.gates.enabled("DynamicResourceAllocation"):
-        return PASS
-    return Verdict(unknown=nodes, missing=tuple(f"devices for the resource claim {name}" for name in claims))
+        return SUCCESS
+    return FilterResult(unknown=nodes, missing=tuple(f"devices for the resource claim {name}" for name in claims))
 
 
-CHECK = Check("DynamicResources", judge)
+CHECK = FilterPlugin("DynamicResources", judge)

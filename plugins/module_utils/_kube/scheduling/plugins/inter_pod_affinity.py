@@ -7,17 +7,17 @@ from __future__ import annotations
 
 from ...api.objects import PodTerm
 from ...api.selectors import selects
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.domain_counts import anchors
-from ..cluster.node_set import Bits
-from ..framework import PASS, Check, Refusal, Verdict
+from ..cluster.node_set import NodeSet
+from ..framework import SUCCESS, FilterPlugin, FilterResult, Status
 
 REASON_AFFINITY = "node(s) didn't match pod affinity rules"
 REASON_ANTI_AFFINITY = "node(s) didn't match pod anti-affinity rules"
 REASON_EXISTING = "node(s) didn't satisfy existing pods anti-affinity rules"
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """Affinity first, then anti-affinity, then that of placed pods; only the first failure of a node is told."""
     missing = _missing_namespaces(ask)
     far = nodes & ~_near(ask) if ask.shape.affinity and not missing else 0
@@ -32,17 +32,17 @@ def judge(ask: Ask, nodes: Bits) -> Verdict:
         unwelcome |= tally.occupied
     unwelcome &= nodes
     if not (far or close or unwelcome or missing):
-        return PASS
+        return SUCCESS
     refusals = (
-        Refusal(REASON_AFFINITY, far),
-        Refusal(REASON_ANTI_AFFINITY, close, close),
-        Refusal(REASON_EXISTING, unwelcome, unwelcome),
+        Status(REASON_AFFINITY, far),
+        Status(REASON_ANTI_AFFINITY, close, close),
+        Status(REASON_EXISTING, unwelcome, unwelcome),
     )
     unknown = nodes & ~unwelcome if missing else 0
-    return Verdict(tuple(refusal for refusal in refusals if refusal.nodes), unknown, missing)
+    return FilterResult(tuple(refusal for refusal in refusals if refusal.nodes), unknown, missing)
 
 
-def _missing_namespaces(ask: Ask) -> tuple[str, ...]:
+def _missing_namespaces(ask: CycleState) -> tuple[str, ...]:
     """The namespaces whose labels decide whether a required term meets a pod, and weren't given."""
     cluster, shape = ask.cluster, ask.shape
     found: dict[str, None] = {}
@@ -56,7 +56,7 @@ def _missing_namespaces(ask: Ask) -> tuple[str, ...]:
     return tuple(f"Namespace {name}" for name in sorted(found))
 
 
-def _meets(ask: Ask, term: PodTerm, namespace: str) -> bool:
+def _meets(ask: CycleState, term: PodTerm, namespace: str) -> bool:
     """Whether the term would select a placed pod of the namespace, or the pod itself."""
     if namespace == ask.shape.namespace and selects(term.selector, ask.shape.labels):
         return True
@@ -64,7 +64,7 @@ def _meets(ask: Ask, term: PodTerm, namespace: str) -> bool:
     return any(pod.namespace == namespace and selects(term.selector, pod.shape.labels) for pod, _number in placed)
 
 
-def _near(ask: Ask) -> Bits:
+def _near(ask: CycleState) -> NodeSet:
     """The nodes that satisfy the pod's affinity.
 
     A placed pod counts only if it matches all terms, then for the domain of each. Where none counts anywhere, a pod
@@ -83,9 +83,9 @@ def _near(ask: Ask) -> Bits:
     return labelled
 
 
-def _matches_itself(ask: Ask, term: PodTerm) -> bool:
+def _matches_itself(ask: CycleState, term: PodTerm) -> bool:
     shape = ask.shape
     return ask.cluster.scope(term).holds(shape.namespace) and selects(term.selector, shape.labels)
 
 
-CHECK = Check("InterPodAffinity", judge)
+CHECK = FilterPlugin("InterPodAffinity", judge)

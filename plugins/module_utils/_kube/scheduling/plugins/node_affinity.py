@@ -8,30 +8,30 @@ from __future__ import annotations
 from typing import Optional
 
 from ...api.objects import NodeTerm
-from ..ask import Ask
-from ..cluster.node_set import Bits, bits_of
-from ..framework import OPEN, Check, Opening, Refusal, Verdict
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet, bits_of
+from ..framework import ALL_NODES, FilterPlugin, FilterResult, PreFilterResult, Status
 
 REASON = "node(s) didn't match Pod's node affinity/selector"
 REASON_ADDED = "node(s) didn't match scheduler-enforced node affinity"
 REASON_CONFLICT = "pod affinity terms conflict"
 
 
-def before(ask: Ask) -> Opening:
+def before(ask: CycleState) -> PreFilterResult:
     """Where every term names nodes by `metadata.name In`, only those are examined; if that leaves none, it rejects."""
     terms = ask.shape.required_nodes
     if not terms:
-        return OPEN
+        return ALL_NODES
     names: set[str] = set()
     for term in terms:
         named = _names(term)
         if named is None:
-            return OPEN
+            return ALL_NODES
         names |= named
     if not names:
-        return Opening(rejected=REASON_CONFLICT)
+        return PreFilterResult(rejected=REASON_CONFLICT)
     number = ask.cluster.number
-    return Opening(only=bits_of(number[name] for name in names if name in number))
+    return PreFilterResult(only=bits_of(number[name] for name in names if name in number))
 
 
 def _names(term: NodeTerm) -> Optional[set[str]]:
@@ -43,15 +43,15 @@ def _names(term: NodeTerm) -> Optional[set[str]]:
     return names
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     refusals = []
     added = ask.profile.added_affinity
     if added is not None:
         outside = nodes & ~ask.cluster.in_any_term(added)
-        refusals.append(Refusal(REASON_ADDED, outside))
+        refusals.append(Status(REASON_ADDED, outside))
         nodes &= ~outside
-    refusals.append(Refusal(REASON, nodes & ~ask.selected))
-    return Verdict(tuple(refusal for refusal in refusals if refusal.nodes))
+    refusals.append(Status(REASON, nodes & ~ask.selected))
+    return FilterResult(tuple(refusal for refusal in refusals if refusal.nodes))
 
 
-CHECK = Check("NodeAffinity", judge, before)
+CHECK = FilterPlugin("NodeAffinity", judge, before)

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...api.objects import items, mapping, mappings
-from ...api.versions import Gates
-from ..ask import Ask
-from ..cluster.node_set import Bits, bits_of, numbers_of
-from ..framework import PASS, Check, Refusal, Verdict
+from ...api.versions import FeatureGates
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet, bits_of, numbers_of
+from ..framework import SUCCESS, FilterPlugin, FilterResult, Status
 
 REASON = "node(s) didn't match Pod's required features"
 RESTART_ALL = "RestartAllContainersOnContainerExits"
@@ -20,19 +20,19 @@ USER_NAMESPACE_ON_HOST = "UserNamespacesHostNetworkSupport"
 MOUNT_OPTIONS = "VolumeBindMountOptions"
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """A node that tells no declared features in its status stays unknown."""
     wanted = _wanted(ask.shape.spec, ask.gates)
     if not wanted or not ask.gates.enabled("NodeDeclaredFeatures"):
-        return PASS
+        return SUCCESS
     known = {number: ask.cluster.nodes[number].features for number in numbers_of(nodes)}
     refused = bits_of(number for number, features in known.items() if features is not None and not wanted <= features)
     untold = bits_of(number for number, features in known.items() if features is None)
     missing = ("status.declaredFeatures of the nodes",) if untold else ()
-    return Verdict((Refusal(REASON, refused),) if refused else (), untold, missing)
+    return FilterResult((Status(REASON, refused),) if refused else (), untold, missing)
 
 
-def _wanted(spec: Mapping[str, Any], gates: Gates) -> frozenset[str]:
+def _wanted(spec: Mapping[str, Any], gates: FeatureGates) -> frozenset[str]:
     """Options of mounts are dropped by the API server while their gate is off."""
     found = set()
     containers = [*mappings(spec.get("containers")), *mappings(spec.get("initContainers"))]
@@ -47,4 +47,4 @@ def _wanted(spec: Mapping[str, Any], gates: Gates) -> frozenset[str]:
     return frozenset(found)
 
 
-CHECK = Check("NodeDeclaredFeatures", judge)
+CHECK = FilterPlugin("NodeDeclaredFeatures", judge)

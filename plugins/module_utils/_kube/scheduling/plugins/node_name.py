@@ -5,28 +5,28 @@
 
 from __future__ import annotations
 
-from ..ask import Ask
-from ..cluster.node_set import Bits
-from ..framework import OPEN, Check, Opening, Verdict, refuse
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
+from ..framework import ALL_NODES, FilterPlugin, FilterResult, PreFilterResult, unschedulable
 
 REASON = "node(s) didn't match the requested node name"
 
 
-def before(ask: Ask) -> Opening:
+def before(ask: CycleState) -> PreFilterResult:
     """From 1.37 on the named node is the only one that is examined."""
     name = ask.shape.node_name
     if not name or not ask.gates.has("filter order starts with the node name"):
-        return OPEN
-    return Opening(only=_named(ask))
+        return ALL_NODES
+    return PreFilterResult(only=_named(ask))
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
-    return refuse(REASON, nodes & ~_named(ask)) if ask.shape.node_name else Verdict()
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
+    return unschedulable(REASON, nodes & ~_named(ask)) if ask.shape.node_name else FilterResult()
 
 
-def _named(ask: Ask) -> Bits:
+def _named(ask: CycleState) -> NodeSet:
     number = ask.cluster.number.get(ask.shape.node_name)
     return 0 if number is None else 1 << number
 
 
-CHECK = Check("NodeName", judge, before)
+CHECK = FilterPlugin("NodeName", judge, before)

@@ -5,19 +5,19 @@
 
 from __future__ import annotations
 
-from ..ask import Ask
-from ..cluster.node_set import Bits
-from ..framework import Check, Verdict, refuse
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
+from ..framework import FilterPlugin, FilterResult, unschedulable
 
 REASON = "node(s) didn't have free ports for the requested pod ports"
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     taken = 0
     for port in ask.shape.ports:
         taken |= ask.cluster.users_of(port)
     taken &= nodes
-    return refuse(REASON, taken, curable=taken)
+    return unschedulable(REASON, taken, curable=taken)
 
 
-CHECK = Check("NodePorts", judge)
+CHECK = FilterPlugin("NodePorts", judge)

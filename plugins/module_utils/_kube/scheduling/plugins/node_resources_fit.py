@@ -6,16 +6,16 @@
 from __future__ import annotations
 
 from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY, is_extended, is_hugepages, is_native
-from ..ask import Ask
-from ..cluster.node_set import Bits
-from ..framework import Check, Refusal, Verdict
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
+from ..framework import FilterPlugin, FilterResult, Status
 
 TOO_MANY_PODS = "Too many pods"
 INSUFFICIENT = "Insufficient {resource}"
 DEVICE_CLASS_PREFIX = "deviceclass.resource.kubernetes.io/"
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """All shortages of a node are told; from 1.34 on a request above what the node has altogether can't be cured."""
     shortages = [(TOO_MANY_PODS, ask.cluster.slots.below(1) & nodes)]
     final = 0
@@ -38,14 +38,14 @@ def judge(ask: Ask, nodes: Bits) -> Verdict:
         shortages.append((INSUFFICIENT.format(resource=resource), short))
         if ask.gates.has("requests above the node are unresolvable"):
             final |= short & ask.cluster.total(resource).below(amount)
-    refusals = tuple(Refusal(reason, short, short & ~final) for reason, short in shortages if short)
+    refusals = tuple(Status(reason, short, short & ~final) for reason, short in shortages if short)
     refused = 0
     for refusal in refusals:
         refused |= refusal.nodes
-    return Verdict(refusals, unknown & ~refused, tuple(missing) if unknown & ~refused else ())
+    return FilterResult(refusals, unknown & ~refused, tuple(missing) if unknown & ~refused else ())
 
 
-def _is_counted(ask: Ask, resource: str) -> bool:
+def _is_counted(ask: CycleState, resource: str) -> bool:
     """Names that aren't scalar resources to the scheduler are passed over (KK scheduler/util IsScalarResourceName)."""
     if resource in (CPU, MEMORY, EPHEMERAL_STORAGE):
         return True
@@ -59,12 +59,12 @@ def _is_counted(ask: Ask, resource: str) -> bool:
     )
 
 
-def _telling(ask: Ask, resource: str) -> Bits:
+def _telling(ask: CycleState, resource: str) -> NodeSet:
     """The nodes that say how much they have: a kubelet passes over what its node does not know (predicate.go)."""
     return sum(1 << number for number, node in enumerate(ask.cluster.nodes) if resource in node.allocatable)
 
 
-def _device_classes(ask: Ask, resource: str) -> list[str]:
+def _device_classes(ask: CycleState, resource: str) -> list[str]:
     """The DeviceClasses that stand for an extended resource; a node without it is left to the DRA driver (KEP-5004)."""
     if not ask.gates.enabled("DRAExtendedResource"):
         return []
@@ -74,4 +74,4 @@ def _device_classes(ask: Ask, resource: str) -> list[str]:
     return [f"devices of DeviceClass {name}" for name in found]
 
 
-CHECK = Check("NodeResourcesFit", judge)
+CHECK = FilterPlugin("NodeResourcesFit", judge)

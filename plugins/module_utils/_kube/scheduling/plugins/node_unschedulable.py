@@ -6,17 +6,17 @@
 from __future__ import annotations
 
 from ...api.objects import NO_SCHEDULE, Taint
-from ..ask import Ask
-from ..cluster.node_set import Bits
-from ..framework import PASS, Check, Verdict, refuse
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
+from ..framework import SUCCESS, FilterPlugin, FilterResult, unschedulable
 
 REASON = "node(s) were unschedulable"
 CORDON = Taint("node.kubernetes.io/unschedulable", "", NO_SCHEDULE)
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     cordoned = nodes & ask.cluster.cordoned
-    return refuse(REASON, cordoned) if cordoned and not ask.tolerates(CORDON) else PASS
+    return unschedulable(REASON, cordoned) if cordoned and not ask.tolerates(CORDON) else SUCCESS
 
 
-CHECK = Check("NodeUnschedulable", judge)
+CHECK = FilterPlugin("NodeUnschedulable", judge)

@@ -7,21 +7,21 @@ from __future__ import annotations
 
 from typing import Optional
 
-from ..ask import Ask
-from ..cluster.node_set import Bits, numbers_of
-from ..framework import PASS, Check, Refusal, Verdict
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet, numbers_of
+from ..framework import SUCCESS, FilterPlugin, FilterResult, Status
 from .support.volumes import csi_volumes
 
 REASON = "node(s) exceed max volume count"
 REASON_DRIVER = "{driver} CSI driver is not installed on the node"
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """A driver that wants to be on the node but isn't comes before the counts, with VolumeLimitScaling only."""
     wanted = csi_volumes(ask.cluster, ask.shape)
     if not wanted:
-        return PASS
-    without: dict[str, Bits] = {}
+        return SUCCESS
+    without: dict[str, NodeSet] = {}
     exceeded = 0
     limits = ask.cluster.storage.limits
     required = _required_drivers(ask, wanted)
@@ -32,12 +32,12 @@ def judge(ask: Ask, nodes: Bits) -> Verdict:
             without[lacking] = without.get(lacking, 0) | 1 << number
         elif limit and _exceeds(ask, number, wanted, limit):
             exceeded |= 1 << number
-    refusals = [Refusal(REASON_DRIVER.format(driver=driver), found, found) for driver, found in without.items()]
-    refusals += [Refusal(REASON, exceeded, exceeded)] if exceeded else []
-    return Verdict(tuple(refusals))
+    refusals = [Status(REASON_DRIVER.format(driver=driver), found, found) for driver, found in without.items()]
+    refusals += [Status(REASON, exceeded, exceeded)] if exceeded else []
+    return FilterResult(tuple(refusals))
 
 
-def _required_drivers(ask: Ask, wanted: dict[str, str]) -> list[str]:
+def _required_drivers(ask: CycleState, wanted: dict[str, str]) -> list[str]:
     if not ask.gates.enabled("VolumeLimitScaling"):
         return []
     drivers = ask.cluster.storage.drivers
@@ -48,7 +48,7 @@ def _required_drivers(ask: Ask, wanted: dict[str, str]) -> list[str]:
     ]
 
 
-def _exceeds(ask: Ask, number: int, wanted: dict[str, str], limit: dict[str, Optional[int]]) -> bool:
+def _exceeds(ask: CycleState, number: int, wanted: dict[str, str], limit: dict[str, Optional[int]]) -> bool:
     """Volumes of pods on the node count once, and attachments that none of them explains count too."""
     cluster = ask.cluster
     attached: dict[str, str] = {}
@@ -65,4 +65,4 @@ def _exceeds(ask: Ask, number: int, wanted: dict[str, str], limit: dict[str, Opt
     return False
 
 
-CHECK = Check("NodeVolumeLimits", judge)
+CHECK = FilterPlugin("NodeVolumeLimits", judge)

@@ -7,21 +7,21 @@ from __future__ import annotations
 
 from ...api.objects import SpreadConstraint
 from ...api.selectors import selects
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.domain_counts import SpreadTally
-from ..cluster.node_set import Bits
-from ..framework import PASS, Check, Refusal, Verdict
+from ..cluster.node_set import NodeSet
+from ..framework import SUCCESS, FilterPlugin, FilterResult, Status
 from .support.spreading import constraints_of, counted_nodes
 
 REASON = "node(s) didn't match pod topology spread constraints"
 REASON_LABEL = "node(s) didn't match pod topology spread constraints (missing required label)"
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """Constraints are tried in their order; the first that a node fails gives its reason."""
     constraints = [entry for entry in constraints_of(ask) if entry.hard]
     if not constraints:
-        return PASS
+        return SUCCESS
     cluster = ask.cluster
     everywhere = cluster.everyone
     for constraint in constraints:
@@ -34,11 +34,11 @@ def judge(ask: Ask, nodes: Bits) -> Verdict:
         above = nodes & _above(ask, constraint, everywhere)
         skewed |= above
         nodes &= ~above
-    refusals = (Refusal(REASON_LABEL, unlabelled), Refusal(REASON, skewed, skewed))
-    return Verdict(tuple(refusal for refusal in refusals if refusal.nodes))
+    refusals = (Status(REASON_LABEL, unlabelled), Status(REASON, skewed, skewed))
+    return FilterResult(tuple(refusal for refusal in refusals if refusal.nodes))
 
 
-def _above(ask: Ask, constraint: SpreadConstraint, labelled: Bits) -> Bits:
+def _above(ask: CycleState, constraint: SpreadConstraint, labelled: NodeSet) -> NodeSet:
     """The nodes whose domain would have too many matching pods: matchNum + self - minimum > maxSkew (filtering.go)."""
     shape, cluster = ask.shape, ask.cluster
     counted = counted_nodes(ask, constraint, labelled)
@@ -53,7 +53,7 @@ def _above(ask: Ask, constraint: SpreadConstraint, labelled: Bits) -> Bits:
     return tally.above(constraint.max_skew + minimum - own)
 
 
-def _corrections(ask: Ask, constraint: SpreadConstraint, tally: SpreadTally) -> dict[str, int]:
+def _corrections(ask: CycleState, constraint: SpreadConstraint, tally: SpreadTally) -> dict[str, int]:
     """How far a trial's counts are below the true ones, by domain.
 
     Taking a pod away subtracts it even if it never counted: when it is terminating, or selected by an empty selector
@@ -71,8 +71,8 @@ def _corrections(ask: Ask, constraint: SpreadConstraint, tally: SpreadTally) -> 
 
 
 def _above_on_trial(
-    ask: Ask, constraint: SpreadConstraint, tally: SpreadTally, own: int, corrections: dict[str, int]
-) -> Bits:
+    ask: CycleState, constraint: SpreadConstraint, tally: SpreadTally, own: int, corrections: dict[str, int]
+) -> NodeSet:
     counts = {value: tally.counts.get(value, 0) - corrections.get(value, 0) for value in tally.present}
     minimum = min(counts.values(), default=0) if len(counts) >= constraint.min_domains else 0
     above = tally.above(constraint.max_skew + minimum - own)
@@ -84,4 +84,4 @@ def _above_on_trial(
     return above
 
 
-CHECK = Check("PodTopologySpread", judge)
+CHECK = FilterPlugin("PodTopologySpread", judge)

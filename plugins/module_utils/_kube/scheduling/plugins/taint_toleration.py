@@ -5,23 +5,23 @@
 
 from __future__ import annotations
 
-from ..ask import Ask
-from ..cluster.node_set import Bits
-from ..framework import Check, Refusal, Verdict, refuse
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
+from ..framework import FilterPlugin, FilterResult, Status, unschedulable
 
 REASON = "node(s) had untolerated taint(s)"
 REASON_WITH_TAINT = "node(s) had untolerated taint {{{key}: {value}}}"
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """Up to 1.34.1 the reason names the first taint that isn't tolerated, in the node's own order."""
     if ask.gates.has("taint failures are counted without the taint"):
-        return refuse(REASON, nodes & ask.repelled)
-    reasons: dict[str, Bits] = {}
+        return unschedulable(REASON, nodes & ask.repelled)
+    reasons: dict[str, NodeSet] = {}
     for taint, members in ask.intolerable.items():
         reason = REASON_WITH_TAINT.format(key=taint.key, value=taint.value)
         reasons[reason] = reasons.get(reason, 0) | (members & nodes)
-    return Verdict(tuple(Refusal(reason, members) for reason, members in reasons.items() if members))
+    return FilterResult(tuple(Status(reason, members) for reason, members in reasons.items() if members))
 
 
-CHECK = Check("TaintToleration", judge)
+CHECK = FilterPlugin("TaintToleration", judge)

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ..ask import Ask
-from ..cluster.node_set import Bits
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
 from ..cluster.storage import Claim
-from ..framework import OPEN, PASS, Check, Opening, Refusal, Verdict
+from ..framework import ALL_NODES, SUCCESS, FilterPlugin, FilterResult, PreFilterResult, Status
 from .support.volume_matching import Matching
 from .support.volumes import claim_not_found, claims_of, missing_claims, waits
 
@@ -21,24 +21,24 @@ LOST = 'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{
 DELETED = 'persistentvolumeclaim "{name}" is being deleted'
 
 
-def before(ask: Ask) -> Opening:
+def before(ask: CycleState) -> PreFilterResult:
     """A claim that can't be used, or that its class should have bound already, rejects the pod."""
     for name in missing_claims(ask):
         rejected = claim_not_found(ask, name)
         if rejected:
-            return Opening(rejected=rejected)
+            return PreFilterResult(rejected=rejected)
     claims = claims_of(ask)
     for claim in claims:
         if claim.lost:
-            return Opening(rejected=LOST.format(name=claim.name, volume=claim.volume))
+            return PreFilterResult(rejected=LOST.format(name=claim.name, volume=claim.volume))
         if claim.deleting:
-            return Opening(rejected=DELETED.format(name=claim.name))
+            return PreFilterResult(rejected=DELETED.format(name=claim.name))
     if any(_is_late(ask, claim) for claim in claims):
-        return Opening(rejected=UNBOUND_IMMEDIATE)
-    return OPEN
+        return PreFilterResult(rejected=UNBOUND_IMMEDIATE)
+    return ALL_NODES
 
 
-def _is_late(ask: Ask, claim: Claim) -> bool:
+def _is_late(ask: CycleState, claim: Claim) -> bool:
     """An unbound claim that doesn't wait for a pod; one that is only about to be created is given its time."""
     if claim.bound:
         return False
@@ -46,29 +46,29 @@ def _is_late(ask: Ask, claim: Claim) -> bool:
         return not claim.future
     found = ask.cluster.storage.classes.get(claim.storage_class)
     if found is None:
-        return ask.cluster.snapshot.gives("StorageClass")
+        return ask.cluster.snapshot.is_complete("StorageClass")
     return not found.waits and not claim.future
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     missing = [f"PersistentVolumeClaim {ask.shape.namespace}/{name}" for name in missing_claims(ask)]
     claims = claims_of(ask)
     if not (claims or missing):
-        return PASS
+        return SUCCESS
     missing += _undecided(ask, claims)
     outside = nodes & ~_reachable(ask, claims)
     matching = Matching(ask, [claim for claim in claims if waits(ask, claim)], nodes)
     names_volume = ask.gates.has("volume affinity failures name the volume")
     refusals = (
-        Refusal(REASON_AFFINITY if names_volume else REASON_AFFINITY_1_32, outside),
-        Refusal(REASON_BIND, matching.unbound),
-        Refusal(REASON_SPACE, matching.short),
+        Status(REASON_AFFINITY if names_volume else REASON_AFFINITY_1_32, outside),
+        Status(REASON_BIND, matching.unbound),
+        Status(REASON_SPACE, matching.short),
     )
-    verdict = Verdict(tuple(refusal for refusal in refusals if refusal.nodes))
+    verdict = FilterResult(tuple(refusal for refusal in refusals if refusal.nodes))
     return verdict._replace(unknown=nodes & ~verdict.refused, missing=tuple(missing)) if missing else verdict
 
 
-def _reachable(ask: Ask, claims: list[Claim]) -> Bits:
+def _reachable(ask: CycleState, claims: list[Claim]) -> NodeSet:
     """The nodes that every bound volume's affinity allows; a term's matchFields count as met (CheckNodeAffinity).
 
     A claim that is only about to be created will be bound to the volume that it names.
@@ -81,7 +81,7 @@ def _reachable(ask: Ask, claims: list[Claim]) -> Bits:
     return nodes
 
 
-def _undecided(ask: Ask, claims: list[Claim]) -> list[str]:
+def _undecided(ask: CycleState, claims: list[Claim]) -> list[str]:
     """What would have to be known of the claims to say where they can go."""
     storage = ask.cluster.storage
     missing = []
@@ -99,4 +99,4 @@ def _undecided(ask: Ask, claims: list[Claim]) -> list[str]:
     return missing
 
 
-CHECK = Check("VolumeBinding", judge, before)
+CHECK = FilterPlugin("VolumeBinding", judge, before)

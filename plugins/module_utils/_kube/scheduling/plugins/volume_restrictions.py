@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ..ask import Ask
-from ..cluster.node_set import Bits, numbers_of
-from ..framework import OPEN, PASS, Check, Opening, Refusal, Verdict
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet, numbers_of
+from ..framework import ALL_NODES, SUCCESS, FilterPlugin, FilterResult, PreFilterResult, Status
 from .support.volumes import claim_not_found
 
 REASON_DISK = "node(s) had no available disk"
@@ -16,16 +16,16 @@ REASON_ONE_POD = (
 )
 
 
-def before(ask: Ask) -> Opening:
+def before(ask: CycleState) -> PreFilterResult:
     """A claim that is known not to exist rejects the pod."""
     for volume in ask.shape.volumes:
         rejected = claim_not_found(ask, volume.claim) if volume.claim else ""
         if rejected:
-            return Opening(rejected=rejected)
-    return OPEN
+            return PreFilterResult(rejected=rejected)
+    return ALL_NODES
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """A disk that is mounted on the node, then a claim for one pod alone that is in use anywhere."""
     disks = [volume.disk for volume in ask.shape.volumes if volume.disk is not None]
     mounted = 0
@@ -37,12 +37,12 @@ def judge(ask: Ask, nodes: Bits) -> Verdict:
                 break
     taken = nodes & ~mounted if _is_taken(ask) else 0
     if not (mounted or taken):
-        return PASS
-    refusals = (Refusal(REASON_DISK, mounted, mounted), Refusal(REASON_ONE_POD, taken, taken))
-    return Verdict(tuple(refusal for refusal in refusals if refusal.nodes))
+        return SUCCESS
+    refusals = (Status(REASON_DISK, mounted, mounted), Status(REASON_ONE_POD, taken, taken))
+    return FilterResult(tuple(refusal for refusal in refusals if refusal.nodes))
 
 
-def _is_taken(ask: Ask) -> bool:
+def _is_taken(ask: CycleState) -> bool:
     """Whether another pod uses such a claim.
 
     Preemption subtracts every victim that names a claim so, in whatever namespace (volume_restrictions.go RemovePod).
@@ -57,9 +57,9 @@ def _is_taken(ask: Ask) -> bool:
     return used > len(gone)
 
 
-def _is_for_one(ask: Ask, name: str) -> bool:
+def _is_for_one(ask: CycleState, name: str) -> bool:
     claim = ask.cluster.claims.get((ask.shape.namespace, name))
     return claim is not None and "ReadWriteOncePod" in claim.access_modes
 
 
-CHECK = Check("VolumeRestrictions", judge, before)
+CHECK = FilterPlugin("VolumeRestrictions", judge, before)

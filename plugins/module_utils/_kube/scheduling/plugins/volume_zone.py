@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ..ask import Ask
-from ..cluster.node_set import Bits
-from ..framework import OPEN, PASS, Check, Opening, Verdict, refuse
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet
+from ..framework import ALL_NODES, SUCCESS, FilterPlugin, FilterResult, PreFilterResult, unschedulable
 from .support.volumes import claim_not_found, claims_of
 
 REASON = "node(s) had no available volume zone"
@@ -21,33 +21,33 @@ GA_LABELS = {
 LABELS = (*GA_LABELS, *GA_LABELS.values())
 
 
-def before(ask: Ask) -> Opening:
+def before(ask: CycleState) -> PreFilterResult:
     """What leads neither to a volume nor to a class that waits rejects, unless it just wasn't given (getPVbyPod)."""
     storage = ask.cluster.storage
-    gives = storage.snapshot.gives
+    gives = storage.snapshot.is_complete
     for volume in ask.shape.volumes:
         if not volume.claim:
             continue
         claim = ask.cluster.claims.get((ask.shape.namespace, volume.claim))
         if claim is None:
-            return Opening(rejected=claim_not_found(ask, volume.claim))
+            return PreFilterResult(rejected=claim_not_found(ask, volume.claim))
         if claim.future:
             continue
         if claim.volume:
             if claim.volume not in storage.volumes and gives("PersistentVolume"):
-                return Opening(rejected=f'persistentvolume "{claim.volume}" not found')
+                return PreFilterResult(rejected=f'persistentvolume "{claim.volume}" not found')
             continue
         if not claim.storage_class:
-            return Opening(rejected=NO_NAME_AND_CLASS)
+            return PreFilterResult(rejected=NO_NAME_AND_CLASS)
         found = storage.classes.get(claim.storage_class)
         if found is None and gives("StorageClass"):
-            return Opening(rejected=f'storageclass.storage.k8s.io "{claim.storage_class}" not found')
+            return PreFilterResult(rejected=f'storageclass.storage.k8s.io "{claim.storage_class}" not found')
         if found is not None and not found.waits:
-            return Opening(rejected=NO_VOLUME_NAME)
-    return OPEN
+            return PreFilterResult(rejected=NO_VOLUME_NAME)
+    return ALL_NODES
 
 
-def judge(ask: Ask, nodes: Bits) -> Verdict:
+def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
     """A node with none of the four labels takes any volume; values of a volume's label are separated by `__`."""
     cluster = ask.cluster
     zoned = 0
@@ -61,7 +61,7 @@ def judge(ask: Ask, nodes: Bits) -> Verdict:
             values = volume.labels.get(label) if volume else None
             if values is not None:
                 refused |= zoned & ~_suited(ask, label, _zones(values)) if _zones(values) else 0
-    return refuse(REASON, refused) if refused else PASS
+    return unschedulable(REASON, refused) if refused else SUCCESS
 
 
 def _zones(value: str) -> frozenset[str]:
@@ -70,7 +70,7 @@ def _zones(value: str) -> frozenset[str]:
     return frozenset() if "" in zones else zones
 
 
-def _suited(ask: Ask, label: str, zones: frozenset[str]) -> Bits:
+def _suited(ask: CycleState, label: str, zones: frozenset[str]) -> NodeSet:
     """The nodes whose label, or the GA label where they lack the beta one, has one of the values."""
     cluster = ask.cluster
     having = cluster.having(label)
@@ -82,4 +82,4 @@ def _suited(ask: Ask, label: str, zones: frozenset[str]) -> Bits:
     return suited
 
 
-CHECK = Check("VolumeZone", judge, before)
+CHECK = FilterPlugin("VolumeZone", judge, before)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What mutating admission adds to a pod on its way to the scheduler. Private to this collection.
+"""What mutating admission adds to a pod on its way to the scheduler.
 
 KK plugin/pkg/admission/{priority,runtimeclass,defaulttolerationseconds}; limit ranges are `../limit_ranges.py`. A
 RuntimeClass or PriorityClass is taken from the snapshot, and one that the pod names but nobody gave is told as missing.
@@ -13,13 +13,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...api.errors import InputError, Problem
-from ...api.objects import mapping, mappings, string_map, text, whole
+from ...api.objects import int_or_default, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse
-from ...api.versions import Gates
+from ...api.versions import FeatureGates
 from ...resources.defaulting import default_pod_spec
 from ...resources.limit_ranges import LimitRange, is_limit_range, limit_range
-from ...validation.field import Errors
-from ...validation.schema.check import shape_errors
+from ...validation.field import ErrorList
+from ...validation.schema.check import schema_errors
 from ..cluster.snapshot import Document, Snapshot, place_of
 
 Spec = Mapping[str, Any]
@@ -32,7 +32,7 @@ LOST_NODE_SECONDS = 300
 class Admission:
     """Defaults and admission as one step, with the objects that it reads; wrong ones raise one `InputError`."""
 
-    def __init__(self, snapshot: Snapshot, gates: Gates) -> None:
+    def __init__(self, snapshot: Snapshot, gates: FeatureGates) -> None:
         self._gates = gates
         self._snapshot = snapshot
         self._priorities = snapshot.by_name("PriorityClass")
@@ -77,7 +77,7 @@ class Admission:
             return
         found = self._priorities.get(name) if name else self._global_default()
         if found is not None:
-            spec.setdefault("priority", whole(found.get("value")))
+            spec.setdefault("priority", int_or_default(found.get("value")))
             if found.get("preemptionPolicy"):
                 spec.setdefault("preemptionPolicy", found["preemptionPolicy"])
         elif name and spec.get("priority") is None:
@@ -86,7 +86,7 @@ class Admission:
     def _global_default(self) -> Document | None:
         """The global default class with the smallest value, which is the one that counts."""
         marked = [document for document in self._priorities.values() if document.get("globalDefault") is True]
-        return min(marked, key=lambda document: whole(document.get("value")), default=None)
+        return min(marked, key=lambda document: int_or_default(document.get("value")), default=None)
 
 
 def _check_overheads(runtimes: Mapping[str, Document], problems: list[Problem]) -> None:
@@ -114,8 +114,8 @@ def _limit_ranges(snapshot: Snapshot, problems: list[Problem]) -> dict[str, list
     """The LimitRanges by namespace; those of the wrong types are problems."""
     found: dict[str, list[LimitRange]] = {}
     for document in filter(is_limit_range, snapshot.of("LimitRange")):
-        errors = Errors()
-        shape_errors(document, "LimitRange", errors)
+        errors = ErrorList()
+        schema_errors(document, "LimitRange", errors)
         namespace, name = place_of(document)
         place = f"LimitRange {namespace}/{name}"
         problems += [Problem(place, error.text, "a limit range that the API server takes") for error in errors]

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""For each filter that refuses some nodes, the change of the pod that would satisfy it. Private to this collection."""
+"""For each filter that refuses some nodes, the change of the pod that would satisfy it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any, Callable, NamedTuple
 
-from ...api.objects import NO_EXECUTE, NO_SCHEDULE, Taint, mapping, mappings, whole
+from ...api.objects import NO_EXECUTE, NO_SCHEDULE, Taint, int_or_default, mapping, mappings
 from ...resources.resource_names import EPHEMERAL_STORAGE, MEMORY
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node import amounts
-from ..cluster.node_set import Bits, numbers_of
+from ..cluster.node_set import NodeSet, numbers_of
 from ..plugins.inter_pod_affinity import REASON_AFFINITY, REASON_ANTI_AFFINITY
 from ..plugins.inter_pod_affinity import judge as judge_affinity
 from ..plugins.node_unschedulable import CORDON
@@ -27,7 +27,7 @@ def _unchanged(spec: Spec) -> Spec:
     return spec
 
 
-class Change(NamedTuple):
+class SuggestedChange(NamedTuple):
     """One change of one field; `object_name` is empty for the pod itself."""
 
     text: str
@@ -36,12 +36,12 @@ class Change(NamedTuple):
     after: Any
     apply: Callable[[Spec], Spec] = _unchanged
     object_name: str = ""
-    uncordoned: Bits = 0
+    uncordoned: NodeSet = 0
 
 
-def changes_for(ask: Ask, nodes: Bits, refusing: list[str]) -> tuple[Change, ...]:
+def changes_for(ask: CycleState, nodes: NodeSet, refusing: list[str]) -> tuple[SuggestedChange, ...]:
     """The changes that satisfy all the filters on one of the nodes; none where one is beyond the pod."""
-    found: list[Change] = []
+    found: list[SuggestedChange] = []
     for name in refusing:
         make = _MAKERS.get(name)
         changes = make(ask, nodes) if make else []
@@ -51,21 +51,23 @@ def changes_for(ask: Ask, nodes: Bits, refusing: list[str]) -> tuple[Change, ...
     return tuple(found)
 
 
-def _uncordon(ask: Ask, nodes: Bits) -> list[Change]:
+def _uncordon(ask: CycleState, nodes: NodeSet) -> list[SuggestedChange]:
     number = next(numbers_of(nodes))
     name = ask.cluster.names[number]
     if ask.tolerates(CORDON):
         return []
     text = f"uncordon {name}"
-    return [Change(text, "spec.unschedulable", True, False, object_name=f"Node {name}", uncordoned=1 << number)]
+    return [
+        SuggestedChange(text, "spec.unschedulable", True, False, object_name=f"Node {name}", uncordoned=1 << number)
+    ]
 
 
-def _tolerate(ask: Ask, nodes: Bits) -> list[Change]:
+def _tolerate(ask: CycleState, nodes: NodeSet) -> list[SuggestedChange]:
     """Tolerations for every hard taint of the first of the nodes that isn't tolerated."""
     node = ask.cluster.nodes[next(numbers_of(nodes))]
     hard = [taint for taint in node.taints if taint.effect in (NO_SCHEDULE, NO_EXECUTE) and not ask.tolerates(taint)]
     return [
-        Change(
+        SuggestedChange(
             f"tolerate {taint.key}{'=' if taint.value else ''}{taint.value}:{taint.effect}",
             "tolerations",
             None,
@@ -84,12 +86,12 @@ def _toleration(taint: Taint) -> dict[str, str]:
     return {"key": taint.key, **kind, "effect": taint.effect}
 
 
-def _widen_nodes(ask: Ask, nodes: Bits) -> list[Change]:
+def _widen_nodes(ask: CycleState, nodes: NodeSet) -> list[SuggestedChange]:
     """Without the nodeSelector pairs that the first node lacks, and the required affinity that it doesn't meet."""
     number = next(numbers_of(nodes))
     labels = ask.cluster.nodes[number].labels
     changes = [
-        Change(
+        SuggestedChange(
             f"drop the nodeSelector {key}={value}",
             f"nodeSelector[{key}]",
             value,
@@ -108,7 +110,7 @@ def _widen_nodes(ask: Ask, nodes: Bits) -> list[Change]:
     return changes
 
 
-def _without_required(side: str, text: str, spec: Spec) -> Change:
+def _without_required(side: str, text: str, spec: Spec) -> SuggestedChange:
     before = mapping(mapping(spec.get("affinity")).get(side)).get(REQUIRED)
 
     def apply(spec: Spec) -> Spec:
@@ -116,10 +118,10 @@ def _without_required(side: str, text: str, spec: Spec) -> Change:
         kept = {name: value for name, value in mapping(affinity.get(side)).items() if name != REQUIRED}
         return {**spec, "affinity": {**affinity, side: kept}}
 
-    return Change(text, f"affinity.{side}.{REQUIRED}", before, None, apply)
+    return SuggestedChange(text, f"affinity.{side}.{REQUIRED}", before, None, apply)
 
 
-def _free_ports(ask: Ask, nodes: Bits) -> list[Change]:
+def _free_ports(ask: CycleState, nodes: NodeSet) -> list[SuggestedChange]:
     """Without the host ports that are taken on the first of the nodes."""
     bit = 1 << next(numbers_of(nodes))
     taken = {(port.protocol, port.number) for port in ask.shape.ports if ask.cluster.users_of(port) & bit}
@@ -129,7 +131,7 @@ def _free_ports(ask: Ask, nodes: Bits) -> list[Change]:
             if (port.get("protocol") or "TCP", port.get("hostPort")) in taken:
                 field = f"containers[{index}].ports[{position}].hostPort"
                 text = f"drop the host port {port['hostPort']}"
-                changes.append(Change(text, field, port["hostPort"], None, _without_port(index, position)))
+                changes.append(SuggestedChange(text, field, port["hostPort"], None, _without_port(index, position)))
     return changes
 
 
@@ -144,9 +146,9 @@ def _without_port(index: int, position: int) -> Callable[[Spec], Spec]:
     return apply
 
 
-def _shrink(ask: Ask, nodes: Bits) -> list[Change]:
+def _shrink(ask: CycleState, nodes: NodeSet) -> list[SuggestedChange]:
     """Requests lowered to what is left on the node where the least has to be given up."""
-    best: list[Change] = []
+    best: list[SuggestedChange] = []
     least = 1.0
     for number in numbers_of(nodes):
         if ask.cluster.slots.amounts[number] < 1:
@@ -164,7 +166,7 @@ def _shrink(ask: Ask, nodes: Bits) -> list[Change]:
     return best
 
 
-def _lowered(ask: Ask, resource: str, left: int) -> Change | None:
+def _lowered(ask: CycleState, resource: str, left: int) -> SuggestedChange | None:
     """The request of the container that asks the most, lowered so far that the pod asks for what is left."""
     asked = [
         (_units(resource, mapping(mapping(container.get("resources")).get("requests")).get(resource)), index)
@@ -187,18 +189,19 @@ def _lowered(ask: Ask, resource: str, left: int) -> Change | None:
 
     short = amount_text(resource, ask.shape.requests[resource] - left)
     text = f"request {after} instead of {before} {resource} ({short} short)"
-    return Change(text, f"containers[{index}].resources.requests[{resource}]", before, after, apply)
+    return SuggestedChange(text, f"containers[{index}].resources.requests[{resource}]", before, after, apply)
 
 
 def _units(resource: str, value: object) -> int:
     return amounts({resource: value}).get(resource, 0) if value is not None else 0
 
 
-def _soften_spread(ask: Ask, _nodes: Bits) -> list[Change]:
+def _soften_spread(ask: CycleState, _nodes: NodeSet) -> list[SuggestedChange]:
     """Every hard constraint as a preference."""
     return [
-        Change(
-            f"only prefer to spread over {constraint.get('topologyKey')} (maxSkew {whole(constraint.get('maxSkew'))})",
+        SuggestedChange(
+            f"only prefer to spread over {constraint.get('topologyKey')} "
+            f"(maxSkew {int_or_default(constraint.get('maxSkew'))})",
             f"topologySpreadConstraints[{index}].whenUnsatisfiable",
             "DoNotSchedule",
             "ScheduleAnyway",
@@ -219,7 +222,7 @@ def _softened(index: int) -> Callable[[Spec], Spec]:
     return apply
 
 
-def _soften_affinity(ask: Ask, nodes: Bits) -> list[Change]:
+def _soften_affinity(ask: CycleState, nodes: NodeSet) -> list[SuggestedChange]:
     """Required terms as preferences, on the side that refuses; what placed pods require is beyond this pod."""
     changes = []
     for side, name in (("podAffinity", "pod affinity"), ("podAntiAffinity", "pod anti-affinity")):
@@ -229,12 +232,12 @@ def _soften_affinity(ask: Ask, nodes: Bits) -> list[Change]:
     return changes
 
 
-def _holds(ask: Ask, side: str, nodes: Bits) -> bool:
+def _holds(ask: CycleState, side: str, nodes: NodeSet) -> bool:
     reason = REASON_AFFINITY if side == "podAffinity" else REASON_ANTI_AFFINITY
     return not any(refusal.reason == reason for refusal in judge_affinity(ask, nodes).refusals)
 
 
-def _preferred(side: str, text: str, terms: Any) -> Change:
+def _preferred(side: str, text: str, terms: Any) -> SuggestedChange:
     wished = [{"weight": 100, "podAffinityTerm": term} for term in terms]
 
     def apply(spec: Spec) -> Spec:
@@ -243,10 +246,10 @@ def _preferred(side: str, text: str, terms: Any) -> Change:
         kept[PREFERRED] = [*mappings(kept.get(PREFERRED)), *wished]
         return {**spec, "affinity": {**affinity, side: kept}}
 
-    return Change(text, f"affinity.{side}.{PREFERRED}", None, wished, apply)
+    return SuggestedChange(text, f"affinity.{side}.{PREFERRED}", None, wished, apply)
 
 
-_MAKERS: dict[str, Callable[[Ask, Bits], list[Change]]] = {
+_MAKERS: dict[str, Callable[[CycleState, NodeSet], list[SuggestedChange]]] = {
     "InterPodAffinity": _soften_affinity,
     "NodeAffinity": _widen_nodes,
     "NodePorts": _free_ports,

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Why exactly a node is refused: how much is missing, which taint, which expression. Private to this collection."""
+"""Why exactly a node is refused: how much is missing, which taint, which expression."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from typing import Any, Callable
 from ...api.objects import HOSTNAME, NO_EXECUTE, NO_SCHEDULE, NodeTerm
 from ...api.quantity import BINARY_SI, DECIMAL_SI, Quantity
 from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_set import numbers_of
-from ..filtering import Answer
+from ..filtering import FitResult
 from ..plugins.node_resources_fit import TOO_MANY_PODS
 
 
-def details_by_node(ask: Ask, answer: Answer) -> dict[str, dict[str, Any]]:
+def details_by_node(ask: CycleState, answer: FitResult) -> dict[str, dict[str, Any]]:
     """For every refused node the filter that refuses it and what it lacks, in words of our own."""
     found: dict[str, dict[str, Any]] = {}
     names = ask.cluster.names
@@ -37,7 +37,7 @@ def amount_text(resource: str, amount: int) -> str:
     return Quantity(amount, 0, BINARY_SI if resource in (MEMORY, EPHEMERAL_STORAGE) else DECIMAL_SI).canonical()
 
 
-def _fit(ask: Ask, number: int) -> Iterator[str]:
+def _fit(ask: CycleState, number: int) -> Iterator[str]:
     if ask.cluster.slots.amounts[number] < 1:
         yield f"{TOO_MANY_PODS}: {len(list(ask.cluster.pods_on(number)))} are there"
     for resource, amount in ask.shape.requests.items():
@@ -48,13 +48,13 @@ def _fit(ask: Ask, number: int) -> Iterator[str]:
             yield f"{resource}: {short} short ({free} of {whole} free)"
 
 
-def _taints(ask: Ask, number: int) -> Iterator[str]:
+def _taints(ask: CycleState, number: int) -> Iterator[str]:
     for taint in ask.cluster.nodes[number].taints:
         if taint.effect in (NO_SCHEDULE, NO_EXECUTE) and not ask.tolerates(taint):
             yield f"taint {taint.key}{'=' if taint.value else ''}{taint.value}:{taint.effect}"
 
 
-def _affinity(ask: Ask, number: int) -> Iterator[str]:
+def _affinity(ask: CycleState, number: int) -> Iterator[str]:
     labels = ask.cluster.nodes[number].labels
     for key, value in ask.shape.node_selector.items():
         if labels.get(key) != value:
@@ -65,7 +65,7 @@ def _affinity(ask: Ask, number: int) -> Iterator[str]:
             yield f"nodeSelectorTerms[{index}]: {_unmet(ask, term, number)}"
 
 
-def _unmet(ask: Ask, term: NodeTerm, number: int) -> str:
+def _unmet(ask: CycleState, term: NodeTerm, number: int) -> str:
     if not term.valid or not (term.expressions or term.fields):
         return "matches no node"
     labels = ask.cluster.nodes[number].labels
@@ -83,13 +83,13 @@ def _label(value: object) -> str:
     return "none" if value is None else f'"{value}"'
 
 
-def _ports(ask: Ask, number: int) -> Iterator[str]:
+def _ports(ask: CycleState, number: int) -> Iterator[str]:
     for port in ask.shape.ports:
         if ask.cluster.users_of(port) >> number & 1:
             yield f"host port {port.address}{':' if port.address else ''}{port.number}/{port.protocol}"
 
 
-def _spread(ask: Ask, number: int) -> Iterator[str]:
+def _spread(ask: CycleState, number: int) -> Iterator[str]:
     labels = ask.cluster.nodes[number].labels
     for constraint in ask.shape.spread:
         if constraint.hard:
@@ -97,7 +97,7 @@ def _spread(ask: Ask, number: int) -> Iterator[str]:
             yield f"maxSkew {constraint.max_skew} over {constraint.topology_key} (the node has {_label(value)})"
 
 
-def _relations(ask: Ask, number: int) -> Iterator[str]:
+def _relations(ask: CycleState, number: int) -> Iterator[str]:
     bit = 1 << number
     for term in ask.shape.affinity:
         if not ask.cluster.tally(ask.shape.affinity, term.topology_key).occupied & bit:
@@ -114,7 +114,7 @@ def _domain(key: str) -> str:
     return "host" if key == HOSTNAME else key
 
 
-_TELLERS: dict[str, Callable[[Ask, int], Iterator[str]]] = {
+_TELLERS: dict[str, Callable[[CycleState, int], Iterator[str]]] = {
     "InterPodAffinity": _relations,
     "NodeAffinity": _affinity,
     "NodePorts": _ports,

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Answers in the scheduler's own words: the FailedScheduling sentence. Private to this collection.
+"""Answers in the scheduler's own words: the FailedScheduling sentence.
 
 KK scheduler/framework/types.go `FitError`, scheduler/schedule_one.go, framework/runtime RunPostFilterPlugins.
 """
@@ -10,10 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_set import count_of, numbers_of
-from ..filtering import Answer
-from .preemption import Budget, Preemption, preempt
+from ..filtering import FitResult
+from .preemption import DisruptionBudget, Preemption, preempt
 
 NO_NODES = "no nodes available to schedule pods"
 WAITING = "waiting for scheduling gates: [{gates}]"
@@ -27,7 +27,7 @@ def waiting_sentence(gates: Sequence[str]) -> str:
     return WAITING.format(gates=" ".join(gates)) if gates else ""
 
 
-def reasons_by_node(ask: Ask, answer: Answer) -> dict[str, list[str]]:
+def reasons_by_node(ask: CycleState, answer: FitResult) -> dict[str, list[str]]:
     """The reasons of every refused node, in the order in which its check gives them."""
     names = ask.cluster.names
     found: dict[str, list[str]] = {}
@@ -42,7 +42,7 @@ def reasons_by_node(ask: Ask, answer: Answer) -> dict[str, list[str]]:
     return found
 
 
-def sentences(ask: Ask, answer: Answer, budgets: Sequence[Budget]) -> list[str]:
+def scheduling_failure_messages(ask: CycleState, answer: FitResult, budgets: Sequence[DisruptionBudget]) -> list[str]:
     """The whole FailedScheduling sentence; several where preemption may take any of several equally good nodes."""
     if answer.feasible:
         return [""]
@@ -58,7 +58,7 @@ def sentences(ask: Ask, answer: Answer, budgets: Sequence[Budget]) -> list[str]:
     return [f"{told} {after}{end}" if after else told for after in _post_filter(ask, answer, budgets)]
 
 
-def _post_filter(ask: Ask, answer: Answer, budgets: Sequence[Budget]) -> list[str]:
+def _post_filter(ask: CycleState, answer: FitResult, budgets: Sequence[DisruptionBudget]) -> list[str]:
     """What the PostFilter plugins add: DynamicResources first where it is on, then preemption."""
     gates = ask.gates
     dynamic = gates.enabled("DynamicResourceAllocation") and "DynamicResources" not in ask.profile.no_post_filter
@@ -73,7 +73,7 @@ def _post_filter(ask: Ask, answer: Answer, budgets: Sequence[Budget]) -> list[st
     return [", ".join(reasons)]
 
 
-def _preemption_sentences(ask: Ask, preemption: Preemption) -> list[str]:
+def _preemption_sentences(ask: CycleState, preemption: Preemption) -> list[str]:
     """The preemption part; one sentence for each of several equally good nodes, of which the scheduler takes any."""
     if preemption.verdict:
         return [f"preemption: {preemption.verdict}"]
@@ -89,7 +89,7 @@ def _headline(nodes: int) -> str:
     return f"0/{nodes} nodes are available:"
 
 
-def _histogram(ask: Ask, answer: Answer) -> Mapping[str, int]:
+def _histogram(ask: CycleState, answer: FitResult) -> Mapping[str, int]:
     """How many nodes have each reason."""
     if answer.rejected:
         return {answer.rejected: len(ask.cluster.nodes)}

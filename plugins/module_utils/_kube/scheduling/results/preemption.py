@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether removing less important pods would make room. Private to this collection.
+"""Whether removing less important pods would make room.
 
 KK scheduler/framework/preemption/preemption.go and plugins/defaultpreemption: each node on which a removal could help
 is tried with all its less important pods gone; as many as possible are then put back, budgets and importance first.
@@ -12,14 +12,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from ...api.objects import mapping, text, whole
+from ...api.objects import int_or_default, mapping, text
 from ...api.selectors import Selector, selects
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_set import numbers_of
 from ..cluster.pod import Pod
 from ..cluster.snapshot import Document, place_of
 from ..cluster.terms import pod_selector
-from ..filtering import Answer, refusals_on
+from ..filtering import FitResult, refusals_on
 
 NEVER = "not eligible due to preemptionPolicy=Never."
 NO_VICTIMS = "No preemption victims found for incoming pod"
@@ -28,7 +28,7 @@ _CANDIDATES_AT_LEAST, _CANDIDATES_PERCENT = 100, 10
 _NOT_STARTED = "~"
 
 
-class Budget(NamedTuple):
+class DisruptionBudget(NamedTuple):
     """A PodDisruptionBudget with the number of pods that it still lets go."""
 
     namespace: str
@@ -59,18 +59,18 @@ class Preemption(NamedTuple):
     verdict: str = ""
 
 
-def budget_of(document: Document) -> Budget:
+def budget_of(document: Document) -> DisruptionBudget:
     """The view of a PodDisruptionBudget."""
     spec, status = mapping(document.get("spec")), mapping(document.get("status"))
-    return Budget(
+    return DisruptionBudget(
         place_of(document)[0],
         pod_selector(spec.get("selector")),
-        whole(status.get("disruptionsAllowed")),
+        int_or_default(status.get("disruptionsAllowed")),
         frozenset(text(name) for name in mapping(status.get("disruptedPods"))),
     )
 
 
-def preempt(ask: Ask, answer: Answer, budgets: Sequence[Budget]) -> Preemption:
+def preempt(ask: CycleState, answer: FitResult, budgets: Sequence[DisruptionBudget]) -> Preemption:
     """Tries every node on which removing pods could help; the best candidates, equally good ones included, are told."""
     if ask.shape.never_preempts:
         return Preemption(verdict=NEVER)
@@ -95,7 +95,7 @@ def preempt(ask: Ask, answer: Answer, budgets: Sequence[Budget]) -> Preemption:
     return Preemption(reasons=reasons)
 
 
-def _try(ask: Ask, number: int, budgets: Sequence[Budget]) -> Candidate | list[str]:
+def _try(ask: CycleState, number: int, budgets: Sequence[DisruptionBudget]) -> Candidate | list[str]:
     """The node as a candidate, or the reasons that remain on it."""
     cluster, priority = ask.cluster, ask.shape.priority
     victims = [pod for pod in cluster.pods_on(number) if pod.shape.priority < priority]
@@ -115,7 +115,7 @@ def _try(ask: Ask, number: int, budgets: Sequence[Budget]) -> Candidate | list[s
     return Candidate(number, tuple(sorted(gone, key=_importance)), violations)
 
 
-def _spared(ask: Ask, pod: Pod, number: int) -> bool:
+def _spared(ask: CycleState, pod: Pod, number: int) -> bool:
     """Puts the pod back and leaves it there if the incoming one still fits."""
     ask.cluster.put_back(pod, number)
     if not refusals_on(ask, number):
@@ -128,7 +128,9 @@ def _importance(pod: Pod) -> tuple[int, str]:
     return -pod.shape.priority, pod.start or _NOT_STARTED
 
 
-def _by_budget(pods: Iterable[Pod], budgets: Sequence[Budget], ask: Ask) -> tuple[list[Pod], list[Pod]]:
+def _by_budget(
+    pods: Iterable[Pod], budgets: Sequence[DisruptionBudget], ask: CycleState
+) -> tuple[list[Pod], list[Pod]]:
     """The pods whose loss would break a budget, and the others; up to 1.36 a pod is charged to all its budgets."""
     allowed = [budget.allowed for budget in budgets]
     stops = ask.gates.has("budgets are charged until one is exhausted")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pods that a workload's controller creates, as they reach the scheduler. Private to this collection.
+"""The pods that a workload's controller creates, as they reach the scheduler.
 
 KK pkg/controller/{replicaset,statefulset,daemon,job}; names that a controller draws at random are told by their number.
 """
@@ -11,14 +11,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
-from ...api.objects import NO_EXECUTE, NO_SCHEDULE, items, mapping, mappings, string_map, text, whole
+from ...api.objects import NO_EXECUTE, NO_SCHEDULE, int_or_default, items, mapping, mappings, string_map, text
 from ...api.selectors import EVERYTHING, Selector, pairs
-from ...api.versions import Gates
+from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.cache import Cluster
 from ..cluster.node_set import numbers_of
-from ..cluster.pod import Pod, Shape
+from ..cluster.pod import Pod, PodInfo
 from ..cluster.storage import Claim, claim_of
 from ..cluster.terms import pod_selector
 from ..configuration import Profile
@@ -56,10 +56,10 @@ class Replica(NamedTuple):
     home: Optional[int] = None
 
 
-class Workload:
+class ReplicaSource:
     """A workload or a pod whose replicas are asked about."""
 
-    def __init__(self, ref: PodTemplateRef, admission: Admission, gates: Gates) -> None:
+    def __init__(self, ref: PodTemplateRef, admission: Admission, gates: FeatureGates) -> None:
         self.ref = ref
         self._admission = admission
         self._gates = gates
@@ -94,7 +94,7 @@ class Workload:
     def _ordinals(self) -> Iterator[Replica]:
         """`NAME-ORDINAL` with its labels, and a claim for every volumeClaimTemplate (pkg/controller/statefulset)."""
         spec = mapping(self.ref.owner.get("spec"))
-        first = whole(mapping(spec.get("ordinals")).get("start"))
+        first = int_or_default(mapping(spec.get("ordinals")).get("start"))
         templates = list(mappings(spec.get("volumeClaimTemplates")))
         labels = {**string_map(self.ref.metadata.get("labels")), **self._added_labels()}
         admitted, missing = self._admitted(self.ref.spec)
@@ -134,7 +134,7 @@ class Workload:
         template["tolerations"] = [*mappings(template.get("tolerations")), *added]
         admitted, missing = self._admitted(template)
         wanted = self._shape({**string_map(self.ref.metadata.get("labels")), **self._added_labels()}, admitted)
-        ask = Ask(wanted, cluster, Profile())
+        ask = CycleState(wanted, cluster, Profile())
         nodes = ask.selected & ~ask.repelled
         if wanted.node_name:
             nodes &= 1 << cluster.number[wanted.node_name] if wanted.node_name in cluster.number else 0
@@ -146,9 +146,9 @@ class Workload:
     def _admitted(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
         return self._admission.admit(spec, self.ref.namespace)
 
-    def _shape(self, labels: Mapping[str, str], spec: Mapping[str, Any]) -> Shape:
+    def _shape(self, labels: Mapping[str, str], spec: Mapping[str, Any]) -> PodInfo:
         status = self.ref.owner.get("status") if self.ref.is_pod else None
-        return Shape(self.ref.namespace, labels, spec, self._gates, status, self._owner())
+        return PodInfo(self.ref.namespace, labels, spec, self._gates, status, self._owner())
 
     def _added_labels(self) -> dict[str, str]:
         """The labels by which a controller tells its revisions apart; the value stands for one that isn't known yet."""

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pods of an input against one cluster: what each is told. Private to this collection."""
+"""The pods of an input against one cluster: what each is told."""
 
 from __future__ import annotations
 
@@ -9,22 +9,22 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any, NamedTuple, Optional
 
-from ...api.versions import Gates
+from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.cache import Cluster
 from ..cluster.loader import cluster_of
 from ..cluster.node_set import count_of, names_of
-from ..cluster.pod import Shape
+from ..cluster.pod import PodInfo
 from ..cluster.snapshot import Document, Snapshot
 from ..cluster.storage import claim_of
 from ..configuration import Profile
-from ..filtering import CHECKS, Answer, judge
+from ..filtering import CHECKS, FitResult, find_feasible_nodes
 from .admission import Admission
 from .details import details_by_node
-from .explain import reasons_by_node, sentences, waiting_sentence
-from .preemption import Budget, budget_of
-from .replicas import Replica, Workload
+from .explain import reasons_by_node, scheduling_failure_messages, waiting_sentence
+from .preemption import DisruptionBudget, budget_of
+from .replicas import Replica, ReplicaSource
 
 NO_PROFILE = "no scheduler answers to the name {name}"
 DEFAULT = Profile()
@@ -39,13 +39,13 @@ KUBELET = Profile(
 YES, NO, UNKNOWN, WAITING = "yes", "no", "unknown", "waiting"
 
 
-class Judged(NamedTuple):
+class SchedulingResult(NamedTuple):
     """One pod with its question and what the checks say of it."""
 
     ref: PodTemplateRef
     replica: Replica
-    ask: Ask
-    answer: Answer
+    ask: CycleState
+    answer: FitResult
 
     @property
     def schedulable(self) -> str:
@@ -55,7 +55,7 @@ class Judged(NamedTuple):
         return UNKNOWN if self.answer.unknown else NO
 
 
-class Judging:
+class Scheduler:
     """One cluster, and everything around it that the pods of an input are asked against.
 
     `manifests` are objects that are applied together with the pods: they exist by then, and their claims are new.
@@ -65,7 +65,7 @@ class Judging:
         self,
         snapshot: Snapshot,
         manifests: Iterable[Document],
-        gates: Gates,
+        gates: FeatureGates,
         profiles: Optional[Mapping[str, Profile]] = None,
     ) -> None:
         self.snapshot = snapshot
@@ -80,13 +80,13 @@ class Judging:
                 snapshot.add(document)
         self.cluster: Cluster = cluster_of(snapshot, gates)
         self.cluster.expect(claims)
-        self.budgets: Sequence[Budget] = [budget_of(found) for found in snapshot.of("PodDisruptionBudget")]
+        self.budgets: Sequence[DisruptionBudget] = [budget_of(found) for found in snapshot.of("PodDisruptionBudget")]
         self._admission = Admission(snapshot, gates)
 
-    def workload(self, ref: PodTemplateRef) -> Workload:
-        return Workload(ref, self._admission, self.gates)
+    def workload(self, ref: PodTemplateRef) -> ReplicaSource:
+        return ReplicaSource(ref, self._admission, self.gates)
 
-    def each(self, ref: PodTemplateRef) -> Iterator[Judged]:
+    def each(self, ref: PodTemplateRef) -> Iterator[SchedulingResult]:
         """The pods of a workload that differ, each as if it came alone."""
         for replica in self.workload(ref).one(self.cluster):
             with self._without(replica):
@@ -99,23 +99,23 @@ class Judging:
             self.cluster.take_away_named(replica.pod.namespace, replica.pod.name)
             yield
 
-    def judged(self, ref: PodTemplateRef, replica: Replica) -> Judged:
+    def judged(self, ref: PodTemplateRef, replica: Replica) -> SchedulingResult:
         """What the checks say of the pod as the cluster is now."""
         self.cluster.expect(replica.claims)
         ask = self.ask(replica.pod.shape)
-        return Judged(ref, replica, ask, judge(ask))
+        return SchedulingResult(ref, replica, ask, find_feasible_nodes(ask))
 
-    def ask(self, shape: Shape) -> Ask:
+    def ask(self, shape: PodInfo) -> CycleState:
         """The question of a pod to the profile that its scheduler name picks, or to one that answers to no name.
 
         A pod that names its node passes every scheduler by, and only the kubelet looks at it (lifecycle/predicate.go).
         """
         if shape.node_name:
-            return Ask(shape, self.cluster, KUBELET)
+            return CycleState(shape, self.cluster, KUBELET)
         profile = self.profiles.get(shape.scheduler_name)
-        return Ask(shape, self.cluster, profile or NOBODY)
+        return CycleState(shape, self.cluster, profile or NOBODY)
 
-    def told(self, judged: Judged, details: bool = True) -> dict[str, Any]:
+    def told(self, judged: SchedulingResult, details: bool = True) -> dict[str, Any]:
         """The verdict in the contract's shape; without `details` no node is told of a pod that fits."""
         ref, replica, ask, answer = judged
         waiting = self.waiting(ask)
@@ -141,20 +141,20 @@ class Judging:
             "missing": list(dict.fromkeys([*answer.missing, *replica.missing, *_stranger(ask, stranger)])),
         }
 
-    def message(self, ask: Ask, answer: Answer) -> str:
+    def message(self, ask: CycleState, answer: FitResult) -> str:
         """The scheduler's sentence; what is unknown has none."""
         if answer.unknown:
             return "unknown without " + ", ".join(answer.missing)
-        return sentences(ask, answer, self.budgets)[0]
+        return scheduling_failure_messages(ask, answer, self.budgets)[0]
 
-    def waiting(self, ask: Ask) -> str:
+    def waiting(self, ask: CycleState) -> str:
         """Why the scheduler doesn't even try: scheduling gates, or a scheduler name that no profile answers to."""
         if ask.profile is NOBODY and self._knows_profiles:
             return NO_PROFILE.format(name=ask.shape.scheduler_name)
         return waiting_sentence(ask.shape.gates)
 
 
-def _stranger(ask: Ask, is_one: bool) -> list[str]:
+def _stranger(ask: CycleState, is_one: bool) -> list[str]:
     return [f"the profile of the scheduler {ask.shape.scheduler_name}"] if is_one else []
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The smallest changes that would make a pod fit, each proven by asking again. Private to this collection."""
+"""The smallest changes that would make a pod fit, each proven by asking again."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any, NamedTuple
 
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.cache import Cluster
-from ..cluster.node_set import Bits, count_of, names_of
-from ..cluster.pod import Shape
-from ..filtering import CHECKS, judge
-from ..framework import OPEN
-from .changes import Change, changes_for
-from .scheduler import Judged, Judging
+from ..cluster.node_set import NodeSet, count_of, names_of
+from ..cluster.pod import PodInfo
+from ..filtering import CHECKS, find_feasible_nodes
+from ..framework import ALL_NODES
+from .changes import SuggestedChange, changes_for
+from .scheduler import Scheduler, SchedulingResult
 
 MOST_GROUPS = 64
 MOST_TOLD = 5
@@ -25,11 +25,11 @@ MOST_TOLD = 5
 class Suggestion(NamedTuple):
     """Changes that together make the pod fit on some nodes."""
 
-    changes: tuple[Change, ...]
-    nodes: Bits
+    changes: tuple[SuggestedChange, ...]
+    nodes: NodeSet
 
 
-def suggestions_for(judging: Judging, judged: Judged) -> list[dict[str, Any]]:
+def suggestions_for(judging: Scheduler, judged: SchedulingResult) -> list[dict[str, Any]]:
     """At most five ways, those with the fewest changes first, then those that open the most nodes."""
     found: dict[tuple[str, ...], Suggestion] = {}
     for group, refusing in _groups(judged.ask):
@@ -44,9 +44,9 @@ def suggestions_for(judging: Judging, judged: Judged) -> list[dict[str, Any]]:
     return [_told(cluster, judged.ref.spec_path, suggestion) for _texts, suggestion in best[:MOST_TOLD]]
 
 
-def _groups(ask: Ask) -> list[tuple[Bits, list[str]]]:
+def _groups(ask: CycleState) -> list[tuple[NodeSet, list[str]]]:
     """Nodes that the same filters refuse for the same cause, each filter asked on its own; with the filters' names."""
-    cells: list[tuple[Bits, list[str]]] = [(ask.cluster.everyone, [])]
+    cells: list[tuple[NodeSet, list[str]]] = [(ask.cluster.everyone, [])]
     for name, refused in _refused(ask):
         cells = [
             (part, names)
@@ -60,11 +60,11 @@ def _groups(ask: Ask) -> list[tuple[Bits, list[str]]]:
     return cells[:MOST_GROUPS]
 
 
-def _refused(ask: Ask) -> Iterator[tuple[str, Bits]]:
+def _refused(ask: CycleState) -> Iterator[tuple[str, NodeSet]]:
     """What each filter refuses of all nodes."""
     everyone = ask.cluster.everyone
     for check in ask.profile.checks(CHECKS):
-        opening = check.before(ask) if check.before else OPEN
+        opening = check.before(ask) if check.before else ALL_NODES
         refused = everyone if opening.rejected else check.judge(ask, everyone).refused
         if opening.only is not None:
             refused |= everyone & ~opening.only
@@ -72,7 +72,7 @@ def _refused(ask: Ask) -> Iterator[tuple[str, Bits]]:
             yield check.name, refused
 
 
-def _causes(ask: Ask) -> Iterator[Bits]:
+def _causes(ask: CycleState) -> Iterator[NodeSet]:
     """What tells nodes apart that one filter refuses: their taints, the pairs of a nodeSelector, required affinity."""
     yield from islice(ask.cluster.tainted.values(), MOST_GROUPS)
     for key, value in ask.shape.node_selector.items():
@@ -81,7 +81,7 @@ def _causes(ask: Ask) -> Iterator[Bits]:
         yield ask.cluster.in_any_term(ask.shape.required_nodes)
 
 
-def _proven(judging: Judging, judged: Judged, changes: tuple[Change, ...]) -> Bits:
+def _proven(judging: Scheduler, judged: SchedulingResult, changes: tuple[SuggestedChange, ...]) -> NodeSet:
     """The nodes that are feasible once the changes are made."""
     shape, cluster = judged.ask.shape, judging.cluster
     spec: Mapping[str, Any] = shape.spec
@@ -90,8 +90,8 @@ def _proven(judging: Judging, judged: Judged, changes: tuple[Change, ...]) -> Bi
         for change in changes:
             spec = change.apply(spec)
             cluster.cordoned &= ~change.uncordoned
-        changed: Shape = shape.varied(spec=spec)
-        return judge(Ask(changed, cluster, judged.ask.profile)).feasible
+        changed: PodInfo = shape.varied(spec=spec)
+        return find_feasible_nodes(CycleState(changed, cluster, judged.ask.profile)).feasible
     finally:
         cluster.cordoned = cordoned
 

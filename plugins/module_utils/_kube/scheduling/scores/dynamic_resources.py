@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..ask import Ask
-from ..scorer import Answer, Scorer
+from ..ask import CycleState
+from ..scorer import PluginScores, ScorePlugin
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     is_on = ask.gates.enabled("DynamicResourceAllocation") and ask.gates.has("dynamic resources score")
     return 0 if is_on else None
 
 
-SCORER = Scorer("DynamicResources", 2, score)
+SCORER = ScorePlugin("DynamicResources", 2, score)

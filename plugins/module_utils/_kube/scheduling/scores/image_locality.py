@@ -7,20 +7,20 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_set import count_of, numbers_of
-from ..scorer import MOST, Answer, Scorer
+from ..scorer import MAX_NODE_SCORE, PluginScores, ScorePlugin
 
 SMALLEST = 23 << 20
 LARGEST_PER_IMAGE = 1000 << 20
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     found = ask.remembered("ImageLocality", _scores)
     return [found.get(number, 0) for number in numbers] if found else 0
 
 
-def _scores(ask: Ask) -> dict[int, int]:
+def _scores(ask: CycleState) -> dict[int, int]:
     """Image volumes count as images from 1.36 on, and from 1.37 on they raise the upper bound as well."""
     cluster, images, gates = ask.cluster, ask.shape.images, ask.gates
     counted = gates.enabled("ImageVolume") and gates.has("image volumes have an image score")
@@ -34,7 +34,7 @@ def _scores(ask: Ask) -> dict[int, int]:
     count = len(images) + (len(volumes) if gates.has("image volumes divide the image score") else 0)
     largest = LARGEST_PER_IMAGE * count
     span = largest - SMALLEST
-    return {number: MOST * (_clamped(total, largest) - SMALLEST) // span for number, total in sums.items()}
+    return {number: MAX_NODE_SCORE * (_clamped(total, largest) - SMALLEST) // span for number, total in sums.items()}
 
 
 def _clamped(total: int, largest: int) -> int:
@@ -46,4 +46,4 @@ def _normalized(image: str) -> str:
     return image if image.rfind(":") > image.rfind("/") else f"{image}:latest"
 
 
-SCORER = Scorer("ImageLocality", 1, score)
+SCORER = ScorePlugin("ImageLocality", 1, score)

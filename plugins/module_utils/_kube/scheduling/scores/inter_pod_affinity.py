@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..ask import Ask
-from ..cluster.domain_counts import Tally
-from ..scorer import MOST, Answer, Scorer, Scores
+from ..ask import CycleState
+from ..cluster.domain_counts import DomainCounts
+from ..scorer import MAX_NODE_SCORE, PluginScores, ScorePlugin, Scores
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     """Worth per domain, added up over the topology keys of each node; None where no term meets a pod."""
     worth: dict[str, dict[str, int]] = {}
     shape, cluster, profile = ask.shape, ask.cluster, ask.profile
@@ -31,7 +31,7 @@ def score(ask: Ask, numbers: Sequence[int]) -> Answer:
     return [sum(values.get(column[number] or "", 0) for column, values in columns) for number in numbers]
 
 
-def _add(worth: dict[str, dict[str, int]], key: str, tally: Tally, weight: int) -> None:
+def _add(worth: dict[str, dict[str, int]], key: str, tally: DomainCounts, weight: int) -> None:
     if weight and tally.counts:
         values = worth.setdefault(key, {})
         for value, count in tally.counts.items():
@@ -43,7 +43,7 @@ def normalize(scores: Scores) -> Scores:
     lowest, highest = min(scores), max(scores)
     if lowest == highest:
         return [0] * len(scores)
-    return [int(float(MOST) * (float(found - lowest) / float(highest - lowest))) for found in scores]
+    return [int(float(MAX_NODE_SCORE) * (float(found - lowest) / float(highest - lowest))) for found in scores]
 
 
-SCORER = Scorer("InterPodAffinity", 2, score, normalize)
+SCORER = ScorePlugin("InterPodAffinity", 2, score, normalize)

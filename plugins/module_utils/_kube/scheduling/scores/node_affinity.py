@@ -8,25 +8,25 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...api.objects import mapping
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_set import numbers_of
-from ..scorer import Answer, Scorer, share_of_highest
+from ..scorer import PluginScores, ScorePlugin, share_of_highest
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     if not _is_asked(ask):
         return None
     sums = ask.remembered("NodeAffinity", _sums)
     return [sums.get(number, 0) for number in numbers]
 
 
-def _is_asked(ask: Ask) -> bool:
+def _is_asked(ask: CycleState) -> bool:
     affinity = mapping(mapping(ask.shape.spec.get("affinity")).get("nodeAffinity"))
     preferred = affinity.get("preferredDuringSchedulingIgnoredDuringExecution")
     return bool(preferred) or bool(ask.profile.added_preferences)
 
 
-def _sums(ask: Ask) -> dict[int, int]:
+def _sums(ask: CycleState) -> dict[int, int]:
     found: dict[int, int] = {}
     for weight, term in (*ask.profile.added_preferences, *ask.shape.preferred_nodes):
         for number in numbers_of(ask.cluster.in_term(term)):
@@ -34,4 +34,4 @@ def _sums(ask: Ask) -> dict[int, int]:
     return found
 
 
-SCORER = Scorer("NodeAffinity", 2, score, share_of_highest)
+SCORER = ScorePlugin("NodeAffinity", 2, score, share_of_highest)

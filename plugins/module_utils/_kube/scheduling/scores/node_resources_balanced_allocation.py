@@ -9,18 +9,18 @@ from collections.abc import Sequence
 from math import sqrt
 
 from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
-from ..ask import Ask
-from ..scorer import MOST, Answer, Scorer, Scores
+from ..ask import CycleState
+from ..scorer import MAX_NODE_SCORE, PluginScores, ScorePlugin, Scores
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     """A pod that requests none of the resources isn't scored."""
     if not any(ask.shape.requests.get(resource) for resource, _weight in ask.profile.balanced):
         return None
     return _scores(ask, numbers)
 
 
-def _scores(ask: Ask, numbers: Sequence[int]) -> Scores:
+def _scores(ask: CycleState, numbers: Sequence[int]) -> Scores:
     """From 1.36 on the improvement that the pod brings, before that the balance with the pod."""
     columns = []
     for resource, _weight in ask.profile.balanced:
@@ -46,12 +46,15 @@ def _scores(ask: Ask, numbers: Sequence[int]) -> Scores:
 def _balance(fractions: list[float]) -> int:
     """100 where all resources are used alike, less the more they differ (balancedResourceScore)."""
     if len(fractions) == 2:
-        return int((1 - abs((fractions[0] - fractions[1]) / 2)) * MOST)
+        return int((1 - abs((fractions[0] - fractions[1]) / 2)) * MAX_NODE_SCORE)
     if len(fractions) < 2:
-        return MOST
+        return MAX_NODE_SCORE
     mean = sum(fractions) / len(fractions)
-    return int((1 - sqrt(sum((fraction - mean) * (fraction - mean) for fraction in fractions) / len(fractions))) * MOST)
+    return int(
+        (1 - sqrt(sum((fraction - mean) * (fraction - mean) for fraction in fractions) / len(fractions)))
+        * MAX_NODE_SCORE
+    )
 
 
-HALF = MOST // 2
-SCORER = Scorer("NodeResourcesBalancedAllocation", 1, score, is_local=True)
+HALF = MAX_NODE_SCORE // 2
+SCORER = ScorePlugin("NodeResourcesBalancedAllocation", 1, score, is_local=True)

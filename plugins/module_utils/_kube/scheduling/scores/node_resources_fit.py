@@ -9,22 +9,22 @@ from collections.abc import Sequence
 from math import floor
 
 from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
-from ..ask import Ask
+from ..ask import CycleState
 from ..configuration import LEAST, MOST_ALLOCATED
-from ..scorer import MOST, Answer, Scorer, Scores, broken_line
+from ..scorer import MAX_NODE_SCORE, PluginScores, ScorePlugin, Scores, broken_line
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     return _scores(ask, numbers)
 
 
-def _scores(ask: Ask, numbers: Sequence[int]) -> Scores:
+def _scores(ask: CycleState, numbers: Sequence[int]) -> Scores:
     if ask.profile.strategy.is_default:
         return _least_of_cpu_and_memory(ask, numbers)
     return [_score(ask, number) for number in numbers]
 
 
-def _least_of_cpu_and_memory(ask: Ask, numbers: Sequence[int]) -> Scores:
+def _least_of_cpu_and_memory(ask: CycleState, numbers: Sequence[int]) -> Scores:
     """LeastAllocated with the default resources; a resource of which the node has none is left out."""
     cluster, own = ask.cluster, ask.shape.assumed_alone
     cpu, memory = cluster.total(CPU).amounts, cluster.total(MEMORY).amounts
@@ -40,12 +40,12 @@ def _least_of_cpu_and_memory(ask: Ask, numbers: Sequence[int]) -> Scores:
             if offer:
                 count += 1
                 if used <= offer:
-                    total += (offer - used) * MOST // offer
+                    total += (offer - used) * MAX_NODE_SCORE // offer
         found.append(total // count if count else 0)
     return found
 
 
-def _score(ask: Ask, number: int) -> int:
+def _score(ask: CycleState, number: int) -> int:
     """Any strategy over any resources; a scalar resource counts only if the pod wants it."""
     strategy = ask.profile.strategy
     total = weights = 0
@@ -62,7 +62,7 @@ def _score(ask: Ask, number: int) -> int:
     return total // weights if strategy.kind in (LEAST, MOST_ALLOCATED) else floor(total / weights + 0.5)
 
 
-def _amounts(ask: Ask, resource: str, number: int) -> tuple[int, int, int]:
+def _amounts(ask: CycleState, resource: str, number: int) -> tuple[int, int, int]:
     """What the node offers, what its pods take, and what this pod takes."""
     cluster = ask.cluster
     offer = cluster.total(resource).amounts[number]
@@ -73,13 +73,13 @@ def _amounts(ask: Ask, resource: str, number: int) -> tuple[int, int, int]:
     return offer, used, ask.shape.assumed_alone.get(resource, 0)
 
 
-def _rate(ask: Ask, used: int, offer: int) -> int:
+def _rate(ask: CycleState, used: int, offer: int) -> int:
     kind = ask.profile.strategy.kind
     if kind == LEAST:
-        return (offer - used) * MOST // offer if used <= offer else 0
+        return (offer - used) * MAX_NODE_SCORE // offer if used <= offer else 0
     if kind == MOST_ALLOCATED:
-        return min(used, offer) * MOST // offer
-    return broken_line(ask.profile.strategy.shape, used * MOST // offer if used <= offer else MOST)
+        return min(used, offer) * MAX_NODE_SCORE // offer
+    return broken_line(ask.profile.strategy.shape, used * MAX_NODE_SCORE // offer if used <= offer else MAX_NODE_SCORE)
 
 
-SCORER = Scorer("NodeResourcesFit", 1, score, is_local=True)
+SCORER = ScorePlugin("NodeResourcesFit", 1, score, is_local=True)

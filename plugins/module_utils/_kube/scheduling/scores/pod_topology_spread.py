@@ -10,10 +10,10 @@ from math import floor, log
 from typing import Any
 
 from ...api.objects import HOSTNAME, SpreadConstraint
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_index import NODE_ITSELF
 from ..plugins.support.spreading import constraints_of, counted_nodes, needs_all_labels
-from ..scorer import MOST, Answer, Scorer, Scores
+from ..scorer import MAX_NODE_SCORE, PluginScores, ScorePlugin, Scores
 
 IGNORED = -1
 NO_DOMAIN = -1
@@ -21,7 +21,7 @@ Part = tuple[Sequence[Any], dict[Any, float]]
 """The domain of each node, and what each domain is worth."""
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     """Matching pods per domain, weighed by the number of domains; a node without one of the labels is left out."""
     constraints = [entry for entry in constraints_of(ask) if not entry.hard]
     if not constraints:
@@ -40,7 +40,7 @@ def score(ask: Ask, numbers: Sequence[int]) -> Answer:
     return [by_number.get(number, IGNORED) for number in numbers]
 
 
-def _part(ask: Ask, constraint: SpreadConstraint, labelled: int, scored: Sequence[int]) -> Part:
+def _part(ask: CycleState, constraint: SpreadConstraint, labelled: int, scored: Sequence[int]) -> Part:
     """What one constraint adds to each node: pods of the domain by the logarithm of how many domains there are.
 
     Pods of a host are all that are on the node itself.
@@ -83,8 +83,8 @@ def normalize(scores: Scores) -> Scores:
     counted = [found for found in scores if found != IGNORED]
     lowest, highest = min(counted, default=0), max(counted, default=0)
     if not highest:
-        return [0 if found == IGNORED else MOST for found in scores]
-    return [0 if found == IGNORED else MOST * (highest + lowest - found) // highest for found in scores]
+        return [0 if found == IGNORED else MAX_NODE_SCORE for found in scores]
+    return [0 if found == IGNORED else MAX_NODE_SCORE * (highest + lowest - found) // highest for found in scores]
 
 
-SCORER = Scorer("PodTopologySpread", 2, score, normalize)
+SCORER = ScorePlugin("PodTopologySpread", 2, score, normalize)

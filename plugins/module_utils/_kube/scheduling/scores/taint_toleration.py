@@ -8,18 +8,18 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...api.objects import PREFER_NO_SCHEDULE
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_set import numbers_of
-from ..scorer import Answer, Scorer, lack_of_highest
+from ..scorer import PluginScores, ScorePlugin, lack_of_highest
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     """How many such taints each node has."""
     counts = ask.remembered("PreferNoSchedule", _counts)
     return [counts.get(number, 0) for number in numbers] if counts else 0
 
 
-def _counts(ask: Ask) -> dict[int, int]:
+def _counts(ask: CycleState) -> dict[int, int]:
     found: dict[int, int] = {}
     for taints, nodes in ask.cluster.tainted.items():
         count = sum(taint.effect == PREFER_NO_SCHEDULE and not ask.tolerates(taint) for taint in taints)
@@ -28,4 +28,4 @@ def _counts(ask: Ask) -> dict[int, int]:
     return found
 
 
-SCORER = Scorer("TaintToleration", 3, score, lack_of_highest)
+SCORER = ScorePlugin("TaintToleration", 3, score, lack_of_highest)

@@ -8,14 +8,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from math import floor
 
-from ..ask import Ask
+from ..ask import CycleState
 from ..cluster.node_set import bits_of
 from ..plugins.support.volume_matching import Group, Matching
 from ..plugins.support.volumes import claims_of, waits
-from ..scorer import MOST, Answer, Scorer, broken_line
+from ..scorer import MAX_NODE_SCORE, PluginScores, ScorePlugin, broken_line
 
 
-def score(ask: Ask, numbers: Sequence[int]) -> Answer:
+def score(ask: CycleState, numbers: Sequence[int]) -> PluginScores:
     if not ask.gates.enabled("StorageCapacityScoring"):
         return None
     claims = [claim for claim in claims_of(ask) if waits(ask, claim)]
@@ -29,7 +29,7 @@ def score(ask: Ask, numbers: Sequence[int]) -> Answer:
     return [found.get(number, 0) for number in numbers]
 
 
-def _score(ask: Ask, group: Group, number: int) -> int:
+def _score(ask: CycleState, group: Group, number: int) -> int:
     """The mean over the storage classes; bindings to volumes hide what would be provisioned."""
     classes: dict[str, tuple[int, int]] = {}
     for claim, volume in group.bound:
@@ -55,7 +55,7 @@ def _score(ask: Ask, group: Group, number: int) -> int:
 
 def _used(requested: int, capacity: int) -> int:
     """The utilisation in percent; full where there is no capacity or not enough of it."""
-    return MOST if not capacity or requested > capacity else requested * MOST // capacity
+    return MAX_NODE_SCORE if not capacity or requested > capacity else requested * MAX_NODE_SCORE // capacity
 
 
-SCORER = Scorer("VolumeBinding", 1, score)
+SCORER = ScorePlugin("VolumeBinding", 1, score)

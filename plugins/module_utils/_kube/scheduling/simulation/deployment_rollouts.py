@@ -4,7 +4,7 @@
 """Rollouts of Deployments: new pods are created beside the old ones as far as the strategy allows.
 
 KK pkg/controller/deployment: with `maxSurge` pods more than wanted, and `maxUnavailable` fewer, a new pod that finds no
-node and no old one that may go yet is where it stays. Private to this collection.
+node and no old one that may go yet is where it stays.
 """
 
 from __future__ import annotations
@@ -14,19 +14,19 @@ from typing import Optional
 from ...api.workloads import PodTemplateRef
 from ..cluster.pod import Pod
 from ..results.replicas import NEW_REVISION, Replica
-from ..results.scheduler import Judging
+from ..results.scheduler import Scheduler
 from .rollout_limits import pace_of
-from .rollout_result import BEFORE, DURING, Course, old_pods
-from .sequence import Run
+from .rollout_result import BEFORE, DURING, RolloutResult, old_pods
+from .sequence import Simulation
 
 
-def roll_deployment(judging: Judging, ref: PodTemplateRef) -> Course:
+def roll_deployment(judging: Scheduler, ref: PodTemplateRef) -> RolloutResult:
     """Old pods first, those that run or as many as there would be; then as the controller goes on."""
-    run, pace, wanted = Run(judging), pace_of(ref), ref.replicas or 0
+    run, pace, wanted = Simulation(judging), pace_of(ref), ref.replicas or 0
     workload = judging.workload(ref)
     old, stuck = old_pods(judging, run, ref, workload.replicas(judging.cluster))
     if stuck is not None:
-        return Course(pace, 0, wanted, BEFORE, stuck)
+        return RolloutResult(pace, 0, wanted, BEFORE, stuck)
     new = 0
     replicas = workload.replicas(judging.cluster)
     waiting: Optional[Replica] = None
@@ -45,8 +45,8 @@ def roll_deployment(judging: Judging, ref: PodTemplateRef) -> Course:
             if waiting is None:
                 continue
             if may_go <= 0 or not old:
-                return Course(pace, new, wanted, DURING, placed)
+                return RolloutResult(pace, new, wanted, DURING, placed)
         if not old or may_go <= 0:
             break
         judging.cluster.remove(*old.pop())
-    return Course(pace, new, wanted)
+    return RolloutResult(pace, new, wanted)

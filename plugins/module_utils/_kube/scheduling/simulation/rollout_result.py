@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How a rollout went, and the old pods that one begins with. Private to this collection."""
+"""How a rollout went, and the old pods that one begins with."""
 
 from __future__ import annotations
 
@@ -14,23 +14,23 @@ from ...api.workloads import PodTemplateRef
 from ..cluster.pod import Pod
 from ..cluster.terms import pod_selector
 from ..results.replicas import OLD_REVISION, REVISION_LABELS, Replica
-from ..results.scheduler import Judging
-from .rollout_limits import Pace
-from .sequence import Placed, Run
+from ..results.scheduler import Scheduler
+from .rollout_limits import RolloutLimits
+from .sequence import Placement, Simulation
 
 BEFORE, DURING = "before", "during"
 
 
-class Course(NamedTuple):
+class RolloutResult(NamedTuple):
     """How many pods were replaced, and the one that found no node: an old one `before`, or a new one `during`."""
 
-    pace: Pace
+    pace: RolloutLimits
     updated: int
     wanted: int
     stuck: str = ""
-    at: Optional[Placed] = None
+    at: Optional[Placement] = None
 
-    def told(self, judging: Judging) -> dict[str, Any]:
+    def told(self, judging: Scheduler) -> dict[str, Any]:
         """The contract's shape."""
         judged = self.at.judged if self.at else None
         return {
@@ -48,10 +48,10 @@ class OldPods(NamedTuple):
     """The pods that a rollout replaces, with their nodes; `at` is one of them that finds none."""
 
     placed: list[tuple[Pod, int]]
-    at: Optional[Placed] = None
+    at: Optional[Placement] = None
 
 
-def old_pods(judging: Judging, run: Run, ref: PodTemplateRef, replicas: Iterable[Replica]) -> OldPods:
+def old_pods(judging: Scheduler, run: Simulation, ref: PodTemplateRef, replicas: Iterable[Replica]) -> OldPods:
     """What the selector finds in the cluster, otherwise as many pods as are wanted, put there with another revision."""
     population = judging.cluster.population
     selector = pod_selector(mapping(ref.owner.get("spec")).get("selector"))

@@ -4,7 +4,7 @@
 """Many pods in turn: each is put where the scheduler would put it before the next is asked about.
 
 KK scheduler/schedule_one.go. On a large cluster the scheduler looks for some feasible nodes only, and of equally good
-ones it takes any; here it is the first of both, so that a run can be repeated. Private to this collection.
+ones it takes any; here it is the first of both, so that a run can be repeated.
 """
 
 from __future__ import annotations
@@ -14,43 +14,43 @@ from typing import NamedTuple, Optional
 
 from ...api.objects import mapping
 from ...api.workloads import PodTemplateRef
-from ..ask import Ask
-from ..cluster.node_set import Bits, count_of, first_of, numbers_of
-from ..cluster.pod import Pod, Shape
-from ..filtering import Answer, judge
+from ..ask import CycleState
+from ..cluster.node_set import NodeSet, count_of, first_of, numbers_of
+from ..cluster.pod import Pod, PodInfo
+from ..filtering import FitResult, find_feasible_nodes
 from ..plugins.support.volume_matching import Matching
 from ..plugins.support.volumes import claims_of, waits
 from ..results.replicas import Replica
-from ..results.scheduler import Judged, Judging
+from ..results.scheduler import Scheduler, SchedulingResult
 from ..scoring import best_of, scores_by_node
 
 _ASKS_KEPT = 100
 ORDERED = "{pod} isn't created before {earlier} is ready (podManagementPolicy OrderedReady)"
 
 
-class Placed(NamedTuple):
+class Placement(NamedTuple):
     """One pod of a run: what the checks said, and the node it was put on, if any.
 
     `held_back` says why a pod is not even created.
     """
 
-    judged: Judged
+    judged: SchedulingResult
     number: Optional[int] = None
     held_back: str = ""
     scores: Mapping[str, Mapping[str, int]] = {}
 
 
-class Run:
+class Simulation:
     """Places pods one after another; equal pods are asked about through one `Ask`."""
 
-    def __init__(self, judging: Judging, scores: bool = False) -> None:
+    def __init__(self, judging: Scheduler, scores: bool = False) -> None:
         self._judging = judging
         self._scores = scores
         self._cluster = judging.cluster
-        self._asks: dict[int, tuple[Shape, Ask]] = {}
+        self._asks: dict[int, tuple[PodInfo, CycleState]] = {}
         self._start = 0
 
-    def all(self, refs: Iterable[PodTemplateRef]) -> Iterator[Placed]:
+    def all(self, refs: Iterable[PodTemplateRef]) -> Iterator[Placement]:
         """Every replica of every workload, in the order of the input; pods that run already give way first."""
         for ref in refs:
             blocked: Optional[Replica] = None
@@ -58,14 +58,14 @@ class Run:
                 if blocked is not None:
                     ask = self._ask(replica.pod.shape)
                     text = ORDERED.format(pod=replica.pod.name, earlier=blocked.pod.name)
-                    yield Placed(Judged(ref, replica, ask, Answer(0)), held_back=text)
+                    yield Placement(SchedulingResult(ref, replica, ask, FitResult(0)), held_back=text)
                     continue
                 placed = self.one(ref, replica)
                 yield placed
                 if placed.number is None and _is_ordered(ref):
                     blocked = replica
 
-    def one(self, ref: PodTemplateRef, replica: Replica) -> Placed:
+    def one(self, ref: PodTemplateRef, replica: Replica) -> Placement:
         """Asks about the pod and puts it on the best of its nodes."""
         cluster = self._cluster
         running = cluster.population.named(replica.pod.namespace, replica.pod.name)
@@ -73,28 +73,28 @@ class Run:
             cluster.remove(*running)
         cluster.expect(replica.claims)
         ask = self._ask(replica.pod.shape)
-        answer = judge(ask)
+        answer = find_feasible_nodes(ask)
         answer = answer._replace(feasible=answer.feasible & ~cluster.lost)
-        judged = Judged(ref, replica, ask, answer)
+        judged = SchedulingResult(ref, replica, ask, answer)
         if not answer.feasible or self._judging.waiting(ask):
-            return Placed(judged)
+            return Placement(judged)
         scores = scores_by_node(ask, list(numbers_of(answer.feasible))) if self._scores else {}
         number = self.choose(ask, answer.feasible)
         self.put(ask, replica.pod, number)
-        return Placed(judged, number, scores=scores)
+        return Placement(judged, number, scores=scores)
 
-    def choose(self, ask: Ask, feasible: Bits) -> int:
+    def choose(self, ask: CycleState, feasible: NodeSet) -> int:
         """The best of the nodes that the scheduler would look at."""
         numbers = self._looked_at(ask, feasible)
         return numbers[0] if len(numbers) == 1 else best_of(ask, numbers)
 
-    def put(self, ask: Ask, pod: Pod, number: int) -> None:
+    def put(self, ask: CycleState, pod: Pod, number: int) -> None:
         """Puts the pod on a node and binds its claims there."""
         if ask.shape.volumes:
             self._bind(ask, number)
         self._cluster.place(pod, number)
 
-    def _ask(self, shape: Shape) -> Ask:
+    def _ask(self, shape: PodInfo) -> CycleState:
         known = self._asks.get(id(shape))
         if known is None:
             if len(self._asks) > _ASKS_KEPT:
@@ -102,7 +102,7 @@ class Run:
             known = self._asks[id(shape)] = (shape, self._judging.ask(shape))
         return known[1]
 
-    def _looked_at(self, ask: Ask, feasible: Bits) -> list[int]:
+    def _looked_at(self, ask: CycleState, feasible: NodeSet) -> list[int]:
         """The first feasible nodes, from where the last search ended (numFeasibleNodesToFind, nextStartNodeIndex)."""
         total = len(self._cluster.nodes)
         wanted = ask.profile.nodes_looked_at(total)
@@ -114,7 +114,7 @@ class Run:
         self._start = (found[-1] + 1) % total
         return found
 
-    def _bind(self, ask: Ask, number: int) -> None:
+    def _bind(self, ask: CycleState, number: int) -> None:
         """Claims that waited for the pod get their volumes, or are provisioned for its node."""
         cluster = self._cluster
         waiting = [claim for claim in claims_of(ask) if waits(ask, claim)]

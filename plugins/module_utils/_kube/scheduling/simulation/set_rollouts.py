@@ -5,7 +5,7 @@
 
 KK pkg/controller/statefulset/stateful_set_control.go: from the last ordinal down to the partition, as many at once as
 may be unavailable. KK pkg/controller/daemon/update.go: node by node, with surge beside the old pod, otherwise in its
-room. Private to this collection.
+room.
 """
 
 from __future__ import annotations
@@ -15,24 +15,24 @@ from typing import Optional
 from ...api.workloads import PodTemplateRef
 from ..cluster.pod import Pod
 from ..results.replicas import NEW_REVISION
-from ..results.scheduler import Judging
+from ..results.scheduler import Scheduler
 from .rollout_limits import first_updated, pace_of_daemons, pace_of_ordinals
-from .rollout_result import BEFORE, DURING, Course, old_pods
-from .sequence import Run
+from .rollout_result import BEFORE, DURING, RolloutResult, old_pods
+from .sequence import Simulation
 
 
-def roll_ordinals(judging: Judging, ref: PodTemplateRef) -> Optional[Course]:
+def roll_ordinals(judging: Scheduler, ref: PodTemplateRef) -> Optional[RolloutResult]:
     """A StatefulSet's next rollout; None where its pods are replaced only as somebody deletes them."""
     pace = pace_of_ordinals(ref, judging.gates)
     if pace is None:
         return None
-    run, cluster = Run(judging), judging.cluster
+    run, cluster = Simulation(judging), judging.cluster
     replicas = list(judging.workload(ref).replicas(cluster))
     first = min(first_updated(ref), len(replicas))
     wanted = len(replicas) - first
     stuck = old_pods(judging, run, ref, replicas).at
     if stuck is not None:
-        return Course(pace, 0, wanted, BEFORE, stuck)
+        return RolloutResult(pace, 0, wanted, BEFORE, stuck)
     updated = 0
     for end in range(len(replicas), first, -pace.unavailable):
         batch = replicas[max(first, end - pace.unavailable) : end]
@@ -43,21 +43,21 @@ def roll_ordinals(judging: Judging, ref: PodTemplateRef) -> Optional[Course]:
         for replica in batch:
             placed = run.one(ref, replica)
             if placed.number is None:
-                return Course(pace, updated, wanted, DURING, placed)
+                return RolloutResult(pace, updated, wanted, DURING, placed)
             updated += 1
-    return Course(pace, updated, wanted)
+    return RolloutResult(pace, updated, wanted)
 
 
-def roll_daemons(judging: Judging, ref: PodTemplateRef) -> Optional[Course]:
+def roll_daemons(judging: Scheduler, ref: PodTemplateRef) -> Optional[RolloutResult]:
     """A DaemonSet's next rollout, or None as above."""
-    run, cluster = Run(judging), judging.cluster
+    run, cluster = Simulation(judging), judging.cluster
     replicas = list(judging.workload(ref).replicas(cluster))
     pace = pace_of_daemons(ref, len(replicas))
     if pace is None:
         return None
     old, stuck = old_pods(judging, run, ref, replicas)
     if stuck is not None:
-        return Course(pace, 0, len(replicas), BEFORE, stuck)
+        return RolloutResult(pace, 0, len(replicas), BEFORE, stuck)
     by_node: dict[int, list[Pod]] = {}
     for pod, number in old:
         by_node.setdefault(number, []).append(pod)
@@ -68,7 +68,7 @@ def roll_daemons(judging: Judging, ref: PodTemplateRef) -> Optional[Course]:
             cluster.remove(pod, home)
         placed = run.one(ref, replica._replace(pod=Pod(f"{replica.pod.name}-{NEW_REVISION}", replica.pod.shape)))
         if placed.number is None:
-            return Course(pace, updated, len(replicas), DURING, placed)
+            return RolloutResult(pace, updated, len(replicas), DURING, placed)
         for pod in leaving if pace.surge else ():
             cluster.remove(pod, home)
-    return Course(pace, len(replicas), len(replicas))
+    return RolloutResult(pace, len(replicas), len(replicas))

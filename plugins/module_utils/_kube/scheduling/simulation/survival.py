@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is left when nodes go down: where the pods that were on them could run instead. Private to this collection.
+"""What is left when nodes go down: where the pods that were on them could run instead.
 
 A node that is down keeps its object and gets the taint node.kubernetes.io/unreachable; a pod that tolerates it doesn't
 run there for that. Its pods are created anew by
@@ -18,11 +18,11 @@ from typing import Any, NamedTuple, Optional
 from ...api.errors import InputError, Problem
 from ...api.objects import mapping, mappings
 from ...api.workloads import PodTemplateRef
-from ..cluster.node_set import Bits, numbers_of
+from ..cluster.node_set import NodeSet, numbers_of
 from ..cluster.pod import Pod
 from ..results.replicas import Replica
-from ..results.scheduler import Judging
-from .sequence import Placed, Run
+from ..results.scheduler import Scheduler
+from .sequence import Placement, Simulation
 
 MOST_LOSSES = 10_000
 NO_WORKLOAD = PodTemplateRef("", "", "", "", "", "", {}, {}, None, {})
@@ -38,7 +38,7 @@ class Resident(NamedTuple):
     """The object that it comes from: kind, namespace, name."""
 
 
-def survival_of(judging: Judging, placed: Sequence[Placed], count: int, key: str) -> Iterator[dict[str, Any]]:
+def survival_of(judging: Scheduler, placed: Sequence[Placement], count: int, key: str) -> Iterator[dict[str, Any]]:
     """Every loss of `count` values of the label at once, with the pods that would find no node."""
     domains = judging.cluster.domains(key)
     if len(domains) < count or count < 1:
@@ -55,7 +55,7 @@ def survival_of(judging: Judging, placed: Sequence[Placed], count: int, key: str
         yield {"lost": list(lost), **_after(judging, residents, nodes)}
 
 
-def _residents(judging: Judging, placed: Sequence[Placed]) -> dict[int, list[Resident]]:
+def _residents(judging: Scheduler, placed: Sequence[Placement]) -> dict[int, list[Resident]]:
     """The pods of each node: those of the run with their workload, the others by the controller that owns them."""
     of_run = {id(each.judged.replica.pod): each.judged.ref for each in placed if each.number is not None}
     owners = owners_of(judging.snapshot.of("Pod"))
@@ -75,15 +75,15 @@ def _residents(judging: Judging, placed: Sequence[Placed]) -> dict[int, list[Res
     return found
 
 
-def _after(judging: Judging, residents: Mapping[int, list[Resident]], lost: Bits) -> dict[str, Any]:
+def _after(judging: Scheduler, residents: Mapping[int, list[Resident]], lost: NodeSet) -> dict[str, Any]:
     """The displaced pods, those that nobody creates anew, and those that fit nowhere."""
     cluster = judging.cluster
     gone = [(number, resident) for number in numbers_of(lost) for resident in residents.get(number, ())]
     unplaced = []
-    with cluster.rehearsal(lost):
+    with cluster.dry_run(lost):
         for number, resident in gone:
             cluster.remove(resident.pod, number)
-        run = Run(judging)
+        run = Simulation(judging)
         moved = [resident for _number, resident in gone if resident.recreated]
         for resident in moved:
             message = _message(judging, run, resident)
@@ -97,7 +97,7 @@ def _after(judging: Judging, residents: Mapping[int, list[Resident]], lost: Bits
     }
 
 
-def _message(judging: Judging, run: Run, resident: Resident) -> Optional[str]:
+def _message(judging: Scheduler, run: Simulation, resident: Resident) -> Optional[str]:
     """Why the pod finds no node, or None where it found one."""
     placed = run.one(NO_WORKLOAD, Replica(Pod(resident.pod.name, resident.pod.shape), 0))
     if placed.number is not None:

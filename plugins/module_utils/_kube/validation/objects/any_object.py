@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What holds for objects of every kind: a version that is served, metadata, a name. Private to this collection.
+"""What holds for objects of every kind: a version that is served, metadata, a name.
 
 Rules: k8s.io/apimachinery `pkg/api/validation/objectmeta.go`, apiserver `pkg/registry/rest/create.go`, and for names
 kubernetes `pkg/apis/core/validation/validation.go` (1.28 - 1.37). The kinds by which the gate itself judges pods are
@@ -16,12 +16,12 @@ from typing import Any, Callable, NamedTuple, Optional
 from ...api.names import dns_label, dns_subdomain
 from ...api.objects import mapping, text
 from ...api.workloads import group_of
-from ..context import Review
-from ..field import Errors
+from ..context import ValidationContext
+from ..field import ErrorList
 from ..metadata import check_annotations, check_labels, has_name, name_required
 from ..pod.claims import check_claim
 from ..rules import Reasons, Rules
-from ..schema.check import Shapes
+from ..schema.check import SchemaCache
 from .classes import check_priority_class, check_runtime_class
 from .disruption_budgets import check_budget
 from .limit_ranges import check_limit_range
@@ -38,7 +38,7 @@ class _Kind(NamedTuple):
     """What is known of a kind beyond its metadata."""
 
     name_reasons: Optional[Callable[[str], Reasons]] = None
-    check: Optional[Callable[[Review, Object], None]] = None
+    check: Optional[Callable[[ValidationContext, Object], None]] = None
 
 
 _KINDS: Mapping[tuple[str, str], _Kind] = {
@@ -69,9 +69,9 @@ def _known(value: Object) -> _Kind:
     return _KINDS.get((group_of(value), text(value.get("kind"))), _Kind())
 
 
-def object_errors(rules: Rules, shapes: Shapes, value: Object, serves: Serves) -> Errors:
+def object_errors(rules: Rules, shapes: SchemaCache, value: Object, serves: Serves) -> ErrorList:
     """Why kube-apiserver refuses the object whatever its kind; nothing more is looked at where a type is wrong."""
-    errors = Errors()
+    errors = ErrorList()
     kind, version, group = text(value.get("kind")), text(value.get("apiVersion")), group_of(value)
     gone = retirement(version, kind, rules.gates)
     if gone is not None and not serves(version, kind):
@@ -83,7 +83,7 @@ def object_errors(rules: Rules, shapes: Shapes, value: Object, serves: Serves) -
     if errors:
         errors.readable = False
         return errors
-    review = Review(rules, errors)
+    review = ValidationContext(rules, errors)
     if not kind.endswith("List") and group not in _QUESTIONS:
         _check_metadata(review, mapping(value.get("metadata")), known.name_reasons)
     if known.check:
@@ -91,7 +91,7 @@ def object_errors(rules: Rules, shapes: Shapes, value: Object, serves: Serves) -
     return errors.once() if rules.repeated_once else errors
 
 
-def _check_metadata(review: Review, meta: Object, name_reasons: Optional[Callable[[str], Reasons]]) -> None:
+def _check_metadata(review: ValidationContext, meta: Object, name_reasons: Optional[Callable[[str], Reasons]]) -> None:
     name = meta.get("name")
     if not has_name(meta):
         name_required(review.errors)
@@ -101,7 +101,7 @@ def _check_metadata(review: Review, meta: Object, name_reasons: Optional[Callabl
     check_annotations(review, meta.get("annotations") or {}, "metadata.annotations")
 
 
-def refuse_version(errors: Errors, version: str, kind: object, hint: object = "") -> None:
+def refuse_version(errors: ErrorList, version: str, kind: object, hint: object = "") -> None:
     """Adds in the words of kubectl that nobody serves the kind in this version."""
     told = f" ({hint})" if hint else ""
     errors.invalid("apiVersion", version, f'no matches for kind "{kind}" in version "{version}"{told}')

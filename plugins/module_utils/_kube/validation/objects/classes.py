@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""PriorityClasses and RuntimeClasses, as kube-apiserver refuses them. Private to this collection.
+"""PriorityClasses and RuntimeClasses, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/scheduling/validation/validation.go` ValidatePriorityClass and
 `pkg/apis/node/validation/validation.go` ValidateRuntimeClass (1.28 - 1.37).
@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
-from ..field import Printed, go_json, named
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named
 from ..metadata import check_labels
 from ..pod.resources import check_overhead
 from ..pod.taints import check_tolerations
@@ -24,7 +24,7 @@ _SYSTEM_VALUES = {"system-node-critical": 2_000_001_000, "system-cluster-critica
 _PREEMPTION = ("PreemptLowerPriority", "Never")
 
 
-def check_priority_class(review: Review, priority_class: Mapping[str, Any]) -> None:
+def check_priority_class(review: ValidationContext, priority_class: Mapping[str, Any]) -> None:
     """The high values and the names that begin with `system-` are Kubernetes' own."""
     errors = review.errors
     name = (priority_class.get("metadata") or {}).get("name") or ""
@@ -51,7 +51,7 @@ def _against_system(name: str, value: int, is_default: bool) -> str:
     return f"globalDefault of {name} PriorityClass must be false" if is_default else ""
 
 
-def check_runtime_class(review: Review, runtime_class: Mapping[str, Any]) -> None:
+def check_runtime_class(review: ValidationContext, runtime_class: Mapping[str, Any]) -> None:
     """What it adds to a pod is judged as in the pod."""
     handler, overhead = runtime_class.get("handler") or "", runtime_class.get("overhead") or {}
     scheduling = runtime_class.get("scheduling") or {}
@@ -64,7 +64,7 @@ def check_runtime_class(review: Review, runtime_class: Mapping[str, Any]) -> Non
     _tolerations(review, scheduling.get("tolerations") or (), "scheduling.tolerations")
 
 
-def _tolerations(review: Review, tolerations: Sequence[Any], path: str) -> None:
+def _tolerations(review: ValidationContext, tolerations: Sequence[Any], path: str) -> None:
     """Each is there once; up to 1.34 their own errors name the list twice."""
     check_tolerations(review, tolerations, path if review.rules.class_tolerations_once else f"{path}.tolerations")
     seen = set()
@@ -74,5 +74,5 @@ def _tolerations(review: Review, tolerations: Sequence[Any], path: str) -> None:
         key = tuple(texts.values())
         if key in seen:
             whole = {**texts, "TolerationSeconds": toleration.get("tolerationSeconds")}
-            review.errors.duplicate(f"{path}[{index}]", Printed(toleration, go_json(whole)))
+            review.errors.duplicate(f"{path}[{index}]", FormattedValue(toleration, go_json(whole)))
         seen.add(key)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Objects that keep pods running, as kube-apiserver refuses them. Private to this collection.
+"""Objects that keep pods running, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/apps/validation/validation.go` and ValidateReplicationController of
 `pkg/apis/core/validation/validation.go` (1.28 - 1.37).
@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from ..context import Review
-from ..field import Errors, mapping, named
+from ..context import ValidationContext
+from ..field import ErrorList, mapping, named
 from ..label_selectors import check_label_selector, selector_matches, selector_shown
 from ..metadata import check_annotations, check_labels, check_object_meta, generated_name
 from ..pod.claims import check_claim_spec
@@ -25,7 +25,7 @@ Object = Mapping[str, Any]
 MISMATCH = "`selector` does not match template `labels`"
 
 
-def check_deployment(rules: Rules, errors: Errors, deployment: Object) -> None:
+def check_deployment(rules: Rules, errors: ErrorList, deployment: Object) -> None:
     review, spec = _begin(rules, errors, deployment)
     errors.non_negative("spec.replicas", _replicas(spec))
     _selector_and_template(review, spec, "ReplicaSet")
@@ -40,22 +40,22 @@ def check_deployment(rules: Rules, errors: Errors, deployment: Object) -> None:
         errors.invalid("spec.progressDeadlineSeconds", deadline, "must be greater than minReadySeconds")
 
 
-def check_replica_set(rules: Rules, errors: Errors, replica_set: Object) -> None:
+def check_replica_set(rules: Rules, errors: ErrorList, replica_set: Object) -> None:
     review, spec = _begin(rules, errors, replica_set)
     errors.non_negative("spec.replicas", _replicas(spec))
     errors.non_negative("spec.minReadySeconds", spec.get("minReadySeconds") or 0)
     _selector_and_template(review, spec, "ReplicaSet")
 
 
-def check_replication_controller(rules: Rules, errors: Errors, controller: Object) -> None:
+def check_replication_controller(rules: Rules, errors: ErrorList, controller: Object) -> None:
     """Its selector and its own labels are the template's by default (pkg/apis/core/v1/defaults.go)."""
-    late = Errors() if rules.generated_last else errors
+    late = ErrorList() if rules.generated_last else errors
     spec = controller.get("spec") or {}
     template = spec.get("template")
     labels = ((template or {}).get("metadata") or {}).get("labels")
     meta = controller.get("metadata") or {}
     _name_of_controller(rules, late, meta)
-    check_object_meta(Review(rules, errors), meta, _any_name, scoped=True, default_labels=labels)
+    check_object_meta(ValidationContext(rules, errors), meta, _any_name, scoped=True, default_labels=labels)
     late.non_negative("spec.replicas", _replicas(spec))
     late.non_negative("spec.minReadySeconds", spec.get("minReadySeconds") or 0)
     selector = spec.get("selector") or labels or {}
@@ -66,12 +66,12 @@ def check_replication_controller(rules: Rules, errors: Errors, controller: Objec
     else:
         if any((labels or {}).get(key) != (value or "") for key, value in selector.items()):
             errors.invalid("spec.template.metadata.labels", mapping(labels, rules.json_values), MISMATCH)
-        _restarting_template(Review(rules, errors), template, "ReplicationController")
+        _restarting_template(ValidationContext(rules, errors), template, "ReplicationController")
     if late is not errors:
         errors.extend(late)
 
 
-def _name_of_controller(rules: Rules, errors: Errors, meta: Object) -> None:
+def _name_of_controller(rules: Rules, errors: ErrorList, meta: Object) -> None:
     """Only the name itself is looked at, never `generateName` (ValidateObjectMetaWithOpts)."""
     name = meta.get("name") or generated_name(meta)
     if name:
@@ -82,7 +82,7 @@ def _any_name(name: str) -> tuple[str, ...]:
     return ()
 
 
-def check_daemon_set(rules: Rules, errors: Errors, daemon_set: Object) -> None:
+def check_daemon_set(rules: Rules, errors: ErrorList, daemon_set: Object) -> None:
     review, spec = _begin(rules, errors, daemon_set)
     selector = spec.get("selector")
     check_label_selector(review, selector, "spec.selector")
@@ -99,8 +99,8 @@ def check_daemon_set(rules: Rules, errors: Errors, daemon_set: Object) -> None:
     _optional(errors, spec, "revisionHistoryLimit")
 
 
-def check_stateful_set(rules: Rules, errors: Errors, stateful_set: Object) -> None:
-    review = Review(rules, errors)
+def check_stateful_set(rules: Rules, errors: ErrorList, stateful_set: Object) -> None:
+    review = ValidationContext(rules, errors)
     spec = stateful_set.get("spec") or {}
     check_object_meta(review, stateful_set.get("metadata") or {}, rules.dns_label, scoped=True)
     policy = spec.get("podManagementPolicy") or "OrderedReady"
@@ -120,7 +120,7 @@ def check_stateful_set(rules: Rules, errors: Errors, stateful_set: Object) -> No
     _stateful_template(review, spec)
 
 
-def _stateful_template(review: Review, spec: Object) -> None:
+def _stateful_template(review: ValidationContext, spec: Object) -> None:
     """Labels and annotations of the template are looked at twice, as upstream does."""
     errors, selector = review.errors, spec.get("selector")
     _selector(review, selector, "statefulset")
@@ -140,10 +140,10 @@ def _stateful_template(review: Review, spec: Object) -> None:
     _restart_always(review, template, "StatefulSet")
 
 
-def _pod_annotations_again(review: Review, template: Object) -> None:
+def _pod_annotations_again(review: ValidationContext, template: Object) -> None:
     from ..pod.annotations import check_pod_annotations
 
-    again = Review(review.rules, review.errors)
+    again = ValidationContext(review.rules, review.errors)
     again.spec, again.annotations = (
         template.get("spec") or {},
         (template.get("metadata") or {}).get("annotations") or {},
@@ -167,8 +167,8 @@ def _with_claims(spec: Object) -> Object:
     return {**template, "spec": pod}
 
 
-def _begin(rules: Rules, errors: Errors, owner: Object) -> tuple[Review, Object]:
-    review = Review(rules, errors)
+def _begin(rules: Rules, errors: ErrorList, owner: Object) -> tuple[ValidationContext, Object]:
+    review = ValidationContext(rules, errors)
     check_object_meta(review, owner.get("metadata") or {}, rules.dns_subdomain, scoped=True)
     return review, owner.get("spec") or {}
 
@@ -177,12 +177,12 @@ def _replicas(spec: Object) -> int:
     return int(1 if spec.get("replicas") is None else spec["replicas"])
 
 
-def _optional(errors: Errors, spec: Object, name: str) -> None:
+def _optional(errors: ErrorList, spec: Object, name: str) -> None:
     if spec.get(name) is not None:
         errors.non_negative(f"spec.{name}", spec[name])
 
 
-def _selector_and_template(review: Review, spec: Object, kind: str) -> None:
+def _selector_and_template(review: ValidationContext, spec: Object, kind: str) -> None:
     selector, template = spec.get("selector"), spec.get("template") or {}
     _selector(review, selector, "deployment")
     matches = _matches(review, selector, template)
@@ -193,7 +193,7 @@ def _selector_and_template(review: Review, spec: Object, kind: str) -> None:
         _restarting_template(review, template, kind)
 
 
-def _selector(review: Review, selector: Any, kind: str) -> None:
+def _selector(review: ValidationContext, selector: Any, kind: str) -> None:
     if selector is None:
         review.errors.required("spec.selector")
         return
@@ -206,23 +206,23 @@ def _is_empty(selector: Object) -> bool:
     return not selector.get("matchLabels") and not selector.get("matchExpressions")
 
 
-def _matches(review: Review, selector: Any, template: Object) -> Optional[bool]:
+def _matches(review: ValidationContext, selector: Any, template: Object) -> Optional[bool]:
     """Whether the selector selects the template's labels; None where it cannot be read at all."""
     return selector_matches(review, selector, (template.get("metadata") or {}).get("labels"))
 
 
-def _labels_match(review: Review, template: Object, matches: bool) -> None:
+def _labels_match(review: ValidationContext, template: Object, matches: bool) -> None:
     if not matches:
         labels = (template.get("metadata") or {}).get("labels")
         review.errors.invalid("spec.template.metadata.labels", mapping(labels, review.rules.json_values), MISMATCH)
 
 
-def _restarting_template(review: Review, template: Object, kind: str) -> None:
+def _restarting_template(review: ValidationContext, template: Object, kind: str) -> None:
     check_template(review.rules, review.errors, template, "spec.template")
     _restart_always(review, template, kind)
 
 
-def _restart_always(review: Review, template: Object, kind: str) -> None:
+def _restart_always(review: ValidationContext, template: Object, kind: str) -> None:
     pod = template.get("spec") or {}
     policy = pod.get("restartPolicy") or "Always"
     if policy != "Always":
@@ -233,7 +233,7 @@ def _restart_always(review: Review, template: Object, kind: str) -> None:
         )
 
 
-def _retention(review: Review, policy: Any, path: str) -> None:
+def _retention(review: ValidationContext, policy: Any, path: str) -> None:
     for name in ("whenDeleted", "whenScaled"):
         value = (policy or {}).get(name) or "Retain"
         if value not in ("Retain", "Delete"):

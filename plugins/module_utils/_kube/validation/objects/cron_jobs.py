@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""CronJobs, as kube-apiserver refuses them. Private to this collection.
+"""CronJobs, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/batch/validation/validation.go` ValidateCronJobCreate (1.28 - 1.37).
 """
@@ -12,8 +12,8 @@ import re
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from ..context import Review
-from ..field import Errors, named
+from ..context import ValidationContext
+from ..field import ErrorList, named
 from ..label_selectors import selector_shown
 from ..metadata import check_object_meta
 from ..rules import Rules
@@ -26,8 +26,8 @@ _LOCAL = "timeZone must be an explicit time zone as defined in https://www.iana.
 _POLICIES = ("Allow", "Forbid", "Replace")
 
 
-def check_cron_job(rules: Rules, errors: Errors, cron_job: Mapping[str, Any]) -> None:
-    review = Review(rules, errors)
+def check_cron_job(rules: Rules, errors: ErrorList, cron_job: Mapping[str, Any]) -> None:
+    review = ValidationContext(rules, errors)
     meta, spec = cron_job.get("metadata") or {}, cron_job.get("spec") or {}
     check_object_meta(review, meta, rules.dns_subdomain, scoped=True)
     late = not spec.get("schedule") and rules.generated_last
@@ -49,7 +49,7 @@ def check_cron_job(rules: Rules, errors: Errors, cron_job: Mapping[str, Any]) ->
         errors.required("spec.schedule")
 
 
-def _schedule(review: Review, schedule: str, path: str) -> None:
+def _schedule(review: ValidationContext, schedule: str, path: str) -> None:
     if not schedule:
         review.errors.required(path)
         return
@@ -60,7 +60,7 @@ def _schedule(review: Review, schedule: str, path: str) -> None:
         review.errors.invalid(path, schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead")
 
 
-def _time_zone(review: Review, zone: Optional[str], path: str) -> None:
+def _time_zone(review: ValidationContext, zone: Optional[str], path: str) -> None:
     """Whether a zone of a right form exists is the server's to know: it carries its own list."""
     if zone is None:
         return
@@ -77,7 +77,7 @@ def _time_zone(review: Review, zone: Optional[str], path: str) -> None:
             review.errors.invalid(path, named(zone), f"unknown time zone {zone}")
 
 
-def _job_template(review: Review, spec: Mapping[str, Any], path: str) -> None:
+def _job_template(review: ValidationContext, spec: Mapping[str, Any], path: str) -> None:
     check_job_spec(review, spec, path)
     if spec.get("selector") is not None:
         review.errors.invalid(f"{path}.selector", selector_shown(spec["selector"]), "`selector` will be auto-generated")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Schedules of CronJobs, as their parser refuses them. Private to this collection.
+"""Schedules of CronJobs, as their parser refuses them.
 
 Rules: github.com/robfig/cron v3 `parser.go` ParseStandard, which every release from 1.28 to 1.37 uses.
 """

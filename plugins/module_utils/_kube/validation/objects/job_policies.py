@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When a Job has failed or succeeded, as kube-apiserver refuses it. Private to this collection.
+"""When a Job has failed or succeeded, as kube-apiserver refuses it.
 
 Rules: kubernetes `pkg/apis/batch/validation/validation.go` validatePodFailurePolicy, validateSuccessPolicy (1.28 -
 1.37).
@@ -13,8 +13,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional, Union
 
-from ..context import Review
-from ..field import OMITTED, Printed, go_json, named, quoted
+from ..context import ValidationContext
+from ..field import OMITTED, FormattedValue, go_json, named, quoted
 
 Object = Mapping[str, Any]
 ACTIONS = ("Count", "FailIndex", "FailJob", "Ignore")
@@ -26,7 +26,7 @@ _INDEXES_BYTES = 64 * 1024
 _INTEGER = re.compile(r"[+-]?[0-9]{1,18}")
 
 
-def check_failure_policy(review: Review, spec: Object, policy: Object, path: str) -> None:
+def check_failure_policy(review: ValidationContext, spec: Object, policy: Object, path: str) -> None:
     rules = policy.get("rules") or ()
     if len(rules) > _MOST_RULES:
         review.errors.too_many(f"{path}.rules", len(rules), _MOST_RULES)
@@ -40,7 +40,7 @@ def check_failure_policy(review: Review, spec: Object, policy: Object, path: str
         _failure_rule(review, spec, rule or {}, f"{path}.rules[{index}]", names)
 
 
-def _failure_rule(review: Review, spec: Object, rule: Object, path: str, names: set[str]) -> None:
+def _failure_rule(review: ValidationContext, spec: Object, rule: Object, path: str, names: set[str]) -> None:
     errors = review.errors
     action = rule.get("action") or ""
     per_index = review.rules.job_per_index
@@ -63,7 +63,7 @@ def _failure_rule(review: Review, spec: Object, rule: Object, path: str, names: 
         errors.invalid(path, OMITTED, "specifying one of OnExitCodes and OnPodConditions is required")
 
 
-def _exit_codes(review: Review, requirement: Object, path: str, names: set[str]) -> None:
+def _exit_codes(review: ValidationContext, requirement: Object, path: str, names: set[str]) -> None:
     errors = review.errors
     operator = requirement.get("operator") or ""
     if not operator:
@@ -84,7 +84,7 @@ def _exit_codes(review: Review, requirement: Object, path: str, names: set[str])
     _codes(review, [value or 0 for value in values or ()], operator, place)
 
 
-def _codes(review: Review, values: Sequence[int], operator: str, path: str) -> None:
+def _codes(review: ValidationContext, values: Sequence[int], operator: str, path: str) -> None:
     errors = review.errors
     seen: set[int] = set()
     for index, value in enumerate(values):
@@ -97,7 +97,7 @@ def _codes(review: Review, values: Sequence[int], operator: str, path: str) -> N
         errors.invalid(path, list(values), "must be ordered")
 
 
-def _conditions(review: Review, patterns: Sequence[Any], path: str) -> None:
+def _conditions(review: ValidationContext, patterns: Sequence[Any], path: str) -> None:
     errors = review.errors
     if len(patterns) > _MOST_RULES:
         errors.too_many(path, len(patterns), _MOST_RULES)
@@ -108,15 +108,15 @@ def _conditions(review: Review, patterns: Sequence[Any], path: str) -> None:
             errors.unsupported(f"{path}[{index}].status", named(status), STATUSES)
 
 
-def success_policy_shown(policy: Object) -> Printed:
+def success_policy_shown(policy: Object) -> FormattedValue:
     """The policy as errors print it: the server's internal struct has no JSON names."""
     rules = policy.get("rules")
     names = {"SucceededIndexes": "succeededIndexes", "SucceededCount": "succeededCount"}
     listed = [{name: (rule or {}).get(field) for name, field in names.items()} for rule in rules or ()]
-    return Printed(policy, go_json({"Rules": None if rules is None else listed}))
+    return FormattedValue(policy, go_json({"Rules": None if rules is None else listed}))
 
 
-def check_success_policy(review: Review, policy: Object, completions: Any, path: str) -> None:
+def check_success_policy(review: ValidationContext, policy: Object, completions: Any, path: str) -> None:
     rules, errors = policy.get("rules") or (), review.errors
     if not rules:
         errors.required(f"{path}.rules", "at least one rules must be specified when the successPolicy is specified")
@@ -126,7 +126,7 @@ def check_success_policy(review: Review, policy: Object, completions: Any, path:
         _success_rule(review, rule or {}, completions, f"{path}.rules[{index}]")
 
 
-def _success_rule(review: Review, rule: Object, completions: Optional[int], path: str) -> None:
+def _success_rule(review: ValidationContext, rule: Object, completions: Optional[int], path: str) -> None:
     """Without completions upstream fails on a rule that counts; they are told as missing elsewhere."""
     errors = review.errors
     count, indexes = rule.get("succeededCount"), rule.get("succeededIndexes")

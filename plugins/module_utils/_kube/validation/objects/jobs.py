@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Jobs, as kube-apiserver refuses them. Private to this collection.
+"""Jobs, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/batch/validation/validation.go` ValidateJobCreate, validateJobSpec (1.28 - 1.37). Of a Job
 without `manualSelector` the registry generates selector and labels (pkg/registry/batch/job/strategy.go).
@@ -13,8 +13,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..context import Review
-from ..field import Errors, mapping, named
+from ..context import ValidationContext
+from ..field import ErrorList, mapping, named
 from ..label_selectors import check_label_selector, selector_matches, selector_shown
 from ..metadata import check_object_meta, generated_name
 from ..pod.spec import check_template
@@ -31,9 +31,9 @@ _HIGH = 10_000
 _PATH = re.compile(r"[A-Za-z0-9/\-._~%!$&'()*+,;=:]+")
 
 
-def check_job(rules: Rules, errors: Errors, job: Object) -> None:
+def check_job(rules: Rules, errors: ErrorList, job: Object) -> None:
     """A Job's own labels are its template's by default, generated ones included where the template has any."""
-    review = Review(rules, errors)
+    review = ValidationContext(rules, errors)
     meta, spec = job.get("metadata") or {}, job.get("spec") or {}
     final = spec if spec.get("manualSelector") else _generated(meta, spec)
     labels = _labels(final) if _labels(spec) is not None else None
@@ -50,7 +50,7 @@ def check_job(rules: Rules, errors: Errors, job: Object) -> None:
             errors.invalid("metadata.name", meta.get("name") or "", text)
 
 
-def _selector(review: Review, spec: Object) -> None:
+def _selector(review: ValidationContext, spec: Object) -> None:
     selector = spec.get("selector")
     if selector is None:
         review.errors.required("spec.selector")
@@ -93,7 +93,7 @@ def _expected_labels(meta: Object) -> dict[str, str]:
     return {**dict.fromkeys(_NAME_LABELS, name), **dict.fromkeys(_UID_LABELS, _UID)}
 
 
-def _generated_labels_agree(review: Review, meta: Object, spec: Object, final: Object) -> None:
+def _generated_labels_agree(review: ValidationContext, meta: Object, spec: Object, final: Object) -> None:
     """Labels and selectors of another Job, as they stand in an exported one, are refused."""
     labels, expected = _labels(final), _expected_labels(meta)
     for label in (_UID_LABELS[0], _NAME_LABELS[0], _UID_LABELS[1], _NAME_LABELS[1]):
@@ -104,7 +104,7 @@ def _generated_labels_agree(review: Review, meta: Object, spec: Object, final: O
         review.errors.invalid("spec.selector", selector_shown(final["selector"]), "`selector` not auto-generated")
 
 
-def check_job_spec(review: Review, spec: Object, path: str) -> None:
+def check_job_spec(review: ValidationContext, spec: Object, path: str) -> None:
     """Of a Job, or of a CronJob's template."""
     errors, rules = review.errors, review.rules
     for name in ("parallelism", "completions", "activeDeadlineSeconds", "backoffLimit", "ttlSecondsAfterFinished"):
@@ -132,7 +132,7 @@ def check_job_spec(review: Review, spec: Object, path: str) -> None:
     _restart_policy(review, spec, policy, f"{path}.template.spec.restartPolicy")
 
 
-def _restart_policy(review: Review, spec: Object, failure_policy: Any, path: str) -> None:
+def _restart_policy(review: ValidationContext, spec: Object, failure_policy: Any, path: str) -> None:
     restart = ((spec.get("template") or {}).get("spec") or {}).get("restartPolicy") or "Always"
     if restart == "Always":
         review.errors.required(path, 'valid values: "OnFailure", "Never"')
@@ -142,7 +142,7 @@ def _restart_policy(review: Review, spec: Object, failure_policy: Any, path: str
         review.errors.invalid(path, named(restart), 'only "Never" is supported when podFailurePolicy is specified')
 
 
-def _per_index(review: Review, spec: Object, path: str) -> None:
+def _per_index(review: ValidationContext, spec: Object, path: str) -> None:
     errors = review.errors
     limit, failed = spec.get("backoffLimitPerIndex"), spec.get("maxFailedIndexes")
     if limit is not None:
@@ -153,7 +153,7 @@ def _per_index(review: Review, spec: Object, path: str) -> None:
             errors.required(f"{path}.backoffLimitPerIndex", "when maxFailedIndexes is specified")
 
 
-def _managed_by(review: Review, name: str, path: str) -> None:
+def _managed_by(review: ValidationContext, name: str, path: str) -> None:
     """A path with a domain before it, of at most 63 bytes."""
     errors = review.errors
     host, slash, rest = name.partition("/")
@@ -169,7 +169,7 @@ def _managed_by(review: Review, name: str, path: str) -> None:
         errors.too_long(path, 63)
 
 
-def _completion_mode(review: Review, spec: Object, path: str) -> None:
+def _completion_mode(review: ValidationContext, spec: Object, path: str) -> None:
     errors = review.errors
     mode = spec.get("completionMode")
     mode = "NonIndexed" if mode is None else mode
@@ -183,7 +183,7 @@ def _completion_mode(review: Review, spec: Object, path: str) -> None:
                 errors.invalid(f"{path}.{name}", spec[name], "requires indexed completion mode")
 
 
-def _indexed(review: Review, spec: Object, path: str) -> None:
+def _indexed(review: ValidationContext, spec: Object, path: str) -> None:
     errors = review.errors
     completions, parallelism = spec.get("completions"), spec.get("parallelism")
     failed = spec.get("maxFailedIndexes") if review.rules.job_per_index else None

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""LimitRanges, as kube-apiserver refuses them. Private to this collection.
+"""LimitRanges, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateLimitRange (1.28 - 1.37).
 """
@@ -16,8 +16,8 @@ from ...api.quantity import Quantity, parse
 from ...resources.limit_ranges import CONTAINER, POD, comparable, defaults
 from ...resources.resource_lists import rounded
 from ...resources.resource_names import is_overcommit_allowed
-from ..context import Review
-from ..field import Printed, go_json, named
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named
 from ..pod.resources import Amounts, container_resource_name, resource_name
 
 _CLAIM = "PersistentVolumeClaim"
@@ -35,7 +35,7 @@ _ORDER = (
 """Which list is at most which other, the field that is told and the one whose value is shown, and the sentence."""
 
 
-def check_limit_range(review: Review, limit_range: Mapping[str, Any]) -> None:
+def check_limit_range(review: ValidationContext, limit_range: Mapping[str, Any]) -> None:
     """Each type stands once, and its bounds, defaults and ratio leave room for each other."""
     seen = set()
     for index, item in enumerate((limit_range.get("spec") or {}).get("limits") or ()):
@@ -52,14 +52,14 @@ def check_limit_range(review: Review, limit_range: Mapping[str, Any]) -> None:
             _check_room(review, resource, here, path)
 
 
-def _check_type(review: Review, kind: str, path: str) -> None:
+def _check_type(review: ValidationContext, kind: str, path: str) -> None:
     reasons = review.rules.label_key(kind)
     review.errors.invalid_each(path, named(kind), reasons)
     if not reasons and "/" not in kind and kind not in _TYPES:
         review.errors.invalid(path, named(kind), "must be a standard limit type or fully qualified")
 
 
-def _lists(review: Review, entry: Mapping[str, Any], path: str) -> dict[str, Amounts]:
+def _lists(review: ValidationContext, entry: Mapping[str, Any], path: str) -> dict[str, Amounts]:
     """The entry's resource lists after its defaulting, by their names; a pod as a whole gets no defaults."""
     limits, requests = defaults(entry)
     lists = {name: rounded(entry.get(name)) for name in ("max", "min")}
@@ -71,7 +71,7 @@ def _lists(review: Review, entry: Mapping[str, Any], path: str) -> dict[str, Amo
     return lists
 
 
-def _check_names(review: Review, kind: str, lists: Mapping[str, Amounts], path: str) -> None:
+def _check_names(review: ValidationContext, kind: str, lists: Mapping[str, Amounts], path: str) -> None:
     check = container_resource_name if kind in (POD, CONTAINER) else resource_name
     for name, amounts in lists.items():
         for resource in amounts:
@@ -81,7 +81,7 @@ def _check_names(review: Review, kind: str, lists: Mapping[str, Amounts], path: 
         review.errors.required(f"{path}.limits", needed)
 
 
-def _check_room(review: Review, resource: str, amounts: Amounts, path: str) -> None:
+def _check_room(review: ValidationContext, resource: str, amounts: Amounts, path: str) -> None:
     """What the lists say of one resource."""
     for smaller, larger, told, value, sentence in _ORDER:
         if smaller in amounts and larger in amounts and amounts[smaller] > amounts[larger]:
@@ -96,7 +96,7 @@ def _check_room(review: Review, resource: str, amounts: Amounts, path: str) -> N
             review.errors.invalid(f"{path}.{_REQUEST}[{resource}]", _shown(request), f"{unequal} in {resource}")
 
 
-def _check_ratio(review: Review, amounts: Amounts, path: str) -> None:
+def _check_ratio(review: ValidationContext, amounts: Amounts, path: str) -> None:
     ratio = amounts[_RATIO]
     if ratio.compare(_ONE) < 0:
         review.errors.invalid(path, _shown(ratio), f"ratio {ratio.canonical()} is less than 1")
@@ -108,6 +108,6 @@ def _check_ratio(review: Review, amounts: Amounts, path: str) -> None:
             review.errors.invalid(path, _shown(ratio), detail)
 
 
-def _shown(amount: Quantity) -> Printed:
+def _shown(amount: Quantity) -> FormattedValue:
     text = amount.canonical()
-    return Printed(text, go_json(text))
+    return FormattedValue(text, go_json(text))

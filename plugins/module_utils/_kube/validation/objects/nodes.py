@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Nodes, as kube-apiserver refuses them. Private to this collection.
+"""Nodes, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateNode, ValidateNodeResources (1.28 - 1.37).
 """
@@ -13,8 +13,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...resources.resource_lists import rounded
-from ..context import Review
-from ..field import INTERNAL, Errors
+from ..context import ValidationContext
+from ..field import INTERNAL, ErrorList
 from ..formats import network
 from ..metadata import check_object_meta
 from ..pod.resources import check_quantity
@@ -28,9 +28,9 @@ _FEATURE_TEXT = (
 _FEATURE = re.compile(r"[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*")
 
 
-def check_node(rules: Rules, errors: Errors, node: Mapping[str, Any]) -> None:
+def check_node(rules: Rules, errors: ErrorList, node: Mapping[str, Any]) -> None:
     """Its taints are told at `metadata.taints`, as upstream has them."""
-    review = Review(rules, errors)
+    review = ValidationContext(rules, errors)
     spec, status = node.get("spec") or {}, node.get("status") or {}
     check_object_meta(review, node.get("metadata") or {}, rules.dns_subdomain, scoped=False)
     check_taints(review, spec.get("taints") or (), "metadata.taints")
@@ -48,7 +48,7 @@ def check_node(rules: Rules, errors: Errors, node: Mapping[str, Any]) -> None:
     _networks(review, spec, "spec.podCIDRs")
 
 
-def _networks(review: Review, spec: Mapping[str, Any], path: str) -> None:
+def _networks(review: ValidationContext, spec: Mapping[str, Any], path: str) -> None:
     """The older field, where it says something else, is the only one that counts (pkg/apis/core/v1/conversion.go)."""
     networks, older = [text or "" for text in spec.get("podCIDRs") or ()], spec.get("podCIDR") or ""
     if older and (not networks or networks[0] != older):
@@ -66,7 +66,7 @@ def _networks(review: Review, spec: Mapping[str, Any], path: str) -> None:
         errors.invalid(path, networks, "may specify no more than one CIDR for each IP family")
 
 
-def _declared_features(review: Review, features: Sequence[Any], path: str) -> None:
+def _declared_features(review: ValidationContext, features: Sequence[Any], path: str) -> None:
     """Sorted, each once, in words of capital letters."""
     errors = review.errors
     for index, item in enumerate(features):

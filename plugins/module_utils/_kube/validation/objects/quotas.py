@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ResourceQuotas, as kube-apiserver refuses them. Private to this collection.
+"""ResourceQuotas, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateResourceQuotaSpec and
 `pkg/apis/core/helper/helpers.go` IsResourceQuotaScopeValidForResource (1.28 - 1.37).
@@ -13,8 +13,8 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from ...resources.resource_lists import rounded
-from ..context import Review
-from ..field import Printed, go_json, named
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named
 from ..pod.resources import check_quantity, is_quota_resource, name_shown, resource_name
 
 _OF_PODS = frozenset(["pods", "cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory"])
@@ -36,7 +36,7 @@ _ONLY_EXISTS = (
 )
 
 
-def check_quota(review: Review, quota: Mapping[str, Any]) -> None:
+def check_quota(review: ValidationContext, quota: Mapping[str, Any]) -> None:
     """What is counted, and that it can be counted within the scopes."""
     spec = quota.get("spec") or {}
     hard = rounded(spec.get("hard"))
@@ -48,7 +48,7 @@ def check_quota(review: Review, quota: Mapping[str, Any]) -> None:
         check_quantity(review, name, amount, path)
     counted = list(filter(is_quota_resource, hard))
     scopes = [scope or "" for scope in spec.get("scopes") or ()]
-    shown = Printed(scopes, go_json(None if spec.get("scopes") is None else scopes))
+    shown = FormattedValue(scopes, go_json(None if spec.get("scopes") is None else scopes))
     for scope in scopes:
         if not _is_known(review, scope):
             review.errors.invalid("spec.scopes", shown, "unsupported scope")
@@ -60,13 +60,16 @@ def check_quota(review: Review, quota: Mapping[str, Any]) -> None:
 
 
 def _check_selector(
-    review: Review, requirements: Collection[Mapping[str, Any]], counted: Collection[str], scopes: Printed
+    review: ValidationContext,
+    requirements: Collection[Mapping[str, Any]],
+    counted: Collection[str],
+    scopes: FormattedValue,
 ) -> None:
     """Upstream tells neither which requirement is meant nor, of conflicts, the selector's own scopes."""
     path = "spec.scopeSelector.matchExpressions"
     names = ("ScopeName", "Operator", "Values")
     texts = [{name: item.get(name[0].lower() + name[1:]) for name in names} for item in requirements]
-    shown = Printed(requirements, go_json({"MatchExpressions": texts or None}))
+    shown = FormattedValue(requirements, go_json({"MatchExpressions": texts or None}))
     for item in requirements:
         scope = item.get("scopeName") or ""
         if not _is_known(review, scope):
@@ -76,7 +79,7 @@ def _check_selector(
     _check_conflicts(review, [item.get("scopeName") or "" for item in requirements], path, scopes)
 
 
-def _check_operator(review: Review, requirement: Mapping[str, Any], path: str) -> None:
+def _check_operator(review: ValidationContext, requirement: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     scope, operator, values = (requirement.get(name) or "" for name in ("scopeName", "operator", "values"))
     if scope in _SCOPES and scope not in _WITH_VALUES and operator != "Exists":
@@ -93,18 +96,20 @@ def _check_operator(review: Review, requirement: Mapping[str, Any], path: str) -
         errors.invalid(f"{path}.values", values, none)
 
 
-def _is_known(review: Review, scope: str) -> bool:
+def _is_known(review: ValidationContext, scope: str) -> bool:
     return scope in _SCOPES and (scope != "VolumeAttributesClass" or review.rules.quotas_by_attributes)
 
 
-def _check_counted(review: Review, scope: str, counted: Collection[str], path: str, shown: Printed) -> None:
+def _check_counted(
+    review: ValidationContext, scope: str, counted: Collection[str], path: str, shown: FormattedValue
+) -> None:
     """One error for each resource that cannot be counted within the scope."""
     within = _SCOPES[scope] if _is_known(review, scope) else counted
     reasons = ["unsupported scope applied to resource" for name in counted if name not in within]
     review.errors.invalid_each(path, shown, reasons)
 
 
-def _check_conflicts(review: Review, scopes: Collection[str], path: str, shown: Printed) -> None:
+def _check_conflicts(review: ValidationContext, scopes: Collection[str], path: str, shown: FormattedValue) -> None:
     for pair in _CONFLICTS:
         if pair.issubset(scopes):
             review.errors.invalid(path, shown, "conflicting scopes")

@@ -4,15 +4,14 @@
 """Versions of the API that are served no longer, the release without them, and what took their place.
 
 Kubernetes staging/src/k8s.io/api, `zz_generated.prerelease-lifecycle.go` of each group and version (0.37.2), those of
-apiextensions and apiregistration, and the guide to deprecated APIs for what is gone from there as well. Private to
-this collection.
+apiextensions and apiregistration, and the guide to deprecated APIs for what is gone from there as well.
 """
 
 from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
-from ...api.versions import Gates
+from ...api.versions import FeatureGates
 
 _TABLE = """
 extensions/v1beta1 16 apps/v1 DaemonSet Deployment ReplicaSet
@@ -91,7 +90,7 @@ def _parsed() -> dict[tuple[str, str], Retirement]:
 RETIREMENTS = _parsed()
 
 
-def retirement(version: str, kind: str, gates: Gates) -> Optional[Retirement]:
+def retirement(version: str, kind: str, gates: FeatureGates) -> Optional[Retirement]:
     """Since when the release has not had this version of the kind; None where it has it, or never had."""
     found = RETIREMENTS.get((version, kind))
     return None if found is None or gates.release.minor < found.minor else found

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a Service says of pods and their ports, as kube-apiserver refuses it. Private to this collection.
+"""What a Service says of pods and their ports, as kube-apiserver refuses it.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateService, validateServicePort (1.28 - 1.37). Addresses
 and what is for balancers are left to the server.
@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..context import Review
-from ..field import Printed, go_json, named
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named
 from ..formats import number_of_port, port_name
 from ..metadata import check_labels
 from ..pod.ports import PROTOCOLS
@@ -22,7 +22,7 @@ _TYPES = ("ClusterIP", "ExternalName", "LoadBalancer", "NodePort")
 _AFFINITIES = ("ClientIP", "None")
 
 
-def check_service(review: Review, service: Mapping[str, Any]) -> None:
+def check_service(review: ValidationContext, service: Mapping[str, Any]) -> None:
     """Its name, its ports, whom it selects, and what its type allows."""
     errors, spec = review.errors, service.get("spec") or {}
     name = (service.get("metadata") or {}).get("name") or ""
@@ -51,14 +51,14 @@ def check_service(review: Review, service: Mapping[str, Any]) -> None:
     _check_ports_once(review, ports)
 
 
-def _check_external_name(review: Review, name: str, path: str) -> None:
+def _check_external_name(review: ValidationContext, name: str, path: str) -> None:
     if name:
         review.errors.invalid_each(path, name, review.rules.dns_subdomain(name))
     else:
         review.errors.required(path)
 
 
-def _check_port(review: Review, port: Mapping[str, Any], path: str, names: set[str], is_only: bool) -> None:
+def _check_port(review: ValidationContext, port: Mapping[str, Any], path: str, names: set[str], is_only: bool) -> None:
     """The only port needs no name; where no target is stated, it is the port itself."""
     errors = review.errors
     name, number, protocol = port.get("name") or "", port.get("port") or 0, port.get("protocol") or "TCP"
@@ -80,7 +80,7 @@ def _check_port(review: Review, port: Mapping[str, Any], path: str, names: set[s
         errors.invalid_each(f"{path}.appProtocol", application, review.rules.label_key(application))
 
 
-def _check_ports_once(review: Review, ports: list[Mapping[str, Any]]) -> None:
+def _check_ports_once(review: ValidationContext, ports: list[Mapping[str, Any]]) -> None:
     seen = set()
     for index, port in enumerate(ports):
         protocol, number = port.get("protocol") or "TCP", port.get("port") or 0
@@ -93,5 +93,5 @@ def _check_ports_once(review: Review, ports: list[Mapping[str, Any]]) -> None:
                 "TargetPort": 0,
                 "NodePort": 0,
             }
-            review.errors.duplicate(f"spec.ports[{index}]", Printed(port, go_json(whole)))
+            review.errors.duplicate(f"spec.ports[{index}]", FormattedValue(port, go_json(whole)))
         seen.add((protocol, number))

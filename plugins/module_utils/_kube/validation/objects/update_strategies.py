@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Update strategies, as kube-apiserver refuses them. Private to this collection.
+"""Update strategies, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/apps/validation/validation.go` ValidateDeploymentStrategy, ValidateDaemonSetUpdateStrategy,
 validateRollingUpdateStatefulSet with the defaults of `pkg/apis/apps/v1/defaults.go` (1.28 - 1.37).
@@ -12,14 +12,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..context import Review
-from ..field import Printed, go_json
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json
 from ..int_or_percent import Amount, amount_shown, check_amount, check_at_most_all, number
 
 _ROLLING = "RollingUpdate"
 
 
-def check_deployment_strategy(review: Review, strategy: Mapping[str, Any], path: str) -> None:
+def check_deployment_strategy(review: ValidationContext, strategy: Mapping[str, Any], path: str) -> None:
     kind, rolling = strategy.get("type") or _ROLLING, strategy.get("rollingUpdate")
     errors = review.errors
     if kind == "Recreate":
@@ -35,18 +35,18 @@ def check_deployment_strategy(review: Review, strategy: Mapping[str, Any], path:
             errors.invalid(f"{place}.maxUnavailable", amount_shown(unavailable), "may not be 0 when `maxSurge` is 0")
         check_at_most_all(review, unavailable, f"{place}.maxUnavailable")
     else:
-        shown = Printed(strategy, go_json({"Type": kind, "RollingUpdate": _struct(rolling)}))
+        shown = FormattedValue(strategy, go_json({"Type": kind, "RollingUpdate": _struct(rolling)}))
         errors.unsupported(path, shown, ("Recreate", _ROLLING))
 
 
-def check_daemon_strategy(review: Review, strategy: Mapping[str, Any], path: str) -> None:
+def check_daemon_strategy(review: ValidationContext, strategy: Mapping[str, Any], path: str) -> None:
     """Nodes are either left without a pod for a while or get a second one."""
     kind, rolling = strategy.get("type") or _ROLLING, strategy.get("rollingUpdate")
     errors = review.errors
     if kind == "OnDelete":
         return
     if kind != _ROLLING:
-        shown = Printed(strategy, go_json({"Type": kind, "RollingUpdate": _struct(rolling)}))
+        shown = FormattedValue(strategy, go_json({"Type": kind, "RollingUpdate": _struct(rolling)}))
         errors.unsupported(path, shown, (_ROLLING, "OnDelete"))
         return
     unavailable, surge = _amount(rolling, "maxUnavailable", 1), _amount(rolling, "maxSurge", 0)
@@ -61,7 +61,7 @@ def check_daemon_strategy(review: Review, strategy: Mapping[str, Any], path: str
         errors.required(f"{place}.maxUnavailable", "cannot be 0 when maxSurge is 0")
 
 
-def check_set_strategy(review: Review, strategy: Mapping[str, Any], path: str) -> None:
+def check_set_strategy(review: ValidationContext, strategy: Mapping[str, Any], path: str) -> None:
     kind, rolling = strategy.get("type") or _ROLLING, strategy.get("rollingUpdate")
     errors = review.errors
     recreate = review.rules.recreate_of_sets
@@ -70,10 +70,10 @@ def check_set_strategy(review: Review, strategy: Mapping[str, Any], path: str) -
             _set_rolling(review, rolling, f"{path}.rollingUpdate")
     elif kind == "OnDelete" or (kind == "Recreate" and recreate):
         if rolling is not None:
-            shown = Printed(rolling, go_json(_set_struct(review, rolling)))
+            shown = FormattedValue(rolling, go_json(_set_struct(review, rolling)))
             errors.invalid(f"{path}.rollingUpdate", shown, f"only allowed for updateStrategy '{_ROLLING}'")
     else:
-        shown = Printed(
+        shown = FormattedValue(
             strategy,
             go_json({"Type": kind, "RollingUpdate": None if rolling is None else _set_struct(review, rolling)}),
         )
@@ -81,7 +81,7 @@ def check_set_strategy(review: Review, strategy: Mapping[str, Any], path: str) -
         errors.invalid(path, shown, f"must be {kinds}")
 
 
-def _set_rolling(review: Review, rolling: Mapping[str, Any], path: str) -> None:
+def _set_rolling(review: ValidationContext, rolling: Mapping[str, Any], path: str) -> None:
     review.errors.non_negative(f"{path}.partition", rolling.get("partition") or 0)
     unavailable = rolling.get("maxUnavailable")
     if unavailable is None or not review.rules.max_unavailable_of_sets:
@@ -93,7 +93,7 @@ def _set_rolling(review: Review, rolling: Mapping[str, Any], path: str) -> None:
     check_at_most_all(review, unavailable, place)
 
 
-def _set_struct(review: Review, rolling: Mapping[str, Any]) -> Mapping[str, Any]:
+def _set_struct(review: ValidationContext, rolling: Mapping[str, Any]) -> Mapping[str, Any]:
     unavailable = rolling.get("maxUnavailable") if review.rules.max_unavailable_of_sets else None
     return {"Partition": rolling.get("partition") or 0, "MaxUnavailable": unavailable}
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Annotations that speak of the pod itself, as kube-apiserver refuses them. Private to this collection.
+"""Annotations that speak of the pod itself, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidatePodSpecificAnnotations,
 validateSeccompAnnotationsAndFields, validateAppArmorAnnotationsAndFieldsMatchOnCreate (1.28 - 1.37).
@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..formats import relative_path
 
 MIRROR = "kubernetes.io/config.mirror"
@@ -24,7 +24,7 @@ APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/"
 _COST = re.compile(r"0|-?[1-9][0-9]*|-?[1-9]")
 
 
-def check_pod_annotations(review: Review, path: str) -> None:
+def check_pod_annotations(review: ValidationContext, path: str) -> None:
     annotations, errors = review.annotations, review.errors
     if not annotations:
         return
@@ -50,7 +50,7 @@ def _is_cost(text: str) -> bool:
     return _COST.fullmatch(text) is not None and len(text) < 12 and -(1 << 31) <= int(text) < 1 << 31
 
 
-def _seccomp(review: Review, profile: str, path: str) -> None:
+def _seccomp(review: ValidationContext, profile: str, path: str) -> None:
     if profile in ("runtime/default", "docker/default", "unconfined"):
         return
     if profile.startswith("localhost/"):
@@ -60,7 +60,7 @@ def _seccomp(review: Review, profile: str, path: str) -> None:
         review.errors.invalid(path, profile, "must be a valid seccomp profile")
 
 
-def _app_armor(review: Review, key: str, profile: str, path: str) -> None:
+def _app_armor(review: ValidationContext, key: str, profile: str, path: str) -> None:
     container = key[len(APP_ARMOR) :]
     if all((other.get("name") or "") != container for _place, other in review.containers("")):
         review.errors.invalid(path, container, "container not found")
@@ -68,7 +68,7 @@ def _app_armor(review: Review, key: str, profile: str, path: str) -> None:
         review.errors.invalid(path, profile, f'invalid AppArmor profile name: "{profile}"')
 
 
-def check_profiles_agree(review: Review, path: str) -> None:
+def check_profiles_agree(review: ValidationContext, path: str) -> None:
     """Where a profile stands in an old annotation and in its field, both must say the same."""
     annotations = review.annotations
     if not annotations:
@@ -96,7 +96,7 @@ def check_profiles_agree(review: Review, path: str) -> None:
             _agree(review, annotations[key] or "", field, f"{place}.securityContext.appArmorProfile", "apparmor")
 
 
-def _agree(review: Review, annotation: str, field: Mapping[str, Any], path: str, what: str) -> None:
+def _agree(review: ValidationContext, annotation: str, field: Mapping[str, Any], path: str, what: str) -> None:
     kind, file = field.get("type") or "", field.get("localhostProfile")
     known = {"Unconfined": ["unconfined"], "RuntimeDefault": ["runtime/default"]}
     if what == "seccomp":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Claims of volumes and devices, as kube-apiserver refuses them. Private to this collection.
+"""Claims of volumes and devices, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidatePersistentVolumeClaimSpec,
 ValidatePersistentVolumeClaimTemplate, validatePodResourceClaim (1.28 - 1.37).
@@ -13,8 +13,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...api.quantity import parse
-from ..context import Review
-from ..field import Printed, go_json, named
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named
 from ..label_selectors import check_label_selector
 from ..metadata import check_annotations, check_labels
 from .resources import check_quantity
@@ -39,7 +39,7 @@ _FORBIDDEN_METADATA = (
 )
 
 
-def check_claim_template(review: Review, template: Mapping[str, Any], path: str) -> None:
+def check_claim_template(review: ValidationContext, template: Mapping[str, Any], path: str) -> None:
     """Of a generic ephemeral volume; its metadata may hold labels and annotations alone."""
     meta = template.get("metadata") or {}
     check_annotations(review, meta.get("annotations") or {}, f"{path}.metadata.annotations")
@@ -50,13 +50,13 @@ def check_claim_template(review: Review, template: Mapping[str, Any], path: str)
     check_claim_spec(review, template.get("spec") or {}, f"{path}.spec")
 
 
-def check_claim(review: Review, claim: Mapping[str, Any]) -> None:
+def check_claim(review: ValidationContext, claim: Mapping[str, Any]) -> None:
     """A PersistentVolumeClaim on its own."""
     spec = claim.get("spec") or {}
     check_claim_spec(review, {**spec, **_both_sources(review, spec)}, "spec")
 
 
-def _both_sources(review: Review, spec: Mapping[str, Any]) -> dict[str, Any]:
+def _both_sources(review: ValidationContext, spec: Mapping[str, Any]) -> dict[str, Any]:
     """Each field speaks for the other, and what the older one never took is dropped without a word.
 
     `pkg/api/persistentvolumeclaim/util.go` EnforceDataSourceBackwardsCompatibility, NormalizeDataSources.
@@ -73,7 +73,7 @@ def _both_sources(review: Review, spec: Mapping[str, Any]) -> dict[str, Any]:
     return {"dataSource": local, "dataSourceRef": reference}
 
 
-def check_claim_spec(review: Review, spec: Mapping[str, Any], path: str) -> None:
+def check_claim_spec(review: ValidationContext, spec: Mapping[str, Any], path: str) -> None:
     """Of a PersistentVolumeClaim that is created."""
     errors = review.errors
     modes = [mode or "" for mode in spec.get("accessModes") or ()]
@@ -98,7 +98,7 @@ def check_claim_spec(review: Review, spec: Mapping[str, Any], path: str) -> None
         errors.invalid_each(f"{path}.volumeAttributesClassName", name, review.rules.dns_subdomain(name))
 
 
-def _storage(review: Review, requests: Mapping[str, Any], path: str) -> None:
+def _storage(review: ValidationContext, requests: Mapping[str, Any], path: str) -> None:
     if "storage" not in requests:
         review.errors.required(path)
         return
@@ -109,7 +109,7 @@ def _storage(review: Review, requests: Mapping[str, Any], path: str) -> None:
         check_quantity(review, "storage", amount, path)
 
 
-def _sources(review: Review, spec: Mapping[str, Any], path: str) -> None:
+def _sources(review: ValidationContext, spec: Mapping[str, Any], path: str) -> None:
     """Where the volume's content comes from; both fields say the same."""
     errors = review.errors
     local, reference = spec.get("dataSource"), spec.get("dataSourceRef")
@@ -134,7 +134,7 @@ def _referred(source: Mapping[str, Any]) -> tuple[Any, str, str]:
     return source.get("apiGroup"), source.get("kind") or "", source.get("name") or ""
 
 
-def _source(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _source(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     for name in ("name", "kind"):
         if not source.get(name):
@@ -146,7 +146,7 @@ def _source(review: Review, source: Mapping[str, Any], path: str) -> None:
         errors.invalid(path, kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup")
 
 
-def check_resource_claims(review: Review, claims: Sequence[Any], path: str) -> None:
+def check_resource_claims(review: ValidationContext, claims: Sequence[Any], path: str) -> None:
     """`spec.resourceClaims` of a pod."""
     errors = review.errors
     names: set[str] = set()
@@ -163,9 +163,9 @@ def check_resource_claims(review: Review, claims: Sequence[Any], path: str) -> N
         _claim_source(review, claim, place)
 
 
-def _claim_source(review: Review, claim: Mapping[str, Any], path: str) -> None:
+def _claim_source(review: ValidationContext, claim: Mapping[str, Any], path: str) -> None:
     sources = {name: claim.get(name) for name in ("resourceClaimName", "resourceClaimTemplateName")}
-    shown = Printed(
+    shown = FormattedValue(
         claim,
         go_json(
             {"Name": claim.get("name") or "", **{name[0].upper() + name[1:]: text for name, text in sources.items()}}

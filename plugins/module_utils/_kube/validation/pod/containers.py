@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Containers of every role, as kube-apiserver refuses them. Private to this collection.
+"""Containers of every role, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateContainerCommon, validateContainers,
 validateInitContainers, validateEphemeralContainers (1.28 - 1.37).
@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 from .environment import check_environment, check_environment_sources
 from .mounts import check_devices, check_mounts
@@ -42,7 +42,7 @@ _RESTARTS = ("restartPolicy", "restartPolicyRules")
 _NOT_EPHEMERAL_TEXT = "cannot be set for an Ephemeral Container"
 
 
-def check_containers(review: Review, containers: Sequence[Any], path: str) -> None:
+def check_containers(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
     """Regular containers."""
     errors = review.errors
     if not containers:
@@ -63,7 +63,7 @@ def check_containers(review: Review, containers: Sequence[Any], path: str) -> No
     check_host_ports_once(review, containers, path)
 
 
-def check_init_containers(review: Review, containers: Sequence[Any], path: str) -> None:
+def check_init_containers(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
     """Init containers, sidecars among them."""
     names = {(other or {}).get("name") or "" for other in review.spec.get("containers") or ()}
     for index, item in enumerate(containers):
@@ -79,7 +79,7 @@ def check_init_containers(review: Review, containers: Sequence[Any], path: str) 
         _role_of_init_container(review, container, place)
 
 
-def _role_of_init_container(review: Review, container: Mapping[str, Any], path: str) -> None:
+def _role_of_init_container(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     sidecar = container.get("restartPolicy") == "Always" and review.rules.sidecars
     if sidecar:
         if container.get("lifecycle") is not None:
@@ -100,7 +100,7 @@ def _role_of_init_container(review: Review, container: Mapping[str, Any], path: 
             )
 
 
-def _is_present(review: Review, container: Mapping[str, Any], name: str) -> bool:
+def _is_present(review: ValidationContext, container: Mapping[str, Any], name: str) -> bool:
     """A lifecycle of a stop signal alone is dropped with its gate (pkg/api/pod/util.go dropContainerStopSignals)."""
     value = container.get(name)
     if name != "lifecycle" or value is None or review.rules.stop_signals or value.get("stopSignal") is None:
@@ -108,7 +108,7 @@ def _is_present(review: Review, container: Mapping[str, Any], name: str) -> bool
     return value.get("postStart") is not None or value.get("preStop") is not None
 
 
-def check_ephemeral_containers(review: Review, containers: Sequence[Any], path: str) -> None:
+def check_ephemeral_containers(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
     """They are refused on creation anyway; their own errors come before that."""
     errors = review.errors
     others = {
@@ -136,7 +136,7 @@ def check_ephemeral_containers(review: Review, containers: Sequence[Any], path: 
                     errors.forbidden(f"{place}.volumeMounts[{position}].{field}", _NOT_EPHEMERAL_TEXT)
 
 
-def _is_set(review: Review, container: Mapping[str, Any], field: str) -> bool:
+def _is_set(review: ValidationContext, container: Mapping[str, Any], field: str) -> bool:
     """Whether a field is anything but what Go has for nothing: an empty list is something, empty resources are not."""
     value = container.get(field)
     if field == "resources" and value is not None:
@@ -146,14 +146,14 @@ def _is_set(review: Review, container: Mapping[str, Any], field: str) -> bool:
     return _is_present(review, container, field)
 
 
-def check_image_spaces(review: Review, container: Mapping[str, Any], path: str) -> None:
+def check_image_spaces(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     """Refused on pods only: templates with such images were accepted once and still are."""
     image = container.get("image") or ""
     if image != image.strip():
         review.errors.invalid(f"{path}.image", image, "must not have leading or trailing whitespace")
 
 
-def _common(review: Review, container: Mapping[str, Any], path: str, ephemeral: bool = False) -> None:
+def _common(review: ValidationContext, container: Mapping[str, Any], path: str, ephemeral: bool = False) -> None:
     get = container.get
     _name_and_image(review, container, path)
     if get("ports"):
@@ -175,7 +175,7 @@ def _common(review: Review, container: Mapping[str, Any], path: str, ephemeral: 
         check_container_security(review, container["securityContext"], f"{path}.securityContext")
 
 
-def _name_and_image(review: Review, container: Mapping[str, Any], path: str) -> None:
+def _name_and_image(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     name = container.get("name") or ""
     if not name:
@@ -190,13 +190,13 @@ def _name_and_image(review: Review, container: Mapping[str, Any], path: str) -> 
         errors.unsupported(f"{path}.terminationMessagePolicy", named(policy), MESSAGE_POLICIES)
 
 
-def check_pull_policy(review: Review, policy: Any, path: str) -> None:
+def check_pull_policy(review: ValidationContext, policy: Any, path: str) -> None:
     """An absent policy has been defaulted from the image's tag."""
     if policy and policy not in PULL_POLICIES:
         review.errors.unsupported(path, named(policy), PULL_POLICIES)
 
 
-def _resize_policy(review: Review, policies: Sequence[Any], path: str) -> None:
+def _resize_policy(review: ValidationContext, policies: Sequence[Any], path: str) -> None:
     """All but the duplicate are told at the list, as upstream has them."""
     errors = review.errors
     never = (review.spec.get("restartPolicy") or "Always") == "Never"

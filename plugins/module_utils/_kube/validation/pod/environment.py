@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Environment variables and references to fields, as kube-apiserver refuses them. Private to this collection.
+"""Environment variables and references to fields, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateEnv, ValidateEnvFrom, validateObjectFieldSelector,
 validateContainerResourceFieldSelector (1.28 - 1.37).
@@ -14,7 +14,7 @@ from typing import Any, Callable, Optional
 
 from ...api.names import masked_prefix
 from ...api.quantity import parse
-from ..context import Review
+from ..context import ValidationContext
 from ..formats import config_key, variable, without_backsteps
 
 ENVIRONMENT_PATHS = (
@@ -51,7 +51,7 @@ _DIVISORS: Mapping[str, tuple[str, tuple[str, ...]]] = {
 }
 
 
-def check_environment(review: Review, variables: Sequence[Any], path: str) -> None:
+def check_environment(review: ValidationContext, variables: Sequence[Any], path: str) -> None:
     relaxed = review.rules.relaxed_environment
     for index, item in enumerate(variables):
         entry = item or {}
@@ -66,7 +66,7 @@ def check_environment(review: Review, variables: Sequence[Any], path: str) -> No
             _source(review, source, entry.get("value") or "", f"{path}[{index}].valueFrom")
 
 
-def _source(review: Review, source: Mapping[str, Any], value: str, path: str) -> None:
+def _source(review: ValidationContext, source: Mapping[str, Any], value: str, path: str) -> None:
     found = 0
     for name, check in _SOURCES.items():
         if name == "fileKeyRef" and not review.rules.environment_files:
@@ -85,15 +85,17 @@ def _source(review: Review, source: Mapping[str, Any], value: str, path: str) ->
         review.errors.invalid(path, "", "may not have more than one field specified at a time")
 
 
-def _field_of_environment(review: Review, reference: Mapping[str, Any], path: str) -> None:
+def _field_of_environment(review: ValidationContext, reference: Mapping[str, Any], path: str) -> None:
     check_field_reference(review, reference, ENVIRONMENT_PATHS, path)
 
 
-def _resource_of_environment(review: Review, reference: Mapping[str, Any], path: str) -> None:
+def _resource_of_environment(review: ValidationContext, reference: Mapping[str, Any], path: str) -> None:
     check_resource_reference(review, reference, path, in_volume=False)
 
 
-def check_field_reference(review: Review, reference: Mapping[str, Any], allowed: Sequence[str], path: str) -> None:
+def check_field_reference(
+    review: ValidationContext, reference: Mapping[str, Any], allowed: Sequence[str], path: str
+) -> None:
     """A reference to a field of the pod; `allowed` is what this place can show, in alphabetical order."""
     errors = review.errors
     field = reference.get("fieldPath") or ""
@@ -130,7 +132,9 @@ def _subscripted(field: str) -> tuple[str, str]:
     return owner, rest[:-2]
 
 
-def check_resource_reference(review: Review, reference: Mapping[str, Any], path: str, in_volume: bool) -> None:
+def check_resource_reference(
+    review: ValidationContext, reference: Mapping[str, Any], path: str, in_volume: bool
+) -> None:
     """A reference to a container's request or limit, with its divisor."""
     errors = review.errors
     resource = reference.get("resource") or ""
@@ -152,7 +156,7 @@ def check_resource_reference(review: Review, reference: Mapping[str, Any], path:
         errors.invalid(f"{path}.divisor", resource, f"only divisor's values {values} are supported with {text}")
 
 
-def _key_of_object(review: Review, reference: Mapping[str, Any], path: str) -> None:
+def _key_of_object(review: ValidationContext, reference: Mapping[str, Any], path: str) -> None:
     name, key = reference.get("name") or "", reference.get("key") or ""
     review.errors.invalid_each(f"{path}.name", name, review.rules.dns_subdomain(name))
     if not key:
@@ -161,7 +165,7 @@ def _key_of_object(review: Review, reference: Mapping[str, Any], path: str) -> N
         review.errors.invalid_each(f"{path}.key", key, config_key(key))
 
 
-def _key_of_file(review: Review, reference: Mapping[str, Any], path: str) -> None:
+def _key_of_file(review: ValidationContext, reference: Mapping[str, Any], path: str) -> None:
     checks: dict[str, Callable[[str], Sequence[str]]] = {
         "key": lambda text: variable(text, True),
         "volumeName": review.rules.dns_label,
@@ -175,7 +179,7 @@ def _key_of_file(review: Review, reference: Mapping[str, Any], path: str) -> Non
             review.errors.invalid_each(f"{path}.{name}", text, reasons(text))
 
 
-_SOURCES: Mapping[str, Callable[[Review, Mapping[str, Any], str], None]] = {
+_SOURCES: Mapping[str, Callable[[ValidationContext, Mapping[str, Any], str], None]] = {
     "fieldRef": _field_of_environment,
     "resourceFieldRef": _resource_of_environment,
     "configMapKeyRef": _key_of_object,
@@ -184,7 +188,7 @@ _SOURCES: Mapping[str, Callable[[Review, Mapping[str, Any], str], None]] = {
 }
 
 
-def check_environment_sources(review: Review, sources: Sequence[Any], path: str) -> None:
+def check_environment_sources(review: ValidationContext, sources: Sequence[Any], path: str) -> None:
     """`envFrom`; two of its errors stand at the list itself, as upstream has them."""
     errors = review.errors
     for index, item in enumerate(sources):
@@ -204,7 +208,7 @@ def check_environment_sources(review: Review, sources: Sequence[Any], path: str)
             errors.invalid(path, "", "may not have more than one field specified at a time")
 
 
-def _whole_object(review: Review, reference: Mapping[str, Any], path: str) -> None:
+def _whole_object(review: ValidationContext, reference: Mapping[str, Any], path: str) -> None:
     name = reference.get("name") or ""
     if not name:
         review.errors.required(f"{path}.name")
@@ -212,7 +216,7 @@ def _whole_object(review: Review, reference: Mapping[str, Any], path: str) -> No
         review.errors.invalid_each(f"{path}.name", name, review.rules.dns_subdomain(masked_prefix(name)))
 
 
-def check_file_references(review: Review, path: str) -> None:
+def check_file_references(review: ValidationContext, path: str) -> None:
     """Variables read from files name an emptyDir volume of the pod (since 1.34)."""
     volumes = {(volume or {}).get("name") or "": volume or {} for volume in review.spec.get("volumes") or ()}
     for place, container in review.containers(path):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Volume mounts and block devices of containers, as kube-apiserver refuses them. Private to this collection.
+"""Volume mounts and block devices of containers, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateVolumeMounts, ValidateVolumeDevices,
 validateMountPropagation, validateMountRecursiveReadOnly (1.28 - 1.37).
@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 from ..formats import relative_path, without_backsteps
 
@@ -21,7 +21,7 @@ READ_ONLY = ("Disabled", "Enabled", "IfPossible")
 BIND_OPTIONS = ("nodev", "noexec", "nosuid")
 
 
-def check_mounts(review: Review, container: Mapping[str, Any], path: str) -> None:
+def check_mounts(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     """Some paths lack the index of the mount, as upstream has them."""
     mounts = container.get("volumeMounts") or ()
     devices = {
@@ -36,7 +36,7 @@ def check_mounts(review: Review, container: Mapping[str, Any], path: str) -> Non
         seen.add((item or {}).get("mountPath") or "")
 
 
-def _mount(review: Review, mount: Mapping[str, Any], path: str) -> None:
+def _mount(review: ValidationContext, mount: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     name = mount.get("name") or ""
     if not name:
@@ -48,7 +48,7 @@ def _mount(review: Review, mount: Mapping[str, Any], path: str) -> None:
 
 
 def _mount_options(
-    review: Review, mount: Mapping[str, Any], container: Mapping[str, Any], path: str, list_path: str
+    review: ValidationContext, mount: Mapping[str, Any], container: Mapping[str, Any], path: str, list_path: str
 ) -> None:
     errors = review.errors
     sub_path, expression = mount.get("subPath") or "", mount.get("subPathExpr") or ""
@@ -67,7 +67,7 @@ def _mount_options(
 
 
 def _mount_among_others(
-    review: Review, mount: Mapping[str, Any], seen: set[str], devices: Mapping[str, str], path: str
+    review: ValidationContext, mount: Mapping[str, Any], seen: set[str], devices: Mapping[str, str], path: str
 ) -> None:
     mount_path, name = mount.get("mountPath") or "", mount.get("name") or ""
     if mount_path in seen:
@@ -78,14 +78,14 @@ def _mount_among_others(
         review.errors.invalid(f"{path}.mountPath", mount_path, "must not already exist as a path in volumeDevices")
 
 
-def _propagation(review: Review, mode: str, container: Mapping[str, Any], path: str) -> None:
+def _propagation(review: ValidationContext, mode: str, container: Mapping[str, Any], path: str) -> None:
     if mode not in PROPAGATIONS:
         review.errors.unsupported(path, named(mode), PROPAGATIONS)
     if mode == "Bidirectional" and not (container.get("securityContext") or {}).get("privileged"):
         review.errors.forbidden(path, "Bidirectional mount propagation is available only to privileged containers")
 
 
-def _recursive_read_only(review: Review, mount: Mapping[str, Any], path: str) -> None:
+def _recursive_read_only(review: ValidationContext, mount: Mapping[str, Any], path: str) -> None:
     mode = mount["recursiveReadOnly"]
     if mode not in READ_ONLY:
         review.errors.unsupported(path, named(mode), READ_ONLY)
@@ -96,7 +96,7 @@ def _recursive_read_only(review: Review, mount: Mapping[str, Any], path: str) ->
             review.errors.forbidden(path, "may only be specified when mountPropagation is None or not specified")
 
 
-def _bind_options(review: Review, options: Sequence[Any], name: str, path: str) -> None:
+def _bind_options(review: ValidationContext, options: Sequence[Any], name: str, path: str) -> None:
     seen: set[str] = set()
     for index, option in enumerate(options):
         if option not in BIND_OPTIONS:
@@ -108,7 +108,7 @@ def _bind_options(review: Review, options: Sequence[Any], name: str, path: str) 
         review.errors.invalid(path, list(options), "bindMountOptions may not be used with image volumes")
 
 
-def check_devices(review: Review, container: Mapping[str, Any], path: str) -> None:
+def check_devices(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     mounts = {
         (item or {}).get("name") or "": (item or {}).get("mountPath") or ""
@@ -137,7 +137,7 @@ def check_devices(review: Review, container: Mapping[str, Any], path: str) -> No
             names.add(name)
 
 
-def _device_volume(review: Review, name: str, names: set[str], path: str) -> None:
+def _device_volume(review: ValidationContext, name: str, names: set[str], path: str) -> None:
     volume = review.volumes.get(name)
     if not name:
         review.errors.required(f"{path}.name")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names and addresses that a pod brings with it, as kube-apiserver refuses them. Private to this collection.
+"""Names and addresses that a pod brings with it, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validatePodDNSConfig, ValidateHostAliases,
 validatePodHostName (1.28 - 1.37).
@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
-from ..context import Review
+from ..context import ValidationContext
 from ..formats import address, underscored_domain
 
 _NAMESERVERS = 3
@@ -21,7 +21,7 @@ _SEARCH_CHARACTERS = 2048
 _HOSTNAME_BYTES = 64
 
 
-def check_dns_config(review: Review, config: Optional[Mapping[str, Any]], path: str) -> None:
+def check_dns_config(review: ValidationContext, config: Optional[Mapping[str, Any]], path: str) -> None:
     """Policy `None` needs a configuration with a name server."""
     errors = review.errors
     if review.spec.get("dnsPolicy") == "None":
@@ -44,7 +44,7 @@ def check_dns_config(review: Review, config: Optional[Mapping[str, Any]], path: 
             errors.required(f"{path}.options[{index}]", "must not be empty")
 
 
-def _searches(review: Review, searches: Sequence[str], path: str) -> None:
+def _searches(review: ValidationContext, searches: Sequence[str], path: str) -> None:
     errors = review.errors
     if len(searches) > _SEARCHES:
         errors.invalid(path, list(searches), f"must not have more than {_SEARCHES} search paths")
@@ -63,7 +63,7 @@ def _searches(review: Review, searches: Sequence[str], path: str) -> None:
         errors.invalid_each(f"{path}[{index}]", domain, reasons)
 
 
-def check_host_aliases(review: Review, aliases: Sequence[Any], path: str) -> None:
+def check_host_aliases(review: ValidationContext, aliases: Sequence[Any], path: str) -> None:
     for index, item in enumerate(aliases):
         alias = item or {}
         host = alias.get("ip") or ""
@@ -73,7 +73,7 @@ def check_host_aliases(review: Review, aliases: Sequence[Any], path: str) -> Non
             review.errors.invalid_each(place, name or "", review.rules.dns_subdomain(name or ""))
 
 
-def check_hostname_override(review: Review, path: str) -> None:
+def check_hostname_override(review: ValidationContext, path: str) -> None:
     name, errors, place = review.spec.get("hostnameOverride"), review.errors, f"{path}.hostnameOverride"
     if name is None or not review.rules.hostname_override:
         return

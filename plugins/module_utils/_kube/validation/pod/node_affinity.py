@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""nodeSelector and node affinity, as kube-apiserver refuses them. Private to this collection.
+"""nodeSelector and node affinity, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateNodeSelector, ValidateNodeSelectorRequirement,
 ValidateNodeFieldSelectorRequirement, ValidatePreferredSchedulingTerms (1.28 - 1.37).
@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
@@ -23,7 +23,7 @@ UNKNOWN_OPERATOR = "not a valid selector operator"
 BAD_WEIGHT = "must be in the range 1-100"
 
 
-def check_node_affinity(review: Review, affinity: Mapping[str, Any], path: str) -> None:
+def check_node_affinity(review: ValidationContext, affinity: Mapping[str, Any], path: str) -> None:
     required = affinity.get(REQUIRED)
     if required is not None:
         _node_selector(review, required, f"{path}.{REQUIRED}.nodeSelectorTerms")
@@ -34,14 +34,14 @@ def check_node_affinity(review: Review, affinity: Mapping[str, Any], path: str) 
         _term(review, term.get("preference") or {}, f"{place}.preference", check_values=False)
 
 
-def check_weight(review: Review, term: Mapping[str, Any], path: str) -> None:
+def check_weight(review: ValidationContext, term: Mapping[str, Any], path: str) -> None:
     """Of preferred terms of nodes and pods alike."""
     weight = term.get("weight") or 0
     if not 0 < weight <= 100:
         review.errors.invalid(f"{path}.weight", weight, BAD_WEIGHT)
 
 
-def _node_selector(review: Review, selector: Mapping[str, Any], path: str) -> None:
+def _node_selector(review: ValidationContext, selector: Mapping[str, Any], path: str) -> None:
     terms = selector.get("nodeSelectorTerms")
     if not terms:
         review.errors.required(path, "must have at least one node selector term")
@@ -50,7 +50,7 @@ def _node_selector(review: Review, selector: Mapping[str, Any], path: str) -> No
         _term(review, term or {}, f"{path}[{index}]", check_values=review.rules.node_affinity_values)
 
 
-def _term(review: Review, term: Mapping[str, Any], path: str, check_values: bool) -> None:
+def _term(review: ValidationContext, term: Mapping[str, Any], path: str, check_values: bool) -> None:
     """An empty term is accepted here; it matches no node (NodeSelectorTerm)."""
     for index, requirement in enumerate(term.get("matchExpressions") or ()):
         _expression(review, requirement or {}, f"{path}.matchExpressions[{index}]", check_values)
@@ -58,7 +58,7 @@ def _term(review: Review, term: Mapping[str, Any], path: str, check_values: bool
         _field(review, requirement or {}, f"{path}.matchFields[{index}]")
 
 
-def _expression(review: Review, requirement: Mapping[str, Any], path: str, check_values: bool) -> None:
+def _expression(review: ValidationContext, requirement: Mapping[str, Any], path: str, check_values: bool) -> None:
     operator = requirement.get("operator") or ""
     values = requirement.get("values") or ()
     if operator in ("In", "NotIn"):
@@ -78,13 +78,13 @@ def _expression(review: Review, requirement: Mapping[str, Any], path: str, check
         check_label_values(review, values, path)
 
 
-def check_label_values(review: Review, values: Any, path: str) -> None:
+def check_label_values(review: ValidationContext, values: Any, path: str) -> None:
     for index, value in enumerate(values):
         for reason in review.rules.label_value(value or ""):
             review.errors.invalid(f"{path}.values[{index}]", value or "", reason)
 
 
-def _field(review: Review, requirement: Mapping[str, Any], path: str) -> None:
+def _field(review: ValidationContext, requirement: Mapping[str, Any], path: str) -> None:
     operator = requirement.get("operator") or ""
     values = requirement.get("values") or ()
     if operator not in ("In", "NotIn"):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resources of the pod as a whole, as kube-apiserver refuses them. Private to this collection.
+"""Resources of the pod as a whole, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validatePodResources, validatePodResourceConsistency (1.32
 - 1.37; KEP-2837). Pods are judged as defaulting leaves them, templates as they are written.
@@ -16,13 +16,13 @@ from ...resources.defaulting import default_pod_spec
 from ...resources.requests import aggregate
 from ...resources.resource_lists import rounded
 from ...resources.resource_names import is_hugepages, is_pod_level
-from ..context import Review
+from ..context import ValidationContext
 from .resources import Amounts, check_claims, check_requirements, name_shown, resource_name
 
 _SUPPORTED = ("cpu", "hugepages-", "memory")
 
 
-def check_pod_resources(review: Review, path: str) -> None:
+def check_pod_resources(review: ValidationContext, path: str) -> None:
     place = f"{path}.resources"
     if review.os_name == "windows":
         review.errors.forbidden(place, "may not be set for a windows pod")
@@ -37,13 +37,15 @@ def check_pod_resources(review: Review, path: str) -> None:
     _consistency(review, spec, requests, limits, place)
 
 
-def _pod_resource_name(review: Review, name: str, path: str) -> None:
+def _pod_resource_name(review: ValidationContext, name: str, path: str) -> None:
     if resource_name(review, name, path) and not is_pod_level(name, review.rules.gates):
         supported = _SUPPORTED if is_pod_level("hugepages-2Mi", review.rules.gates) else ("cpu", "memory")
         review.errors.unsupported(path, name_shown(review, name), supported)
 
 
-def _consistency(review: Review, spec: Mapping[str, Any], requests: Amounts, limits: Amounts, path: str) -> None:
+def _consistency(
+    review: ValidationContext, spec: Mapping[str, Any], requests: Amounts, limits: Amounts, path: str
+) -> None:
     """The pod asks for at least what its containers ask for, and no container may take more than the pod."""
     for name, amount in aggregate(spec, "requests").items():
         if name in requests and amount > requests[name]:

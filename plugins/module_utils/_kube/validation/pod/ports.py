@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ports of containers, as kube-apiserver refuses them. Private to this collection.
+"""Ports of containers, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateContainerPorts, AccumulateUniqueHostPorts,
 validatePodHostNetworkDeps (1.28 - 1.37).
@@ -12,14 +12,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 from ..formats import number_of_port, port_name
 
 PROTOCOLS = ("SCTP", "TCP", "UDP")
 
 
-def check_ports(review: Review, ports: Sequence[Any], path: str, ephemeral: bool = False) -> None:
+def check_ports(review: ValidationContext, ports: Sequence[Any], path: str, ephemeral: bool = False) -> None:
     """Ports of an ephemeral container get no host port by default."""
     names: set[str] = set()
     for index, item in enumerate(ports):
@@ -28,7 +28,7 @@ def check_ports(review: Review, ports: Sequence[Any], path: str, ephemeral: bool
         _port(review, port, host, f"{path}[{index}]", names)
 
 
-def _port(review: Review, port: Mapping[str, Any], host: int, path: str, names: set[str]) -> None:
+def _port(review: ValidationContext, port: Mapping[str, Any], host: int, path: str, names: set[str]) -> None:
     errors = review.errors
     name = port.get("name") or ""
     if name:
@@ -50,7 +50,7 @@ def _port(review: Review, port: Mapping[str, Any], host: int, path: str, names: 
         errors.unsupported(f"{path}.protocol", named(protocol), PROTOCOLS)
 
 
-def host_port(review: Review, port: Mapping[str, Any]) -> int:
+def host_port(review: ValidationContext, port: Mapping[str, Any]) -> int:
     """On the host's network a pod's port takes its containerPort by default (pkg/apis/core/v1/defaults.go)."""
     number = port.get("hostPort") or 0
     if not number and review.is_pod and review.spec.get("hostNetwork"):
@@ -58,7 +58,7 @@ def host_port(review: Review, port: Mapping[str, Any]) -> int:
     return int(number)
 
 
-def check_host_ports_once(review: Review, containers: Sequence[Any], path: str) -> None:
+def check_host_ports_once(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
     """Refuses a protocol, address and host port that these containers ask for twice."""
     seen: set[str] = set()
     for index, container in enumerate(containers):
@@ -73,7 +73,7 @@ def check_host_ports_once(review: Review, containers: Sequence[Any], path: str) 
             seen.add(key)
 
 
-def check_host_network_ports(review: Review, containers: Sequence[Any], path: str) -> None:
+def check_host_network_ports(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
     """On the host's network a host port is the container's own; templates may leave it out."""
     for index, container in enumerate(containers):
         for position, item in enumerate((container or {}).get("ports") or ()):

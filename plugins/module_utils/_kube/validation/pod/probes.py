@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Probes and lifecycle handlers of containers, as kube-apiserver refuses them. Private to this collection.
+"""Probes and lifecycle handlers of containers, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateProbe, validateHandler, validateLifecycle (1.28 -
 1.37).
@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Callable, Union
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 from ..formats import header_name, number_of_port, port_name
 
@@ -86,7 +86,7 @@ _SIGNALS = (
 )
 
 
-def check_probes(review: Review, container: Mapping[str, Any], path: str) -> None:
+def check_probes(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     """Liveness, readiness and startup probe, in this order."""
     for kind in ("livenessProbe", "readinessProbe", "startupProbe"):
         probe = container.get(kind)
@@ -104,7 +104,7 @@ def check_probes(review: Review, container: Mapping[str, Any], path: str) -> Non
             review.errors.invalid(f"{place}.successThreshold", probe["successThreshold"], "must be 1")
 
 
-def _probe(review: Review, probe: Mapping[str, Any], path: str) -> None:
+def _probe(review: ValidationContext, probe: Mapping[str, Any], path: str) -> None:
     _handler(review, probe, path, _PROBE_HANDLERS)
     for name in ("initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold"):
         review.errors.non_negative(f"{path}.{name}", probe.get(name) or 0)
@@ -113,7 +113,7 @@ def _probe(review: Review, probe: Mapping[str, Any], path: str) -> None:
         review.errors.invalid(f"{path}.terminationGracePeriodSeconds", seconds, "must be greater than 0")
 
 
-def check_lifecycle(review: Review, lifecycle: Mapping[str, Any], path: str) -> None:
+def check_lifecycle(review: ValidationContext, lifecycle: Mapping[str, Any], path: str) -> None:
     for name in ("postStart", "preStop"):
         handler = lifecycle.get(name)
         if handler is not None:
@@ -123,7 +123,7 @@ def check_lifecycle(review: Review, lifecycle: Mapping[str, Any], path: str) -> 
         _stop_signal(review, signal, f"{path}.stopSignal")
 
 
-def _stop_signal(review: Review, signal: str, path: str) -> None:
+def _stop_signal(review: ValidationContext, signal: str, path: str) -> None:
     if review.spec.get("os") is None:
         review.errors.forbidden(path, "may not be set for containers with empty `spec.os.name`")
     elif review.os_name == "windows" and signal not in ("SIGKILL", "SIGTERM"):
@@ -132,10 +132,10 @@ def _stop_signal(review: Review, signal: str, path: str) -> None:
         review.errors.unsupported(path, named(signal), _SIGNALS)
 
 
-Handler = Callable[[Review, Mapping[str, Any], str], None]
+Handler = Callable[[ValidationContext, Mapping[str, Any], str], None]
 
 
-def _handler(review: Review, owner: Mapping[str, Any], path: str, handlers: Mapping[str, Handler]) -> None:
+def _handler(review: ValidationContext, owner: Mapping[str, Any], path: str, handlers: Mapping[str, Handler]) -> None:
     found = 0
     for name, check in handlers.items():
         action = owner.get(name)
@@ -150,12 +150,12 @@ def _handler(review: Review, owner: Mapping[str, Any], path: str, handlers: Mapp
         review.errors.required(path, "must specify a handler type")
 
 
-def _execute(review: Review, action: Mapping[str, Any], path: str) -> None:
+def _execute(review: ValidationContext, action: Mapping[str, Any], path: str) -> None:
     if not action.get("command"):
         review.errors.required(f"{path}.command")
 
 
-def _http_get(review: Review, action: Mapping[str, Any], path: str) -> None:
+def _http_get(review: ValidationContext, action: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     _number_or_name(review, action.get("port"), f"{path}.port")
     scheme = action.get("scheme") or "HTTP"
@@ -175,18 +175,18 @@ def _http_get(review: Review, action: Mapping[str, Any], path: str) -> None:
         errors.invalid(f"{path}.host", action["host"], 'must be empty when `protocol` is "HTTP2"')
 
 
-def _tcp_socket(review: Review, action: Mapping[str, Any], path: str) -> None:
+def _tcp_socket(review: ValidationContext, action: Mapping[str, Any], path: str) -> None:
     _number_or_name(review, action.get("port"), f"{path}.port")
 
 
-def _grpc(review: Review, action: Mapping[str, Any], path: str) -> None:
+def _grpc(review: ValidationContext, action: Mapping[str, Any], path: str) -> None:
     _number_or_name(review, action.get("port") or 0, f"{path}.port")
     mode = action.get("mode")
     if mode is not None and review.rules.grpc_mode and mode not in ("Plaintext", "TLS"):
         review.errors.unsupported(f"{path}.mode", named(mode), ("Plaintext", "TLS"))
 
 
-def _sleep(review: Review, action: Mapping[str, Any], path: str) -> None:
+def _sleep(review: ValidationContext, action: Mapping[str, Any], path: str) -> None:
     seconds, most = action.get("seconds") or 0, review.grace_seconds
     least = 0 if review.rules.sleep_zero else 1
     if least <= seconds <= most:
@@ -200,7 +200,7 @@ def _sleep(review: Review, action: Mapping[str, Any], path: str) -> None:
     review.errors.invalid(path, seconds, text)
 
 
-def _number_or_name(review: Review, port: Union[int, str, None], path: str) -> None:
+def _number_or_name(review: ValidationContext, port: Union[int, str, None], path: str) -> None:
     if isinstance(port, str):
         review.errors.invalid_each(path, port, port_name(port))
     else:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Volumes made of files: secrets, config maps, fields of the pod, tokens, bundles. Private to this collection.
+"""Volumes made of files: secrets, config maps, fields of the pod, tokens, bundles.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateProjectionSources, validateKeyToPath,
 validateDownwardAPIVolumeFile (1.28 - 1.37).
@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from ..context import Review
+from ..context import ValidationContext
 from ..formats import plain_relative_path, user_id
 from ..label_selectors import check_label_selector
 from .environment import check_field_reference, check_resource_reference
@@ -25,19 +25,19 @@ _OWN_SECONDS, _MOST_SECONDS = 24 * 60 * 60, 91 * 24 * 60 * 60
 _CONFLICT = "conflicting duplicate paths"
 
 
-def check_secret(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_secret(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     if not source.get("secretName"):
         review.errors.required(f"{path}.secretName")
     _files(review, source, path)
 
 
-def check_config_map(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_config_map(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     if not source.get("name"):
         review.errors.required(f"{path}.name")
     _files(review, source, path)
 
 
-def check_downward_api(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_downward_api(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     """The errors of its files lack their index, as upstream has them."""
     _mode(review, source.get("defaultMode"), f"{path}.defaultMode")
     _user(review, source.get("defaultUser"), f"{path}.defaultUser")
@@ -45,14 +45,14 @@ def check_downward_api(review: Review, source: Mapping[str, Any], path: str) -> 
         _downward_file(review, item or {}, path)
 
 
-def _files(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _files(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _mode(review, source.get("defaultMode"), f"{path}.defaultMode")
     _user(review, source.get("defaultUser"), f"{path}.defaultUser")
     for index, item in enumerate(source.get("items") or ()):
         _key_to_path(review, item or {}, f"{path}.items[{index}]")
 
 
-def _key_to_path(review: Review, item: Mapping[str, Any], path: str) -> None:
+def _key_to_path(review: ValidationContext, item: Mapping[str, Any], path: str) -> None:
     for name in ("key", "path"):
         if not item.get(name):
             review.errors.required(f"{path}.{name}")
@@ -61,7 +61,7 @@ def _key_to_path(review: Review, item: Mapping[str, Any], path: str) -> None:
     _user(review, item.get("user"), f"{path}.user")
 
 
-def _downward_file(review: Review, item: Mapping[str, Any], path: str) -> None:
+def _downward_file(review: ValidationContext, item: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     if not item.get("path"):
         errors.required(f"{path}.path")
@@ -79,22 +79,22 @@ def _downward_file(review: Review, item: Mapping[str, Any], path: str) -> None:
     _user(review, item.get("user"), f"{path}.user")
 
 
-def _file_path(review: Review, text: str, path: str) -> None:
+def _file_path(review: ValidationContext, text: str, path: str) -> None:
     for reason in plain_relative_path(text):
         review.errors.invalid(path, text, reason)
 
 
-def _mode(review: Review, mode: Optional[int], path: str) -> None:
+def _mode(review: ValidationContext, mode: Optional[int], path: str) -> None:
     if mode is not None and not 0 <= mode <= 0o777:
         review.errors.invalid(path, mode, _MODES)
 
 
-def _user(review: Review, user: Optional[int], path: str) -> None:
+def _user(review: ValidationContext, user: Optional[int], path: str) -> None:
     if user is not None and review.rules.volume_users:
         review.errors.invalid_each(path, user, user_id(user))
 
 
-def check_projected(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_projected(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     """Several sources in one volume; no two may write the same file."""
     _mode(review, source.get("defaultMode"), f"{path}.defaultMode")
     _user(review, source.get("defaultUser"), f"{path}.defaultUser")
@@ -103,7 +103,7 @@ def check_projected(review: Review, source: Mapping[str, Any], path: str) -> Non
         _projection(review, item or {}, f"{path}.sources[{index}]", path, paths)
 
 
-def _projection(review: Review, item: Mapping[str, Any], path: str, volume: str, paths: set[str]) -> None:
+def _projection(review: ValidationContext, item: Mapping[str, Any], path: str, volume: str, paths: set[str]) -> None:
     found = 0
     for kind in ("secret", "configMap"):
         source = item.get(kind)
@@ -132,7 +132,9 @@ def _projection(review: Review, item: Mapping[str, Any], path: str, volume: str,
         review.errors.forbidden(path, "may not specify more than 1 volume type per source")
 
 
-def _projected_keys(review: Review, source: Mapping[str, Any], path: str, volume: str, paths: set[str]) -> None:
+def _projected_keys(
+    review: ValidationContext, source: Mapping[str, Any], path: str, volume: str, paths: set[str]
+) -> None:
     name = source.get("name") or ""
     if not name:
         review.errors.required(f"{path}.name")
@@ -141,7 +143,7 @@ def _projected_keys(review: Review, source: Mapping[str, Any], path: str, volume
         _once(review, (item or {}).get("path") or "", name, volume, paths)
 
 
-def _once(review: Review, text: str, shown: str, volume: str, paths: set[str]) -> None:
+def _once(review: ValidationContext, text: str, shown: str, volume: str, paths: set[str]) -> None:
     if not text:
         return
     if text in paths:
@@ -149,7 +151,7 @@ def _once(review: Review, text: str, shown: str, volume: str, paths: set[str]) -
     paths.add(text)
 
 
-def _token(review: Review, source: Mapping[str, Any], path: str, volume: str) -> None:
+def _token(review: ValidationContext, source: Mapping[str, Any], path: str, volume: str) -> None:
     """The errors of its path stand at the volume, as upstream has them."""
     errors = review.errors
     seconds = source.get("expirationSeconds")
@@ -166,7 +168,7 @@ def _token(review: Review, source: Mapping[str, Any], path: str, volume: str) ->
     _user(review, source.get("user"), f"{path}.user")
 
 
-def _trust_bundle(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _trust_bundle(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     name, signer = source.get("name"), source.get("signerName")
     if name is not None and signer is not None:
@@ -193,7 +195,7 @@ def _trust_bundle(review: Review, source: Mapping[str, Any], path: str) -> None:
     _file_path(review, source.get("path") or "", f"{path}.path")
 
 
-def _certificate(review: Review, source: Mapping[str, Any], path: str, volume: str, paths: set[str]) -> None:
+def _certificate(review: ValidationContext, source: Mapping[str, Any], path: str, volume: str, paths: set[str]) -> None:
     errors = review.errors
     signer = source.get("signerName") or ""
     check_signer(review, signer, f"{path}.signerName")
@@ -210,7 +212,7 @@ def _certificate(review: Review, source: Mapping[str, Any], path: str, volume: s
         errors.required(path, "specify at least one of credentialBundlePath, keyPath, and certificateChainPath")
 
 
-def _expiration(review: Review, seconds: Optional[int], signer: str, path: str) -> None:
+def _expiration(review: ValidationContext, seconds: Optional[int], signer: str, path: str) -> None:
     if seconds is None:
         return
     host = signer.split("/", 1)[0]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Requests, limits and overhead of containers, as kube-apiserver refuses them. Private to this collection.
+"""Requests, limits and overhead of containers, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateResourceRequirements and
 `pkg/apis/core/helper/helpers.go` (1.28 - 1.37).
@@ -15,11 +15,11 @@ from typing import Any, Callable
 from ...api.quantity import Quantity, QuantityError, parse
 from ...resources.resource_lists import rounded
 from ...resources.resource_names import HUGEPAGES, is_hugepages, is_native, is_overcommit_allowed
-from ..context import Review
-from ..field import Printed, go_json, named
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named
 
 Amounts = dict[str, Quantity]
-NameCheck = Callable[[Review, str, str], None]
+NameCheck = Callable[[ValidationContext, str, str], None]
 
 _PLAIN = frozenset(["cpu", "memory", "ephemeral-storage"])
 _COUNTED = frozenset(
@@ -44,7 +44,9 @@ _STANDARD = (
 _HUGEPAGES_OF_QUOTAS = (HUGEPAGES, f"requests.{HUGEPAGES}")
 
 
-def check_container_resources(review: Review, resources: Mapping[str, Any], path: str, ephemeral: bool) -> None:
+def check_container_resources(
+    review: ValidationContext, resources: Mapping[str, Any], path: str, ephemeral: bool
+) -> None:
     """Of a container; in pods (not in templates) limits without requests have become requests before."""
     limits = rounded(resources.get("limits"))
     requests = rounded(resources.get("requests"))
@@ -56,11 +58,13 @@ def check_container_resources(review: Review, resources: Mapping[str, Any], path
         check_claims(review, resources["claims"], f"{path}.claims")
 
 
-def check_overhead(review: Review, overhead: Any, path: str) -> None:
+def check_overhead(review: ValidationContext, overhead: Any, path: str) -> None:
     check_requirements(review, {}, rounded(overhead), path, container_resource_name)
 
 
-def check_requirements(review: Review, requests: Amounts, limits: Amounts, path: str, check_name: NameCheck) -> None:
+def check_requirements(
+    review: ValidationContext, requests: Amounts, limits: Amounts, path: str, check_name: NameCheck
+) -> None:
     """The rules that containers, pods and overhead share."""
     for name, amount in limits.items():
         _amount(review, name, amount, f"{path}.limits", check_name)
@@ -72,7 +76,7 @@ def check_requirements(review: Review, requests: Amounts, limits: Amounts, path:
 
 
 def _amount(
-    review: Review,
+    review: ValidationContext,
     name: str,
     amount: Quantity,
     path: str,
@@ -91,7 +95,7 @@ def _amount(
         review.errors.invalid(f"{path}[{name}]", text, f"{text} is not positive integer multiple of {name}")
 
 
-def _against_limit(review: Review, name: str, amount: Quantity, limit: Any, path: str) -> None:
+def _against_limit(review: ValidationContext, name: str, amount: Quantity, limit: Any, path: str) -> None:
     free = is_overcommit_allowed(name)
     if limit is None:
         if not free:
@@ -106,13 +110,13 @@ def _against_limit(review: Review, name: str, amount: Quantity, limit: Any, path
         )
 
 
-def check_quantity(review: Review, name: str, amount: Quantity, path: str) -> None:
+def check_quantity(review: ValidationContext, name: str, amount: Quantity, path: str) -> None:
     """No amount is negative; extended resources and counts of objects are whole."""
     text = amount.canonical()
     if amount.sign() < 0:
         review.errors.invalid(path, text, "must be greater than or equal to 0")
     if (name in _COUNTED or review.rules.is_extended(name)) and amount.milli_value() % 1000:
-        review.errors.invalid(path, Printed(text, go_json(text)), "must be an integer")
+        review.errors.invalid(path, FormattedValue(text, go_json(text)), "must be an integer")
 
 
 def _divisible(name: str, amount: Quantity) -> bool:
@@ -130,7 +134,7 @@ def is_quota_resource(name: str) -> bool:
     return (name in _STANDARD and name != "storage") or name.startswith(_HUGEPAGES_OF_QUOTAS)
 
 
-def resource_name(review: Review, name: str, path: str) -> bool:
+def resource_name(review: ValidationContext, name: str, path: str) -> bool:
     """Whether the name is right as far as it goes for every object; else the errors have been added."""
     reasons = review.rules.label_key(name)
     shown = name_shown(review, name)
@@ -143,7 +147,7 @@ def resource_name(review: Review, name: str, path: str) -> bool:
     return True
 
 
-def container_resource_name(review: Review, name: str, path: str) -> None:
+def container_resource_name(review: ValidationContext, name: str, path: str) -> None:
     resource_name(review, name, path)
     if "/" not in name:
         if name not in _PLAIN and not is_hugepages(name):
@@ -152,12 +156,12 @@ def container_resource_name(review: Review, name: str, path: str) -> None:
         review.errors.invalid(path, name_shown(review, name), "doesn't follow extended resource name standard")
 
 
-def name_shown(review: Review, name: str) -> Printed:
+def name_shown(review: ValidationContext, name: str) -> FormattedValue:
     """A resource's name was printed without quotes up to 1.33."""
-    return named(name) if review.rules.json_values else Printed(name, name)
+    return named(name) if review.rules.json_values else FormattedValue(name, name)
 
 
-def check_claims(review: Review, claims: Sequence[Any], path: str) -> None:
+def check_claims(review: ValidationContext, claims: Sequence[Any], path: str) -> None:
     """Devices that a container uses are claimed by its pod."""
     if not review.rules.resource_claims:
         return
@@ -180,7 +184,7 @@ def check_claims(review: Review, claims: Sequence[Any], path: str) -> None:
             errors.not_found(place, name, f"must be one of the names in pod.spec.resourceClaims{rest}")
 
 
-def _claim_request(review: Review, name: str, request: str, seen: set[str], path: str) -> None:
+def _claim_request(review: ValidationContext, name: str, request: str, seen: set[str], path: str) -> None:
     key = name
     if request:
         review.errors.invalid_each(f"{path}.request", request, review.rules.dns_label(request))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restart policies of containers, as kube-apiserver refuses them. Private to this collection.
+"""Restart policies of containers, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateContainerRestartPolicy,
 validateInitContainerRestartPolicy (1.28 - 1.37); rules by exit code KEP-5307, restart of all containers KEP-5532.
@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 
 POLICIES = ("Always", "Never", "OnFailure")
@@ -20,7 +20,7 @@ _MOST_RULES = 20
 _MOST_CODES = 255
 
 
-def check_restart_policy(review: Review, container: Mapping[str, Any], path: str) -> None:
+def check_restart_policy(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     """Of a regular container."""
     if review.rules.restart_rules:
         _policy_with_rules(review, container.get("restartPolicy"), container.get("restartPolicyRules") or (), path)
@@ -32,7 +32,7 @@ def check_restart_policy(review: Review, container: Mapping[str, Any], path: str
         review.errors.forbidden(f"{path}.restartPolicy", "may not be set for non-init containers")
 
 
-def check_init_restart_policy(review: Review, container: Mapping[str, Any], path: str) -> None:
+def check_init_restart_policy(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     """Of an init container: `Always` makes it a sidecar."""
     policy = container.get("restartPolicy")
     rules = (container.get("restartPolicyRules") or ()) if review.rules.restart_rules else ()
@@ -54,7 +54,7 @@ def check_init_restart_policy(review: Review, container: Mapping[str, Any], path
         _policy_with_rules(review, policy, rules, path)
 
 
-def _policy_with_rules(review: Review, policy: Any, rules: Sequence[Any], path: str) -> None:
+def _policy_with_rules(review: ValidationContext, policy: Any, rules: Sequence[Any], path: str) -> None:
     errors = review.errors
     if policy is None:
         if not rules:
@@ -68,7 +68,7 @@ def _policy_with_rules(review: Review, policy: Any, rules: Sequence[Any], path: 
         _rule(review, rule or {}, f"{path}.restartPolicyRules[{index}]")
 
 
-def _rule(review: Review, rule: Mapping[str, Any], path: str) -> None:
+def _rule(review: ValidationContext, rule: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     actions = ("Restart", "RestartAllContainers") if review.rules.restart_all else ("Restart",)
     action = rule.get("action") or ""
@@ -87,7 +87,7 @@ def _rule(review: Review, rule: Mapping[str, Any], path: str) -> None:
         _too_many(review, f"{path}.exitCodes.values", len(codes["values"]), _MOST_CODES)
 
 
-def _too_many(review: Review, path: str, found: int, most: int) -> None:
+def _too_many(review: ValidationContext, path: str, found: int, most: int) -> None:
     """Counted as bytes up to 1.35, by mistake."""
     if review.rules.restart_rules_counted:
         review.errors.too_many(path, found, most)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Scheduling gates, groups and eviction responders, as kube-apiserver refuses them. Private to this collection.
+"""Scheduling gates, groups and eviction responders, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateSchedulingGates, validateSchedulingGroup and the
 generated validation of `spec.evictionResponders` (1.28 - 1.37).
@@ -12,14 +12,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 
 _MOST_RESPONDERS = 10
 _RESERVED = ("k8s.io", "kubernetes.io")
 
 
-def check_scheduling_gates(review: Review, gates: Sequence[Any], path: str) -> None:
+def check_scheduling_gates(review: ValidationContext, gates: Sequence[Any], path: str) -> None:
     """Names are label keys, each once; the path is the gate's, not its name's."""
     seen: set[str] = set()
     for index, gate in enumerate(gates):
@@ -30,7 +30,7 @@ def check_scheduling_gates(review: Review, gates: Sequence[Any], path: str) -> N
         seen.add(name)
 
 
-def check_scheduling_group(review: Review, path: str) -> None:
+def check_scheduling_group(review: ValidationContext, path: str) -> None:
     group = review.spec.get("schedulingGroup")
     if group is None:
         return
@@ -44,7 +44,7 @@ def check_scheduling_group(review: Review, path: str) -> None:
         review.errors.forbidden(f"{path}.schedulingGroup", "may not be set when evictionResponders is set")
 
 
-def check_eviction_responders(review: Review, path: str) -> None:
+def check_eviction_responders(review: ValidationContext, path: str) -> None:
     """At most ten, each a prefixed name with a priority (KEP-4563, alpha in 1.37)."""
     responders = review.spec.get("evictionResponders") or ()
     place, errors = f"{path}.evictionResponders", review.errors
@@ -68,7 +68,7 @@ def check_eviction_responders(review: Review, path: str) -> None:
             errors.invalid(f"{place}[{index}].priority", priority, f"must be {bound}")
 
 
-def _responder_name(review: Review, name: str, path: str) -> None:
+def _responder_name(review: ValidationContext, name: str, path: str) -> None:
     reasons = review.rules.label_key(name)
     if not reasons and "/" not in name:
         reasons = ("must include a prefix (e.g. 'example.com/key')",)

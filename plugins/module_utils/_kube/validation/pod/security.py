@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Security contexts of pods and containers, as kube-apiserver refuses them. Private to this collection.
+"""Security contexts of pods and containers, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateSecurityContext, validatePodSpecSecurityContext,
 validateSeccompProfileField, ValidateAppArmorProfileField, validateSysctls (1.28 - 1.37). A cluster that disallows
@@ -14,8 +14,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
-from ..field import Printed, go_json, named
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named
 from ..formats import relative_path, user_id
 from .windows import check_windows_options
 
@@ -53,7 +53,7 @@ _STRUCT = [
 ]
 
 
-def check_container_security(review: Review, context: Mapping[str, Any], path: str) -> None:
+def check_container_security(review: ValidationContext, context: Mapping[str, Any], path: str) -> None:
     errors, get = review.errors, context.get
     if get("runAsUser") is not None:
         errors.invalid_each(f"{path}.runAsUser", context["runAsUser"], user_id(context["runAsUser"]))
@@ -69,21 +69,21 @@ def check_container_security(review: Review, context: Mapping[str, Any], path: s
     check_app_armor(review, get("appArmorProfile"), f"{path}.appArmorProfile")
 
 
-def _proc_mount(review: Review, kind: str, path: str) -> None:
+def _proc_mount(review: ValidationContext, kind: str, path: str) -> None:
     if kind not in ("Default", "Unmasked"):
         review.errors.unsupported(path, named(kind), ("Default", "Unmasked"))
     if kind == "Unmasked" and review.host_users:
         review.errors.invalid(path, named(kind), "`hostUsers` must be false to use `Unmasked`")
 
 
-def _without_escalation(review: Review, context: Mapping[str, Any], path: str) -> None:
+def _without_escalation(review: ValidationContext, context: Mapping[str, Any], path: str) -> None:
     added = (context.get("capabilities") or {}).get("add") or ()
     problems = []
     if context.get("privileged"):
         problems.append("`privileged` to true")
     problems += ["`capabilities.Add` CAP_SYS_ADMIN" for name in added if name == "CAP_SYS_ADMIN"]
     for problem in problems:
-        shown = Printed(context, go_json(_struct(context)))
+        shown = FormattedValue(context, go_json(_struct(context)))
         review.errors.invalid(path, shown, f"cannot set `allowPrivilegeEscalation` to false and {problem}")
 
 
@@ -112,7 +112,7 @@ def _struct(context: Mapping[str, Any]) -> Mapping[str, Any]:
     return shown
 
 
-def check_seccomp(review: Review, profile: Any, path: str) -> None:
+def check_seccomp(review: ValidationContext, profile: Any, path: str) -> None:
     if profile is None:
         return
     errors, kind, file = review.errors, profile.get("type") or "", profile.get("localhostProfile")
@@ -127,11 +127,11 @@ def check_seccomp(review: Review, profile: Any, path: str) -> None:
         else:
             errors.invalid_each(place, file, relative_path(file))
     elif file is not None:
-        shown = Printed(file, go_json({"Type": kind, "LocalhostProfile": file}))
+        shown = FormattedValue(file, go_json({"Type": kind, "LocalhostProfile": file}))
         errors.invalid(place, shown, "can only be set when seccomp type is Localhost")
 
 
-def check_app_armor(review: Review, profile: Any, path: str) -> None:
+def check_app_armor(review: ValidationContext, profile: Any, path: str) -> None:
     if profile is None or not review.rules.app_armor_fields:
         return
     errors, kind, file = review.errors, profile.get("type") or "", profile.get("localhostProfile")
@@ -153,7 +153,7 @@ def check_app_armor(review: Review, profile: Any, path: str) -> None:
         errors.unsupported(f"{path}.type", named(kind), SECCOMP)
 
 
-def check_pod_security(review: Review, context: Mapping[str, Any], path: str) -> None:
+def check_pod_security(review: ValidationContext, context: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     for name in ("fsGroup", "runAsUser", "runAsGroup"):
         number = context.get(name)
@@ -174,13 +174,15 @@ def check_pod_security(review: Review, context: Mapping[str, Any], path: str) ->
         _choice(review, context, "seLinuxChangePolicy", policies, path)
 
 
-def _choice(review: Review, context: Mapping[str, Any], name: str, allowed: Sequence[str], path: str) -> None:
+def _choice(
+    review: ValidationContext, context: Mapping[str, Any], name: str, allowed: Sequence[str], path: str
+) -> None:
     value = context.get(name)
     if value is not None and value not in allowed:
         review.errors.unsupported(f"{path}.{name}", named(value), allowed)
 
 
-def _sysctls(review: Review, sysctls: Sequence[Any], path: str) -> None:
+def _sysctls(review: ValidationContext, sysctls: Sequence[Any], path: str) -> None:
     errors = review.errors
     seen: set[str] = set()
     for index, item in enumerate(sysctls):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names of certificate signers and trust bundles. Private to this collection.
+"""Names of certificate signers and trust bundles.
 
 Rules: kubernetes `pkg/apis/core/validation/names.go` ValidateSignerName, ValidateClusterTrustBundleName (1.29 - 1.37).
 """
@@ -11,14 +11,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Callable
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import quoted
 
 _DOMAIN_BYTES = 253
 _NAME_BYTES = 571
 
 
-def check_signer(review: Review, name: str, path: str) -> None:
+def check_signer(review: ValidationContext, name: str, path: str) -> None:
     """A domain and a path, such as `example.com/my-signer`."""
     errors = review.errors
     if not name:
@@ -39,7 +39,7 @@ def check_signer(review: Review, name: str, path: str) -> None:
         errors.too_long(path, _NAME_BYTES)
 
 
-def _labels(review: Review, text: str, check: Callable[[str], Sequence[str]], path: str) -> None:
+def _labels(review: ValidationContext, text: str, check: Callable[[str], Sequence[str]], path: str) -> None:
     """The first bad label alone is told."""
     for label in text.split("."):
         reasons = check(label)
@@ -50,7 +50,7 @@ def _labels(review: Review, text: str, check: Callable[[str], Sequence[str]], pa
             return
 
 
-def trust_bundle_name(review: Review, name: str) -> Sequence[str]:
+def trust_bundle_name(review: ValidationContext, name: str) -> Sequence[str]:
     """The reasons against a bundle's name; one of a signer begins with the signer's name, colons for slashes."""
     signer, colon, rest = name.rpartition(":")
     if not colon:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A pod's specification as a whole, in the order in which kube-apiserver looks at it. Private to this collection.
+"""A pod's specification as a whole, in the order in which kube-apiserver looks at it.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidatePodCreate, ValidatePodSpec, ValidatePodTemplateSpec
 (1.28 - 1.37).
@@ -13,8 +13,8 @@ from collections.abc import Mapping
 from typing import Any, Optional
 
 from ...resources.defaulting import without_image_volumes
-from ..context import Review
-from ..field import Errors, named
+from ..context import ValidationContext
+from ..field import ErrorList, named
 from ..metadata import check_annotations, check_labels, check_object_meta
 from ..rules import Rules
 from .annotations import check_pod_annotations, check_profiles_agree
@@ -40,9 +40,9 @@ PREEMPTION_POLICIES = ("PreemptLowerPriority", "Never")
 _SECONDS = "must be between 1 and 2147483647, inclusive"
 
 
-def check_pod(rules: Rules, errors: Errors, pod: Mapping[str, Any]) -> None:
+def check_pod(rules: Rules, errors: ErrorList, pod: Mapping[str, Any]) -> None:
     """A pod that is created."""
-    review = Review(rules, errors, is_pod=True)
+    review = ValidationContext(rules, errors, is_pod=True)
     meta = pod.get("metadata") or {}
     spec = review.spec = without_image_volumes(pod.get("spec") or {}, rules.gates)
     review.labels, review.annotations = meta.get("labels") or {}, meta.get("annotations") or {}
@@ -60,9 +60,9 @@ def check_pod(rules: Rules, errors: Errors, pod: Mapping[str, Any]) -> None:
     check_profiles_agree(review, "spec")
 
 
-def check_template(rules: Rules, errors: Errors, template: Optional[Mapping[str, Any]], path: str) -> None:
+def check_template(rules: Rules, errors: ErrorList, template: Optional[Mapping[str, Any]], path: str) -> None:
     """A pod template at `path`; rules that need a pod's own defaults come when its pods are created."""
-    review = Review(rules, errors)
+    review = ValidationContext(rules, errors)
     template = template or {}
     meta = template.get("metadata") or {}
     review.spec = without_image_volumes(template.get("spec") or {}, rules.gates)
@@ -76,7 +76,7 @@ def check_template(rules: Rules, errors: Errors, template: Optional[Mapping[str,
         errors.forbidden(f"{path}.spec.ephemeralContainers", "ephemeral containers not allowed in pod template")
 
 
-def _spec(review: Review, path: str) -> None:
+def _spec(review: ValidationContext, path: str) -> None:
     spec, rules = review.spec, review.rules
     check_volumes(review, spec.get("volumes") or (), f"{path}.volumes")
     if rules.resource_claims:
@@ -96,7 +96,7 @@ def _spec(review: Review, path: str) -> None:
         check_file_references(review, path)
 
 
-def _runtime(review: Review, path: str) -> None:
+def _runtime(review: ValidationContext, path: str) -> None:
     spec, errors = review.spec, review.errors
     if spec.get("hostNetwork"):
         check_host_network_ports(review, spec.get("containers") or (), f"{path}.containers")
@@ -117,7 +117,7 @@ def _runtime(review: Review, path: str) -> None:
         )
 
 
-def _placement(review: Review, path: str) -> None:
+def _placement(review: ValidationContext, path: str) -> None:
     spec = review.spec
     affinity = spec.get("affinity")
     if affinity:
@@ -139,7 +139,7 @@ def _placement(review: Review, path: str) -> None:
     check_hostname_override(review, path)
 
 
-def _without_host_users(review: Review, path: str) -> None:
+def _without_host_users(review: ValidationContext, path: str) -> None:
     spec, errors, text = review.spec, review.errors, "when `hostUsers` is false"
     if spec.get("hostNetwork") and not review.rules.user_namespaces_on_host_network:
         errors.forbidden(f"{path}.hostNetwork", text)
@@ -151,7 +151,7 @@ def _without_host_users(review: Review, path: str) -> None:
             errors.forbidden(f"{place}.volumeDevices", text)
 
 
-def _identity(review: Review, path: str) -> None:
+def _identity(review: ValidationContext, path: str) -> None:
     spec, errors, rules = review.spec, review.errors, review.rules
     account, older = spec.get("serviceAccountName") or "", spec.get("serviceAccount") or ""
     account = account or older
@@ -169,7 +169,7 @@ def _identity(review: Review, path: str) -> None:
             errors.invalid_each(f"{path}.{field}", text, rules.dns_label(text))
 
 
-def _scheduling(review: Review, path: str) -> None:
+def _scheduling(review: ValidationContext, path: str) -> None:
     spec, errors, rules = review.spec, review.errors, review.rules
     if spec.get("tolerations"):
         check_tolerations(review, spec["tolerations"], f"{path}.tolerations")

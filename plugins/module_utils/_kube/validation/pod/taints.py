@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tolerations of pods and taints of nodes, as kube-apiserver refuses them. Private to this collection.
+"""Tolerations of pods and taints of nodes, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateTolerations, validateNodeTaints (1.28 - 1.37);
 numeric operators KEP-5471 (alpha since 1.35).
@@ -13,8 +13,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
-from ..field import Printed, go_json, named, quoted
+from ..context import ValidationContext
+from ..field import FormattedValue, go_json, named, quoted
 
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 _FIELDS = ("Key", "Operator", "Value", "Effect")
@@ -22,12 +22,12 @@ _INTEGER = re.compile(r"0|-?[1-9][0-9]*")
 _GO_INTEGER = re.compile(r"[+-]?[0-9]+")
 
 
-def check_tolerations(review: Review, tolerations: Sequence[Any], path: str) -> None:
+def check_tolerations(review: ValidationContext, tolerations: Sequence[Any], path: str) -> None:
     for index, toleration in enumerate(tolerations):
         _toleration(review, toleration or {}, f"{path}[{index}]")
 
 
-def _toleration(review: Review, toleration: Mapping[str, Any], path: str) -> None:
+def _toleration(review: ValidationContext, toleration: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     key, operator, effect = (toleration.get(name) or "" for name in ("key", "operator", "effect"))
     if key:
@@ -45,7 +45,7 @@ def _toleration(review: Review, toleration: Mapping[str, Any], path: str) -> Non
         errors.unsupported(f"{path}.effect", named(effect), EFFECTS)
 
 
-def _operator(review: Review, operator: str, toleration: Mapping[str, Any], path: str) -> None:
+def _operator(review: ValidationContext, operator: str, toleration: Mapping[str, Any], path: str) -> None:
     errors, value = review.errors, toleration.get("value") or ""
     if operator in ("Equal", ""):
         reasons = review.rules.label_value(value)
@@ -64,14 +64,14 @@ def _operator(review: Review, operator: str, toleration: Mapping[str, Any], path
         errors.unsupported(f"{path}.operator", named(operator), ("Equal", "Exists"))
 
 
-def _whole(toleration: Mapping[str, Any]) -> Printed:
+def _whole(toleration: Mapping[str, Any]) -> FormattedValue:
     """The toleration in Go's own syntax, as it was printed up to 1.31; its seconds were an address there."""
     fields = ", ".join(f"{name}:{quoted(toleration.get(name.lower()) or '')}" for name in _FIELDS)
     seconds = "(*int64)(nil)" if toleration.get("tolerationSeconds") is None else "(*int64)(0xc000000000)"
-    return Printed(toleration.get("value"), f"core.Toleration{{{fields}, TolerationSeconds:{seconds}}}")
+    return FormattedValue(toleration.get("value"), f"core.Toleration{{{fields}, TolerationSeconds:{seconds}}}")
 
 
-def _number(review: Review, value: str, path: str) -> None:
+def _number(review: ValidationContext, value: str, path: str) -> None:
     if not value:
         review.errors.invalid(path, value, "must be non-empty")
     elif not _INTEGER.fullmatch(value):
@@ -82,7 +82,7 @@ def _number(review: Review, value: str, path: str) -> None:
         review.errors.invalid(path, value, f"strconv.ParseInt: parsing {go_json(value)}: value out of range")
 
 
-def check_taints(review: Review, taints: Sequence[Any], path: str) -> None:
+def check_taints(review: ValidationContext, taints: Sequence[Any], path: str) -> None:
     """Taints must be unique by key and effect; the path is `metadata.taints`, as upstream has it."""
     seen = set()
     for index, item in enumerate(taints):
@@ -102,10 +102,10 @@ def check_taints(review: Review, taints: Sequence[Any], path: str) -> None:
         seen.add((key, effect))
 
 
-def _shown(review: Review, taint: Mapping[str, Any]) -> Printed:
+def _shown(review: ValidationContext, taint: Mapping[str, Any]) -> FormattedValue:
     """A taint as errors print it: JSON of the server's struct, in Go's own syntax up to 1.33."""
     fields = {name: taint.get(name.lower()) or "" for name in ("Key", "Value", "Effect")}
     if review.rules.json_values:
-        return Printed(taint, go_json({**fields, "TimeAdded": taint.get("timeAdded")}))
+        return FormattedValue(taint, go_json({**fields, "TimeAdded": taint.get("timeAdded")}))
     told = ", ".join(f"{name}:{quoted(text)}" for name, text in fields.items())
-    return Printed(taint, f"core.Taint{{{told}, TimeAdded:(*v1.Time)(nil)}}")
+    return FormattedValue(taint, f"core.Taint{{{told}, TimeAdded:(*v1.Time)(nil)}}")

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Topology spread constraints, as kube-apiserver refuses them. Private to this collection.
+"""Topology spread constraints, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateTopologySpreadConstraints (1.28 - 1.37).
 """
@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 from ..label_selectors import check_label_keys, check_label_selector, check_match_label_keys_of_old, merged_selector
 
@@ -19,13 +19,15 @@ ACTIONS = ("DoNotSchedule", "ScheduleAnyway")
 POLICIES = ("Honor", "Ignore")
 
 
-def check_topology_spread(review: Review, constraints: Sequence[Any], path: str) -> None:
+def check_topology_spread(review: ValidationContext, constraints: Sequence[Any], path: str) -> None:
     constraints = [constraint or {} for constraint in constraints]
     for index, constraint in enumerate(constraints):
         _constraint(review, constraint, constraints[index + 1 :], f"{path}[{index}]")
 
 
-def _constraint(review: Review, constraint: Mapping[str, Any], later: Sequence[Mapping[str, Any]], path: str) -> None:
+def _constraint(
+    review: ValidationContext, constraint: Mapping[str, Any], later: Sequence[Mapping[str, Any]], path: str
+) -> None:
     errors = review.errors
     errors.positive(f"{path}.maxSkew", constraint.get("maxSkew") or 0)
     key = constraint.get("topologyKey") or ""
@@ -51,7 +53,7 @@ def _constraint(review: Review, constraint: Mapping[str, Any], later: Sequence[M
     check_label_selector(review, selector, f"{path}.labelSelector")
 
 
-def _min_domains(review: Review, number: Any, action: str, path: str) -> None:
+def _min_domains(review: ValidationContext, number: Any, action: str, path: str) -> None:
     if number is None or not review.rules.min_domains:
         return
     review.errors.positive(path, number)
@@ -59,6 +61,6 @@ def _min_domains(review: Review, number: Any, action: str, path: str) -> None:
         review.errors.invalid(path, number, f"can only use minDomains if whenUnsatisfiable=DoNotSchedule, not {action}")
 
 
-def _policy(review: Review, policy: Any, path: str) -> None:
+def _policy(review: ValidationContext, policy: Any, path: str) -> None:
     if policy is not None and policy not in POLICIES:
         review.errors.unsupported(path, named(policy), POLICIES)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sources of volumes that only few clusters use, as kube-apiserver refuses them. Private to this collection.
+"""Sources of volumes that only few clusters use, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validate...VolumeSource (1.28 - 1.37).
 """
@@ -12,7 +12,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 from ..formats import relative_path
 
@@ -26,41 +26,41 @@ _CACHING = ("None", "ReadOnly", "ReadWrite")
 _DISKS = ("Dedicated", "Managed", "Shared")
 
 
-def _required(review: Review, source: Mapping[str, Any], path: str, *names: str) -> None:
+def _required(review: ValidationContext, source: Mapping[str, Any], path: str, *names: str) -> None:
     for name in names:
         if not source.get(name):
             review.errors.required(f"{path}.{name}")
 
 
-def check_git_repo(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_git_repo(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "repository")
     folder = source.get("directory") or ""
     review.errors.invalid_each(f"{path}.directory", folder, relative_path(folder))
 
 
-def check_gce_disk(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_gce_disk(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _disk(review, source, path, "pdName")
 
 
-def check_aws_disk(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_aws_disk(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _disk(review, source, path, "volumeID")
 
 
-def _disk(review: Review, source: Mapping[str, Any], path: str, name: str) -> None:
+def _disk(review: ValidationContext, source: Mapping[str, Any], path: str, name: str) -> None:
     _required(review, source, path, name)
     partition = source.get("partition") or 0
     if not 0 <= partition <= 255:
         review.errors.invalid(f"{path}.partition", partition, _PARTITIONS)
 
 
-def check_nfs(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_nfs(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "server", "path")
     place = source.get("path") or ""
     if not place.startswith("/"):
         review.errors.invalid(f"{path}.path", place, "must be an absolute path")
 
 
-def check_iscsi(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_iscsi(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     _required(review, source, path, "targetPortal", "iqn")
     if source.get("iqn"):
@@ -74,7 +74,7 @@ def check_iscsi(review: Review, source: Mapping[str, Any], path: str) -> None:
         _initiator(review, source["initiatorName"], f"{path}.initiatorname")
 
 
-def _initiator(review: Review, name: str, path: str) -> None:
+def _initiator(review: ValidationContext, name: str, path: str) -> None:
     for prefix, form in (("iqn", _IQN), ("eui", _EUI), ("naa", _NAA)):
         if name.startswith(prefix):
             if not form.search(name):
@@ -83,11 +83,11 @@ def _initiator(review: Review, name: str, path: str) -> None:
     review.errors.invalid(path, name, "must be valid format starting with iqn, eui, or naa")
 
 
-def check_glusterfs(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_glusterfs(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "endpoints", "path")
 
 
-def check_flocker(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_flocker(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     name, uuid = source.get("datasetName") or "", source.get("datasetUUID") or ""
     if not name and not uuid:
@@ -98,26 +98,26 @@ def check_flocker(review: Review, source: Mapping[str, Any], path: str) -> None:
         errors.invalid(f"{path}.datasetName", name, "must not contain '/'")
 
 
-def check_rbd(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_rbd(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "monitors", "image")
 
 
-def check_cinder(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_cinder(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "volumeID")
     _secret(review, source, path)
 
 
-def _secret(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _secret(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     secret = source.get("secretRef")
     if secret is not None and not secret.get("name"):
         review.errors.required(f"{path}.secretRef.name")
 
 
-def check_ceph_fs(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_ceph_fs(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "monitors")
 
 
-def check_quobyte(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_quobyte(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     registry = source.get("registry") or ""
     if not registry:
@@ -138,7 +138,7 @@ def _is_host_and_port(pair: str) -> bool:
     return pair.count(":") == 1 and not set("[]") & set(pair)
 
 
-def check_fibre_channel(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_fibre_channel(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     names, ids = source.get("targetWWNs") or [], source.get("wwids") or []
     if not names and not ids:
@@ -152,7 +152,7 @@ def check_fibre_channel(review: Review, source: Mapping[str, Any], path: str) ->
         errors.invalid(f"{path}.lun", lun, _LUNS)
 
 
-def check_flex(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_flex(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "driver")
     for key in source.get("options") or {}:
         domain = "." + key.split("/", 1)[0].lower()
@@ -160,11 +160,11 @@ def check_flex(review: Review, source: Mapping[str, Any], path: str) -> None:
             review.errors.invalid(f"{path}.options[{key}]", key, "kubernetes.io and k8s.io namespaces are reserved")
 
 
-def check_azure_file(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_azure_file(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "secretName", "shareName")
 
 
-def check_azure_disk(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_azure_disk(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     _required(review, source, path, "diskName", "diskURI")
     address = source.get("diskURI") or ""
@@ -182,19 +182,19 @@ def check_azure_disk(review: Review, source: Mapping[str, Any], path: str) -> No
         errors.unsupported(f"{path}.diskURI", address, (form,))
 
 
-def check_vsphere(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_vsphere(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "volumePath")
 
 
-def check_photon(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_photon(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "pdID")
 
 
-def check_portworx(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_portworx(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "volumeID")
 
 
-def check_storage_os(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_storage_os(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "volumeName")
     for name in ("volumeName", "volumeNamespace"):
         text = source.get(name) or ""
@@ -203,11 +203,11 @@ def check_storage_os(review: Review, source: Mapping[str, Any], path: str) -> No
     _secret(review, source, path)
 
 
-def check_scale_io(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_scale_io(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     _required(review, source, path, "gateway", "system", "volumeName")
 
 
-def check_csi(review: Review, source: Mapping[str, Any], path: str) -> None:
+def check_csi(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     driver = source.get("driver") or ""
     if not driver:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Volumes of a pod, as kube-apiserver refuses them. Private to this collection.
+"""Volumes of a pod, as kube-apiserver refuses them.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidateVolumes, validateVolumeSource (1.28 - 1.37).
 """
@@ -12,28 +12,28 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
 from ...api.quantity import parse
-from ..context import Review
-from ..field import Errors, named
+from ..context import ValidationContext
+from ..field import ErrorList, named
 from ..formats import without_backsteps
 from . import volume_sources as sources
 from .claims import check_claim_template
 from .containers import check_pull_policy
 from .projected import check_config_map, check_downward_api, check_projected, check_secret
 
-Source = Callable[[Review, Mapping[str, Any], str], None]
+Source = Callable[[ValidationContext, Mapping[str, Any], str], None]
 
 HOST_PATHS = ("", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket")
 _SECOND_TYPE = "may not specify more than 1 volume type"
 
 
-def check_volumes(review: Review, volumes: Sequence[Any], path: str) -> None:
+def check_volumes(review: ValidationContext, volumes: Sequence[Any], path: str) -> None:
     """Only volumes without an error can be mounted; `review.volumes` holds them afterwards."""
     created = _claims_of_ephemeral_volumes(review, volumes)
     everything, names = review.errors, review.volumes
     for index, item in enumerate(volumes):
         volume, place = item or {}, f"{path}[{index}]"
         name = volume.get("name") or ""
-        review.errors = Errors()
+        review.errors = ErrorList()
         _volume_source(review, volume, name, place)
         if not name:
             review.errors.required(f"{place}.name")
@@ -54,14 +54,14 @@ def check_volumes(review: Review, volumes: Sequence[Any], path: str) -> None:
     review.errors = everything
 
 
-def _claims_of_ephemeral_volumes(review: Review, volumes: Sequence[Any]) -> set[str]:
+def _claims_of_ephemeral_volumes(review: ValidationContext, volumes: Sequence[Any]) -> set[str]:
     if not review.name:
         return set()
     ephemeral = (volume for volume in volumes if (volume or {}).get("ephemeral") is not None)
     return {f"{review.name}-{volume.get('name') or ''}" for volume in ephemeral}
 
 
-def _volume_source(review: Review, volume: Mapping[str, Any], name: str, path: str) -> None:
+def _volume_source(review: ValidationContext, volume: Mapping[str, Any], name: str, path: str) -> None:
     """Exactly one source; a volume that names none is an emptyDir by default."""
     found = 0
     for field, source in volume.items():
@@ -75,7 +75,7 @@ def _volume_source(review: Review, volume: Mapping[str, Any], name: str, path: s
         _several_sources(review, volume, path)
 
 
-def _several_sources(review: Review, volume: Mapping[str, Any], path: str) -> None:
+def _several_sources(review: ValidationContext, volume: Mapping[str, Any], path: str) -> None:
     seen = False
     for field in _SOURCES:
         source = volume.get(field)
@@ -90,7 +90,9 @@ def _several_sources(review: Review, volume: Mapping[str, Any], path: str) -> No
         seen = True
 
 
-def _one_source(review: Review, field: str, source: Mapping[str, Any], volume: Mapping[str, Any], path: str) -> None:
+def _one_source(
+    review: ValidationContext, field: str, source: Mapping[str, Any], volume: Mapping[str, Any], path: str
+) -> None:
     _SOURCES[field](review, source, f"{path}.{_FIELD_OF_SOURCE.get(field, field)}")
     name = volume.get("name") or ""
     if field == "iscsi":
@@ -101,7 +103,7 @@ def _one_source(review: Review, field: str, source: Mapping[str, Any], volume: M
             review.errors.invalid(f"{path}.name", name, f'PVC name "{claim}": {reason}')
 
 
-def _iscsi_length(review: Review, source: Mapping[str, Any], name: str, path: str) -> None:
+def _iscsi_length(review: ValidationContext, source: Mapping[str, Any], name: str, path: str) -> None:
     if source.get("initiatorName") is not None and len(f"{name}:{source.get('targetPortal') or ''}") > 64:
         review.errors.invalid(
             f"{path}.name",
@@ -111,7 +113,7 @@ def _iscsi_length(review: Review, source: Mapping[str, Any], name: str, path: st
         )
 
 
-def _empty_dir(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _empty_dir(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     if source.get("sizeLimit") is not None and parse(source["sizeLimit"]).sign() < 0:
         review.errors.forbidden(f"{path}.sizeLimit", "SizeLimit field must be a valid resource quantity")
     mode = source.get("mode")
@@ -119,7 +121,7 @@ def _empty_dir(review: Review, source: Mapping[str, Any], path: str) -> None:
         review.errors.invalid(f"{path}.mode", mode, "must be a number between 0 and 01777 (octal), both inclusive")
 
 
-def _host_path(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _host_path(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     place = source.get("path") or ""
     if not place:
         review.errors.required(f"{path}.path")
@@ -130,12 +132,12 @@ def _host_path(review: Review, source: Mapping[str, Any], path: str) -> None:
         review.errors.unsupported(f"{path}.type", named(kind), HOST_PATHS)
 
 
-def _claim(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _claim(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     if not source.get("claimName"):
         review.errors.required(f"{path}.claimName")
 
 
-def _ephemeral(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _ephemeral(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     template = source.get("volumeClaimTemplate")
     if template is None:
         review.errors.required(f"{path}.volumeClaimTemplate")
@@ -143,7 +145,7 @@ def _ephemeral(review: Review, source: Mapping[str, Any], path: str) -> None:
         check_claim_template(review, template, f"{path}.volumeClaimTemplate")
 
 
-def _image(review: Review, source: Mapping[str, Any], path: str) -> None:
+def _image(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
     if not source.get("reference") and (review.is_pod or review.rules.image_volume_templates):
         review.errors.required(f"{path}.reference")
     check_pull_policy(review, source.get("pullPolicy"), f"{path}.pullPolicy")

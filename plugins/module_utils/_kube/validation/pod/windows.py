@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What Windows and Linux pods may not have, as kube-apiserver refuses it. Private to this collection.
+"""What Windows and Linux pods may not have, as kube-apiserver refuses it.
 
 Rules: kubernetes `pkg/apis/core/validation/validation.go` validateWindowsSecurityContextOptions,
 validateWindowsHostProcessPod, validateOS, validateLinux, validateWindows (1.28 - 1.37).
@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..context import Review
+from ..context import ValidationContext
 from ..field import named
 
 _SPEC_BYTES = 64 * 1024
@@ -53,7 +53,7 @@ _CONTAINER_FIELDS = (
 )
 
 
-def check_windows_options(review: Review, options: Mapping[str, Any], path: str) -> None:
+def check_windows_options(review: ValidationContext, options: Mapping[str, Any], path: str) -> None:
     errors = review.errors
     name = options.get("gmsaCredentialSpecName")
     if name is not None:
@@ -97,7 +97,7 @@ def _user_problems(name: str) -> list[str]:
     return problems
 
 
-def check_host_process(review: Review, path: str) -> None:
+def check_host_process(review: ValidationContext, path: str) -> None:
     """All containers of a pod are host processes of Windows, or none is."""
     errors = review.errors
     wanted = ((review.spec.get("securityContext") or {}).get("windowsOptions") or {}).get("hostProcess")
@@ -124,7 +124,7 @@ def check_host_process(review: Review, path: str) -> None:
         )
 
 
-def check_operating_system(review: Review, os: Mapping[str, Any], path: str) -> None:
+def check_operating_system(review: ValidationContext, os: Mapping[str, Any], path: str) -> None:
     """`spec.os`, and then what its system does not have."""
     name = os.get("name") or ""
     if not name:
@@ -137,7 +137,7 @@ def check_operating_system(review: Review, os: Mapping[str, Any], path: str) -> 
         review.errors.unsupported(f"{path}.os", named(name), ("linux", "windows"))
 
 
-def _linux(review: Review, path: str) -> None:
+def _linux(review: ValidationContext, path: str) -> None:
     contexts = [(path, review.spec), *review.containers(path)]
     for place, holder in contexts:
         if (holder.get("securityContext") or {}).get("windowsOptions") is not None:
@@ -146,7 +146,7 @@ def _linux(review: Review, path: str) -> None:
             )
 
 
-def _windows(review: Review, path: str) -> None:
+def _windows(review: ValidationContext, path: str) -> None:
     spec, errors = review.spec, review.errors
     context = spec.get("securityContext") or {}
     for name in (*_POD_FIELDS, *_HOST_FIELDS) if review.rules.share_process_path else _MIXED_FIELDS:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The shape of the judged objects: which fields there are and of which type. Private to this collection.
+"""The shape of the judged objects: which fields there are and of which type.
 
 kube-apiserver refuses a wrong type while decoding (HTTP 400), before it validates; nothing else is looked at then.
 The texts are our own, since the server's speak of Go structs. After `shape_errors` has returned nothing, every field
@@ -19,7 +19,7 @@ from typing import Any
 
 from ...api.quantity import QuantityError
 from ...api.quantity import parse as parse_quantity
-from ..field import OMITTED, Errors, Printed, printed
+from ..field import OMITTED, ErrorList, FormattedValue, printed
 from . import object_fields, pod_fields, volume_fields
 from .scalar_types import CHECKS, EXPECTED, Check, is_string
 
@@ -41,7 +41,7 @@ def fields_of(type_name: str) -> dict[str, str]:
     return fields
 
 
-def shape_errors(value: Any, type_name: str, errors: Errors) -> bool:
+def schema_errors(value: Any, type_name: str, errors: ErrorList) -> bool:
     """Adds an error for every value of a wrong type below an object of this type.
 
     Tells whether there are fields that the API does not know; which ones is asked of `unknown_fields`.
@@ -52,19 +52,19 @@ def shape_errors(value: Any, type_name: str, errors: Errors) -> bool:
     return bool(unknown)
 
 
-class Shapes:
+class SchemaCache:
     """Remembers what `shape_errors` said of an object, for inputs that are judged in more than one way."""
 
     def __init__(self) -> None:
-        self._known: dict[tuple[int, str], tuple[Any, Errors, bool]] = {}
+        self._known: dict[tuple[int, str], tuple[Any, ErrorList, bool]] = {}
 
-    def of(self, value: Any, type_name: str) -> tuple[Errors, bool]:
+    def of(self, value: Any, type_name: str) -> tuple[ErrorList, bool]:
         """The errors of an object that stays as it is, and whether it has unknown fields."""
         place = (id(value), type_name)
         found = self._known.get(place)
         if found is None:
-            errors = Errors()
-            unknown = shape_errors(value, type_name, errors)
+            errors = ErrorList()
+            unknown = schema_errors(value, type_name, errors)
             found = self._known[place] = value, errors, unknown  # the object itself keeps its id from being used again
         return found[1], found[2]
 
@@ -170,7 +170,7 @@ def _mapping_check(kind: str) -> Check:
     return fits
 
 
-def _explain(value: Any, kind: str, path: str, errors: Errors, depth: int) -> None:
+def _explain(value: Any, kind: str, path: str, errors: ErrorList, depth: int) -> None:
     if value is None or depth > _DEEPEST:
         return
     expected = EXPECTED.get(kind)
@@ -189,7 +189,7 @@ def _explain(value: Any, kind: str, path: str, errors: Errors, depth: int) -> No
         _explain_mapping(value, kind, path, errors, depth)
 
 
-def _explain_mapping(value: dict[Any, Any], kind: str, path: str, errors: Errors, depth: int) -> None:
+def _explain_mapping(value: dict[Any, Any], kind: str, path: str, errors: ErrorList, depth: int) -> None:
     fields = {} if kind[0] == "{" else fields_of(kind)
     for name, item in value.items():
         if not isinstance(name, str):
@@ -218,7 +218,7 @@ def _short(value: Any) -> Any:
     except (RecursionError, TypeError, ValueError):
         text = type(value).__name__
     text = text if len(text) <= _SHOWN else text[:_SHOWN] + "..."
-    return text if isinstance(value, str) else Printed(text, text)
+    return text if isinstance(value, str) else FormattedValue(text, text)
 
 
 def _quantity_text(value: Any) -> str:

@@ -5,7 +5,7 @@
 
 Of kinds that others go by, such as budgets and classes, what is written in manifests.
 
-One line a type, `field:kind` each; the kinds are explained in schema.py. Private to this collection.
+One line a type, `field:kind` each; the kinds are explained in schema.py.
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The fields of a pod specification and what lies below, volumes apart (core/v1, Kubernetes 1.37).
 
-One line a type, `field:kind` each; the kinds are explained in schema.py. Private to this collection.
+One line a type, `field:kind` each; the kinds are explained in schema.py.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether a value is of one of the API's plain types. Private to this collection.
+"""Whether a value is of one of the API's plain types.
 
 The letters are those of the tables of fields, as schema.py explains them.
 """

@@ -10,7 +10,7 @@ import threading
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._clients.endpoint import (
-    Question,
+    ProbeRequest,
     ask,
     is_local,
     resolve,
@@ -41,7 +41,7 @@ def listener():
 
 
 def question(timeout=2.0):
-    return Question("api.k8s.example.com", "/readyz", (200,), timeout, tls_context(None, None, None))
+    return ProbeRequest("api.k8s.example.com", "/readyz", (200,), timeout, tls_context(None, None, None))
 
 
 def kind(port, timeout=2.0):

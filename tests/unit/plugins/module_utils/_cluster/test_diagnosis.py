@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.diagnosis import (
-    Diagnosis,
     Evidence,
+    KubeadmFailure,
     diagnose,
     hopeless,
 )
@@ -56,7 +56,7 @@ REFUSED = (
 CASES = {
     "a kubelet that ends at once": (
         evidence(UNHEALTHY, kubelet=CRASHING, journal=["I1130 starting", CGROUP, CGROUP]),
-        Diagnosis(
+        KubeadmFailure(
             "kubelet ends as soon as it is started (5 times): failed to run Kubelet: kubelet is configured to not run "
             "on a host using cgroup v1",
             "kubelet",
@@ -65,7 +65,7 @@ CASES = {
     ),
     "a program that starts no container": (
         evidence("error: error execution phase wait-control-plane: connection refused", journal=[REFUSED]),
-        Diagnosis(
+        KubeadmFailure(
             "the container runtime starts no container: OCI runtime create failed: unknown version specified",
             "kubelet",
             [REFUSED],
@@ -73,7 +73,7 @@ CASES = {
     ),
     "an image that kubelet cannot have": (
         evidence("[wait-control-plane] Waiting", journal=["I1130 starting", PULL]),
-        Diagnosis(
+        KubeadmFailure(
             "the image registry.k8s.io/kube-apiserver:v1.37.2 is not on the host and cannot be pulled "
             "(expected it in containerd's namespace k8s.io, or a registry that the host reaches)",
             "kubelet",
@@ -85,7 +85,7 @@ CASES = {
             "[preflight] Some fatal errors occurred:",
             "\t[ERROR ImagePull]: failed to pull image registry.k8s.io/etcd:3.7.0-0: failed to resolve image",
         ),
-        Diagnosis(
+        KubeadmFailure(
             "the image registry.k8s.io/etcd:3.7.0-0 is not on the host and cannot be pulled "
             "(expected it in containerd's namespace k8s.io, or a registry that the host reaches)",
             "kubeadm",
@@ -94,7 +94,7 @@ CASES = {
     ),
     "an endpoint that the certificate does not hold": (
         evidence(WRONG_NAME),
-        Diagnosis(
+        KubeadmFailure(
             "the API servers' certificate does not hold 10.0.0.9 (it is valid for 10.96.0.1, 172.19.170.183): "
             "make kube_ha_name and kube_ha_address what the cluster was made with, or renew the certificate",
             "kubeadm",
@@ -103,7 +103,7 @@ CASES = {
     ),
     "a token that has expired": (
         evidence(NO_TOKEN),
-        Diagnosis(
+        KubeadmFailure(
             "the cluster does not take the token of this join: it has expired, or was taken back; "
             "run again for a new one",
             "kubeadm",
@@ -112,7 +112,7 @@ CASES = {
     ),
     "what kubeadm's own checks refuse, all of it": (
         evidence("[ERROR NumCPU]: the number of available CPUs 1 is less than 2", "\t[ERROR Swap]: swap is on"),
-        Diagnosis(
+        KubeadmFailure(
             "kubeadm refuses the host: the number of available CPUs 1 is less than 2 [NumCPU]; swap is on [Swap]",
             "kubeadm",
             ["NumCPU: the number of available CPUs 1 is less than 2", "Swap: swap is on"],
@@ -120,7 +120,7 @@ CASES = {
     ),
     "a wrong address of the endpoint": (
         evidence(NO_ANSWER, endpoint="api.k8s.example.com:8443: No route to host"),
-        Diagnosis(
+        KubeadmFailure(
             "the endpoint api.k8s.example.com is not reached from this host: "
             "api.k8s.example.com:8443: No route to host (expected a balancer that leads to a control plane)",
             "kubeadm",
@@ -132,7 +132,7 @@ CASES = {
             "error: kube-apiserver check failed at https://172.19.170.183:6443/livez: context deadline exceeded",
             pods={"kube-apiserver": ["I1130 starting", "F1130 17:44:01.1 1 instance.go:232] Error creating leases"]},
         ),
-        Diagnosis(
+        KubeadmFailure(
             "kube-apiserver does not run: F1130 17:44:01.1 1 instance.go:232] Error creating leases",
             "kube-apiserver",
             ["I1130 starting", "F1130 17:44:01.1 1 instance.go:232] Error creating leases"],
@@ -140,13 +140,13 @@ CASES = {
     ),
     "anything else": (
         evidence("[init] Using Kubernetes version: v1.37.2", "error: cannot do that", "To see the stack trace …"),
-        Diagnosis(
+        KubeadmFailure(
             "kubeadm gave up: error: cannot do that",
             "kubeadm",
             ["[init] Using Kubernetes version: v1.37.2", "error: cannot do that", "To see the stack trace …"],
         ),
     ),
-    "nothing at all": (evidence(), Diagnosis("kubeadm gave up: nothing", "kubeadm", [])),
+    "nothing at all": (evidence(), KubeadmFailure("kubeadm gave up: nothing", "kubeadm", [])),
 }
 
 

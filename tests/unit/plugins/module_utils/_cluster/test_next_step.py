@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.next_step import Found, Serving, course
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.next_step import ApiServer, HostState, next_step
 
 MASTERS = ["m1", "m2", "m3"]
 OURS = "sha256:aa"
@@ -15,23 +15,23 @@ MADE = ["/etc/kubernetes/kubelet.conf"]
 
 
 def blank():
-    return Found([], "", None)
+    return HostState([], "", None)
 
 
 def begun(action):
-    return Found(MADE, OURS, {"action": action, "done": False})
+    return HostState(MADE, OURS, {"action": action, "done": False})
 
 
 def done():
-    return Found(MADE, OURS, {"action": "join", "done": True})
+    return HostState(MADE, OURS, {"action": "join", "done": True})
 
 
 def unrecorded(authority=OURS):
-    return Found(MADE, authority, None)
+    return HostState(MADE, authority, None)
 
 
 def serves(*names, authority=OURS):
-    return [Serving(name, "v1.37.2", authority) for name in names]
+    return [ApiServer(name, "v1.37.2", authority) for name in names]
 
 
 @pytest.mark.parametrize(
@@ -71,7 +71,7 @@ def serves(*names, authority=OURS):
     ],
 )
 def test_the_next_step_of_a_host(name, found, serving, expected):
-    step = course(name, MASTERS, found, serving)
+    step = next_step(name, MASTERS, found, serving)
 
     assert expected == (step.action, step.stage, step.through)
 
@@ -79,4 +79,4 @@ def test_the_next_step_of_a_host(name, found, serving, expected):
 def test_a_foreign_host_is_told_by_what_is_on_it():
     text = "has /etc/kubernetes/kubelet.conf, which is not of this cluster as far as can be told"
 
-    assert text == course("n1", MASTERS, unrecorded(THEIRS), serves("m1")).text
+    assert text == next_step("n1", MASTERS, unrecorded(THEIRS), serves("m1")).text

@@ -9,8 +9,8 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates import (
-    Found,
-    Wanted,
+    CurrentCertificate,
+    DesiredCertificate,
     foreign,
     member_files,
     reasons,
@@ -18,8 +18,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates imp
 )
 
 NOW = datetime(2026, 11, 30, tzinfo=timezone.utc)
-WANT = Wanted("m1", "", frozenset({"m1"}), frozenset({"10.77.0.1"}), frozenset({"server", "client"}))
-SOUND = Found(WANT, signed=True, key_fits=True, begins=NOW - timedelta(days=1), ends=NOW + timedelta(days=364))
+WANT = DesiredCertificate("m1", "", frozenset({"m1"}), frozenset({"10.77.0.1"}), frozenset({"server", "client"}))
+SOUND = CurrentCertificate(
+    WANT, signed=True, key_fits=True, begins=NOW - timedelta(days=1), ends=NOW + timedelta(days=364)
+)
 
 
 def pem(text):
@@ -68,7 +70,9 @@ def test_an_authority_that_a_host_does_not_trust_is_foreign(expected, trusted, a
                 "it lacks client",
             ],
             SOUND._replace(
-                wanted=Wanted("m10", "", frozenset({"m10"}), frozenset({"10.77.0.11"}), frozenset({"server"}))
+                wanted=DesiredCertificate(
+                    "m10", "", frozenset({"m10"}), frozenset({"10.77.0.11"}), frozenset({"server"})
+                )
             ),
             id="E8: another's names",
         ),

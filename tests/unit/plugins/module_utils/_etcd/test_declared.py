@@ -37,14 +37,14 @@ def test_an_odd_number_of_members_is_a_cluster(count):
         ),
         pytest.param(["etcd_members: 9 members (expected at most 7)"], declared(9), "m1", "3.6.14", id="nine"),
         pytest.param(
-            ["etcd_node_name: 'm1' (expected one of etcd_members (which is empty))"], [], "m1", "3.6.14", id="none"
+            ["etcd_member_name: 'm1' (expected one of etcd_members (which is empty))"], [], "m1", "3.6.14", id="none"
         ),
         pytest.param(
             [
                 "etcd_members: the name m1 2 times (expected each member once, at an address of its own)",
                 "etcd_members: the address 10.77.0.2 2 times (expected each member once, at an address of its own)",
                 "etcd_members: the name 'm,3' (expected letters, digits, '-', '_' and '.')",
-                "etcd_node_name: 'm10' (expected one of etcd_members (m1, m1, m2, m,3))",
+                "etcd_member_name: 'm10' (expected one of etcd_members (m1, m1, m2, m,3))",
                 'etcd_version: "3.6" is no release of etcd (expected three numbers such as 3.6.14)',
             ],
             [
@@ -91,7 +91,7 @@ def tried(cluster, name, address):
     return {"cluster": cluster, "members": [{"name": name, "peer_urls": [f"https://{address}:2380"]}], "revision": 5}
 
 
-ELSEWHERE = "(expected one of guide with m1, m2, m3, or etcd_restore_foreign: true)"
+ELSEWHERE = "(expected one of guide with m1, m2, m3, or etcd_restore_other_cluster: true)"
 
 
 @pytest.mark.parametrize(

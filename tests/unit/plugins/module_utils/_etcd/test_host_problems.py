@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.host_problems import Look, obstacles
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host_problems import EtcdHostState, obstacles
 
 SETTINGS = {
     "data_dir": "/var/lib/etcd",
@@ -15,8 +15,10 @@ SETTINGS = {
     "version": "3.6.14",
     "wal_dir": "",
 }
-BLANK = Look(False, False, "", 0, (), "", False, "", {}, (), "", False)
-OURS = Look(True, False, "/etc/systemd/system/etcd.service", 812, ("member",), "", False, "", {}, (), "3.6.14", False)
+BLANK = EtcdHostState(False, False, "", 0, (), "", False, "", {}, (), "", False)
+OURS = EtcdHostState(
+    True, False, "/etc/systemd/system/etcd.service", 812, ("member",), "", False, "", {}, (), "3.6.14", False
+)
 
 
 def listener(port, process, pid, protocol="tcp"):

@@ -9,8 +9,8 @@ import json
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
+    EndpointStatus,
     Member,
-    Status,
     ailment,
     behind,
     by_id,
@@ -40,7 +40,7 @@ ANSWERS = {
     "3.6.14": HEADER + '"version":"3.6.14","dbSize":"36864",' + RAFT + LATER,
     "3.7.3": HEADER + '"version":"3.7.3","dbSize":"36864",' + RAFT + LATER,
 }
-SOUND = Status("a", "c", "3.6.14", "b", 2, 9, 9, 5, 100, 50, False, ())
+SOUND = EndpointStatus("a", "c", "3.6.14", "b", 2, 9, 9, 5, 100, 50, False, ())
 
 
 def test_members_are_told_with_the_identities_of_etcdctl_and_in_the_order_of_their_names():
@@ -56,7 +56,7 @@ def test_the_status_of_every_release_reads_the_same(version):
 
     found = status(json.loads(ANSWERS[version]))
 
-    assert Status(own, cluster, version, own, 2, 4, 4, 1, 36864, 24576, False, ()) == found
+    assert EndpointStatus(own, cluster, version, own, 2, 4, 4, 1, 36864, 24576, False, ()) == found
     assert (True, "") == (found.leading, ailment(found))
 
 

@@ -8,11 +8,11 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, Members
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import (
-    Step,
-    View,
+    MembershipChange,
+    MembershipView,
     initial_cluster,
-    joining,
-    leaving,
+    plan_join,
+    plan_removal,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import parse_version
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
@@ -32,7 +32,7 @@ M1, M2, M10 = member("a", "m1", 1), member("b", "m2", 2), member("c", "m10", 11)
 
 def view(*members, down=(), oldest="3.6.14"):
     up = {one.id for one in members} - set(down)
-    return View(Members("f", members), up, up, parse_version(oldest))
+    return MembershipView(Members("f", members), up, up, parse_version(oldest))
 
 
 @pytest.mark.parametrize(
@@ -81,9 +81,11 @@ def view(*members, down=(), oldest="3.6.14"):
     ],
 )
 def test_the_steps_until_a_host_votes(cluster, name, number, has_data, expected):
-    steps = [Step(*text.split()) if " " in text else Step(text, peer(number)) for text in expected]
+    steps = [
+        MembershipChange(*text.split()) if " " in text else MembershipChange(text, peer(number)) for text in expected
+    ]
 
-    assert steps == joining(cluster, name, peer(number), has_data)
+    assert steps == plan_join(cluster, name, peer(number), has_data)
 
 
 @pytest.mark.parametrize(
@@ -132,7 +134,7 @@ def test_the_steps_until_a_host_votes(cluster, name, number, has_data, expected)
 )
 def test_a_join_that_is_not_safe_is_refused_before_anything_is_done_e9(cluster, name, number, expected):
     with pytest.raises(InputError) as refused:
-        joining(cluster, name, peer(number), has_data=False)
+        plan_join(cluster, name, peer(number), has_data=False)
 
     assert expected == str(refused.value)
 
@@ -141,22 +143,22 @@ def test_data_of_a_member_that_the_cluster_knows_elsewhere_is_not_overwritten():
     with pytest.raises(
         InputError, match="expected the peer URL that the cluster knows, or the data directory moved aside"
     ):
-        joining(view(M1, M2, M10, down="b"), "m2", peer(22), has_data=True)
+        plan_join(view(M1, M2, M10, down="b"), "m2", peer(22), has_data=True)
 
 
 @pytest.mark.parametrize("wanted", ["m1", "a", peer(1)])
 def test_exactly_the_member_that_is_named_leaves_e3(wanted):
-    assert [Step("remove", "a")] == leaving(view(M1, M2, M10), wanted)
+    assert [MembershipChange("remove", "a")] == plan_removal(view(M1, M2, M10), wanted)
 
 
 @pytest.mark.parametrize("wanted", ["m", "m100", "https://10.77.0.1:238", "10.77.0.1", "aa"])
 def test_a_part_of_a_name_or_of_an_address_is_nobody_e3(wanted):
-    assert [] == leaving(view(M1, M2, M10), wanted)
+    assert [] == plan_removal(view(M1, M2, M10), wanted)
 
 
 def test_a_member_whose_loss_costs_quorum_stays_e9():
     with pytest.raises(InputError) as refused:
-        leaving(view(M1, M2, M10, down="c"), "m1")
+        plan_removal(view(M1, M2, M10, down="c"), "m1")
 
     expected = (
         "remove m1: quorum would be lost: now 2 of 3 voting members healthy, quorum 2; "
@@ -167,13 +169,15 @@ def test_a_member_whose_loss_costs_quorum_stays_e9():
 
 
 def test_the_dead_one_and_a_learner_leave_at_any_time_e9():
-    assert [Step("remove", "c")] == leaving(view(M1, M2, M10, down="c"), "m10")
-    assert [Step("remove", "d")] == leaving(view(M1, member("d", "m4", 4, learner=True), down="d"), "m4")
+    assert [MembershipChange("remove", "c")] == plan_removal(view(M1, M2, M10, down="c"), "m10")
+    assert [MembershipChange("remove", "d")] == plan_removal(
+        view(M1, member("d", "m4", 4, learner=True), down="d"), "m4"
+    )
 
 
 def test_a_name_that_two_members_have_is_no_name():
     with pytest.raises(InputError, match="m1 is the name of a, b"):
-        leaving(view(M1, member("b", "m1", 2)), "m1")
+        plan_removal(view(M1, member("b", "m1", 2)), "m1")
 
 
 def test_a_joining_member_is_told_every_url_e5():

@@ -14,8 +14,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd import Answer, RefusedError, _parsed
-from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd_cluster import Told
+from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd import RefusedError, StatusResponse, _parsed
+from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd_cluster import MemberStatus
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
     ailment,
     by_peer_url,
@@ -23,10 +23,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
     members,
     status,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import View, joining
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import MembershipView, plan_join
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import NEWEST, parse_version
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.modules import etcd_space
+from ansible_collections.quorum.kube.plugins.modules import etcd_defrag
 from ansible_collections.quorum.kube.plugins.modules.etcd_member import NOT_YET
 
 FOLDER = Path(__file__).parent / "recorded"
@@ -62,7 +62,8 @@ def cluster(part):
     found = members(part["members"])
     asked = statuses(part["statuses"])
     told = tuple(
-        Told(member, Answer(asked.get(member.name), "" if asked.get(member.name) else DOWN)) for member in found.members
+        MemberStatus(member, StatusResponse(asked.get(member.name), "" if asked.get(member.name) else DOWN))
+        for member in found.members
     )
     return SimpleNamespace(members=found, told=told, reasons=())
 
@@ -127,8 +128,8 @@ def test_what_is_done_already_is_told_in_words_that_are_known(told, refusal, rea
 def test_E21_the_member_that_is_full_is_known_by_its_alarm(told):
     found = cluster({**told["well"], **told["full"]})
 
-    assert {"m2"} == {room.name for room in etcd_space.rooms(found) if room.full}
-    assert [] == etcd_space.well(found)
+    assert {"m2"} == {room.name for room in etcd_defrag.rooms(found) if room.full}
+    assert [] == etcd_defrag.well(found)
     assert all("NOSPACE" in one.ailment for one in found.told)
     assert "mvcc: database space exceeded" in told["full"]["write"]["answer"]["message"]
 
@@ -136,22 +137,22 @@ def test_E21_the_member_that_is_full_is_known_by_its_alarm(told):
 def test_E9_with_one_member_down_the_others_are_well_and_it_can_be_replaced(release, told):
     found = cluster(told["one down"])
     healthy = {one.member.id for one in found.told if not one.ailment}
-    view = View(found.members, healthy, healthy, parse_version(release))
+    view = MembershipView(found.members, healthy, healthy, parse_version(release))
 
     assert {"m10": DOWN} == {one.member.name: one.ailment for one in found.told if one.ailment}
     assert ["remove", "add", "start", "promote"] == [
-        step.verb for step in joining(view, "m10", "http://127.0.0.1:23991", has_data=False)
+        step.verb for step in plan_join(view, "m10", "http://127.0.0.1:23991", has_data=False)
     ]
 
 
 def test_E9_with_two_members_down_the_last_one_tells_the_members_and_no_leader(release, told):
     found = cluster(told["two down"])
-    view = View(found.members, set(), {found.told[0].member.id}, parse_version(release))
+    view = MembershipView(found.members, set(), {found.told[0].member.id}, parse_version(release))
 
     assert "it knows no leader" == found.told[0].ailment
     assert told["two down"]["linearizable members"] is None or "status" in told["two down"]["linearizable members"]
     with pytest.raises(InputError, match="quorum is lost: 0 of 3 voting members healthy, quorum 2"):
-        joining(view, "m10", "http://127.0.0.1:23991", has_data=False)
+        plan_join(view, "m10", "http://127.0.0.1:23991", has_data=False)
 
 
 def test_E13_a_snapshot_is_taken_from_a_follower_that_is_well(told, backup):

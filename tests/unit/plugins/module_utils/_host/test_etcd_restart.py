@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd import Answer
-from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd_cluster import Cluster, Told, facts
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, Members, Status
-from ansible_collections.quorum.kube.plugins.module_utils._host.etcd_restart import StepError, gate
+from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd import StatusResponse
+from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd_cluster import EtcdCluster, MemberStatus, facts
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import EndpointStatus, Member, Members
+from ansible_collections.quorum.kube.plugins.module_utils._host.etcd_restart import RestartError, gate
 
 URL = "https://10.77.0.1:2380"
 
@@ -17,13 +17,13 @@ URL = "https://10.77.0.1:2380"
 def told(number, leader="a", error="", **changes):
     identity = "abc"[number - 1]
     urls = (f"https://10.77.0.{number}:2380",), (f"https://10.77.0.{number}:2379",)
-    status = Status(identity, "c1", "3.6.14", leader, 2, 9, 9, 5, 100, 50, False, ())
-    answer = Answer(None, error) if error else Answer(status._replace(**changes), "")
-    return Told(Member(identity, f"m{number}", *urls, False), answer)
+    status = EndpointStatus(identity, "c1", "3.6.14", leader, 2, 9, 9, 5, 100, 50, False, ())
+    answer = StatusResponse(None, error) if error else StatusResponse(status._replace(**changes), "")
+    return MemberStatus(Member(identity, f"m{number}", *urls, False), answer)
 
 
 def cluster(*members, reasons=()):
-    return Cluster(Members("c1", tuple(one.member for one in members)), members, reasons)
+    return EtcdCluster(Members("c1", tuple(one.member for one in members)), members, reasons)
 
 
 HEALTHY = cluster(told(1), told(2), told(3))
@@ -54,20 +54,20 @@ def test_a_member_that_is_ill_itself_may_be_restarted():
         ),
         pytest.param(
             "nobody tells who the members are: m1: refused; m2: refused",
-            Cluster(None, (), ("m1: refused", "m2: refused")),
+            EtcdCluster(None, (), ("m1: refused", "m2: refused")),
             id="nobody answers",
         ),
     ],
 )
 def test_E24_a_member_stays_while_another_is_not_in_health(expected, seen):
-    with pytest.raises(StepError) as refused:
+    with pytest.raises(RestartError) as refused:
         gate(seen, URL, 3)
 
     assert expected == str(refused.value)
 
 
 def test_the_only_member_may_go_though_nobody_answers():
-    assert gate(Cluster(None, (), ("m1: refused",)), URL, 1) is None
+    assert gate(EtcdCluster(None, (), ("m1: refused",)), URL, 1) is None
 
 
 def test_the_facts_of_a_cluster_in_health():
@@ -111,7 +111,7 @@ def test_E13_a_cluster_with_a_member_that_does_not_answer_is_not_healthy():
 
 
 def test_nobody_answers_is_told_as_that():
-    found = facts(Cluster(None, (), ("m1: refused",)))
+    found = facts(EtcdCluster(None, (), ("m1: refused",)))
 
     assert (False, False, "", [], ["m1: refused"]) == tuple(
         found[key] for key in ("answering", "healthy", "leader", "members", "unanswered")

@@ -8,14 +8,14 @@ from __future__ import annotations
 import pathlib
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._host.files import replacing, write_own
+from ansible_collections.quorum.kube.plugins.module_utils._host.files import replacing, write_managed_file
 
 
 def test_an_own_file_has_its_folder_its_text_and_its_mode(tmp_path: pathlib.Path) -> None:
     path = tmp_path / "new" / "admin.conf"
 
-    write_own(str(path), "first")
-    write_own(str(path), "second", 0o600)
+    write_managed_file(str(path), "first")
+    write_managed_file(str(path), "second", 0o600)
 
     assert ("second", 0o600) == (path.read_text(), path.stat().st_mode & 0o777)
 

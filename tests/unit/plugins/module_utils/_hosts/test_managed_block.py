@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.managed_block import (
+    insert_block,
     lines_of,
     owned,
-    put,
-    take,
+    remove_block,
     text_of,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
@@ -36,11 +36,11 @@ PUT = {
 
 @pytest.mark.parametrize(("before", "after"), PUT.values(), ids=PUT)
 def test_put_and_take_are_each_other_s_inverse(before: str, after: str) -> None:
-    assert after == text_of(put(lines_of(before), "x", ["one"], None))
+    assert after == text_of(insert_block(lines_of(before), "x", ["one"], None))
 
-    fenced = take(lines_of(after), "x", "f")
+    fenced = remove_block(lines_of(after), "x", "f")
     assert before == text_of(fenced.outside)
-    assert after == text_of(put(fenced.outside, "x", ["one"], fenced.at))
+    assert after == text_of(insert_block(fenced.outside, "x", ["one"], fenced.at))
 
 
 BROKEN = {
@@ -54,7 +54,7 @@ BROKEN = {
 @pytest.mark.parametrize(("text", "places"), BROKEN.values(), ids=BROKEN)
 def test_half_a_fence_is_refused_with_its_line(text: str, places: list[str]) -> None:
     with pytest.raises(InputError) as caught:
-        take(lines_of(text), "x", "f")
+        remove_block(lines_of(text), "x", "f")
 
     assert places == [problem.place for problem in caught.value.problems]
 
@@ -62,12 +62,12 @@ def test_half_a_fence_is_refused_with_its_line(text: str, places: list[str]) -> 
 def test_a_block_of_another_name_is_outside() -> None:
     text = "# BEGIN quorum.kube y\nb\n# END quorum.kube y\nc\n"
 
-    assert text == text_of(take(lines_of(text), "x", "f").outside)
+    assert text == text_of(remove_block(lines_of(text), "x", "f").outside)
     assert frozenset({0, 1, 2}) == owned(lines_of(text))
 
 
 def test_two_blocks_become_one_where_the_first_stood() -> None:
     block = "# BEGIN quorum.kube x\none\n# END quorum.kube x\n"
-    fenced = take(lines_of(f"a\n{block}b\n{block}"), "x", "f")
+    fenced = remove_block(lines_of(f"a\n{block}b\n{block}"), "x", "f")
 
     assert ("a\nb\n", 1) == (text_of(fenced.outside), fenced.at)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._hosts.site import hosts_entries, trust_hosts
+from ansible_collections.quorum.kube.plugins.module_utils._hosts.site import hosts_entries, ssh_trust_hosts
 
 HOSTS = [
     {"name": "m1", "fqdn": "m1.lan", "addresses": ["10.0.0.1", "fd00::1"]},
@@ -35,4 +35,4 @@ def test_trust_hosts() -> None:
         {"name": "lb.corp.example", "aliases": [], "addresses": ["10.0.0.2"]},
     ]
 
-    assert expected == trust_hosts({"hosts": HOSTS})
+    assert expected == ssh_trust_hosts({"hosts": HOSTS})

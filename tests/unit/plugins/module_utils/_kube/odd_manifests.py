@@ -12,7 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.manifests impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, Layout
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
@@ -66,7 +66,9 @@ def ask_for_classes(seed):
     randomly = random.Random(seed)
     document, gates = drawn(randomly), randomly.choice(GATES)
 
-    found = told_documents(load(definition=document, understood=is_workload), gates, {}, "default", Node(2**34, 2**30))
+    found = told_documents(
+        load(definition=document, understood=is_workload), gates, {}, "default", NodeMemory(2**34, 2**30)
+    )
 
     assert all(entry["message"] for entry in found["unreadable"])
     assert found["failed"] is bool(found["unreadable"])

@@ -10,8 +10,8 @@ import json
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.answers import (
+    ApiError,
     CallFailedError,
-    Refusal,
     answers_of,
     diffs_of,
     refusal_of,
@@ -19,7 +19,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.gate.answers import (
 )
 
 STATUS = {"kind": "Status", "message": 'pods "a" is forbidden: exceeded quota', "code": 403, "details": {"name": "a"}}
-WANTED = Refusal('pods "a" is forbidden: exceeded quota', 403, {"name": "a"})
+WANTED = ApiError('pods "a" is forbidden: exceeded quota', 403, {"name": "a"})
 SECRET = {
     "kind": "Secret",
     "metadata": {"name": "s", "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{}", "a": "b"}},
@@ -41,12 +41,12 @@ def document(kind="ConfigMap", name="c", **more):
             WANTED._replace(of_change=True), f"Failed to patch object: {json.dumps(STATUS)}", id="of a change"
         ),
         pytest.param(
-            Refusal('no matches for kind "Widget" in version "x.example/v1"', 404),
+            ApiError('no matches for kind "Widget" in version "x.example/v1"', 404),
             "Failed to find exact match for x.example/v1.Widget by [kind, name, singularName, shortNames]",
             id="an unknown kind",
         ),
-        pytest.param(Refusal("Failed to create object: {oops"), "Failed to create object: {oops", id="no status"),
-        pytest.param(Refusal("timed out"), "timed out", id="something else"),
+        pytest.param(ApiError("Failed to create object: {oops"), "Failed to create object: {oops", id="no status"),
+        pytest.param(ApiError("timed out"), "timed out", id="something else"),
     ],
 )
 def test_the_sentence_is_the_api_servers(wanted, message):

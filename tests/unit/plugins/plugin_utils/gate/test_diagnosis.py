@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Subject
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.diagnosis import diagnose
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.progress import Progress
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.progress import RolloutStatus
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.watching import findings_of_hanging
 
 SENTENCE = "0/3 nodes are available: 3 Insufficient cpu."
@@ -47,7 +47,9 @@ def event(kind, name, reason, message, type_="Warning"):
 def diagnosed(pods=(), events=(), conditions=()):
     lists = {"Pod": list(pods), "Event": list(events)}
     value = {"status": {"conditions": list(conditions)}}
-    return diagnose(WEB, Progress(False, "1 of 3 pods are updated"), value, lambda _version, kind, _where: lists[kind])
+    return diagnose(
+        WEB, RolloutStatus(False, "1 of 3 pods are updated"), value, lambda _version, kind, _where: lists[kind]
+    )
 
 
 def test_pods_are_told_by_what_keeps_them():

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.answers import Refusal
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.answers import ApiError
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.needs import needed_of
 
 POD = {"kind": "Pod", "metadata": {"name": "p", "namespace": "shop"}}
@@ -77,13 +77,13 @@ def test_the_object_that_is_needed(wanted, code, sentence, kind, name, namespace
     metadata = {"name": name, **({"namespace": namespace} if namespace else {})}
     other = Document({"kind": kind, "metadata": metadata}, "all.yml", 1, None)
 
-    assert wanted == needed_of(Refusal(message, code), POD, [other], "default")
+    assert wanted == needed_of(ApiError(message, code), POD, [other], "default")
 
 
 def test_objects_that_name_no_namespace_are_in_that_of_the_input():
     quota = Document({"kind": "ResourceQuota", "metadata": {"name": "q"}}, "all.yml", 1, None)
     pod = {"kind": "Pod", "metadata": {"name": "p"}}
-    refusal = Refusal('pods "p" is forbidden: status unknown for quota: q, resources: pods', 403)
+    refusal = ApiError('pods "p" is forbidden: status unknown for quota: q, resources: pods', 403)
 
     assert ("the ResourceQuota q", "") == (
         needed_of(refusal, pod, [quota], "shop"),

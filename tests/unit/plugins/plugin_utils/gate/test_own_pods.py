@@ -46,4 +46,4 @@ def test_pods_make_way_for_those_that_follow_them(gone, found, of):
 
     assert ([] if gone else [found]) == left.of("Pod")
     assert [found] == snapshot.of("Pod")
-    assert left.gives("Pod")
+    assert left.is_complete("Pod")

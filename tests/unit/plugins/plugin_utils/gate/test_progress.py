@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.progress import UNSEEN, Progress, progress_of
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.progress import UNSEEN, RolloutStatus, progress_of
 
 
 def workload(kind, spec=None, generation=1, **status):
@@ -80,7 +80,7 @@ DEADLINE = [condition("Progressing", "False", "ProgressDeadlineExceeded")]
     ],
 )
 def test_a_workload_is_done_when_nothing_is_left_to_wait_for(done, text, value):
-    assert Progress(done, text) == progress_of(value)
+    assert RolloutStatus(done, text) == progress_of(value)
 
 
 @pytest.mark.parametrize(
@@ -95,4 +95,4 @@ def test_a_workload_is_done_when_nothing_is_left_to_wait_for(done, text, value):
     ],
 )
 def test_what_has_failed_is_not_waited_for(text, value):
-    assert Progress(False, text, failed=True) == progress_of(value)
+    assert RolloutStatus(False, text, failed=True) == progress_of(value)

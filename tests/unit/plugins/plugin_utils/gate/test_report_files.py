@@ -9,7 +9,7 @@ import json
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Mistakes, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import read_request
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.report_files import (
     ANOTHER,
@@ -44,7 +44,7 @@ def prepared(*reports):
 
 
 def wanted(*entries):
-    mistakes = Mistakes()
+    mistakes = ProblemCollector()
     return list(wanted_reports(entries, (), mistakes)), mistakes.problems
 
 

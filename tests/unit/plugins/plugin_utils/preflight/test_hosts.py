@@ -453,7 +453,7 @@ CASES = {
         ),
         [
             (
-                "error port-taken m1 kube_external_lb_shared_port: port 8443 is taken by nginx (pid 12) on 0.0.0.0 "
+                "error port-taken m1 kube_external_lb_proxy_port: port 8443 is taken by nginx (pid 12) on 0.0.0.0 "
                 "(free, or haproxy's)"
             ),
             "error port-taken n1 kube_ha_port: port 6443 is taken by nginx (pid 12) on 0.0.0.0 (free, or haproxy's)",
@@ -470,11 +470,11 @@ CASES = {
         ],
     ),
     "L15 the way around the balancer uses its port": (
-        inventory(kube_ha_mode="external", kube_external_lb_shared_port=6443),
+        inventory(kube_ha_mode="external", kube_external_lb_proxy_port=6443),
         {},
         [
             (
-                "error mode inventory kube_external_lb_shared_port: 6443 "
+                "error mode inventory kube_external_lb_proxy_port: 6443 "
                 "(a port that neither the balancer nor an API server uses)"
             )
         ],
@@ -485,7 +485,7 @@ CASES = {
         ["warning machine n1 operating system: Ubuntu 24.04 (Debian 12 or Debian 13)"],
     ),
     "an untested system that the site accepts": (
-        inventory(kube_preflight_accept=["machine"]),
+        inventory(kube_preflight_ignore=["machine"]),
         with_all(n1=running("n1", id="ubuntu", version="24.04", name="Ubuntu 24.04")),
         [],
     ),
@@ -605,7 +605,7 @@ CASES = {
     ),
     "a host that swaps and becomes no node": (inventory(), with_all(n1=changed(healthy("n1"), ("swap",), True)), []),
     "a host that swaps, which the site accepts": (
-        inventory(kube_bootstrap="kubeadm", kube_preflight_accept=["swap"]),
+        inventory(kube_bootstrap="kubeadm", kube_preflight_ignore=["swap"]),
         with_all(n1=changed(healthy("n1"), ("swap",), True)),
         ["warning swap n1 swap: on (off)"],
     ),
@@ -625,7 +625,7 @@ CASES = {
         ["error cgroup n1 kube_bootstrap: cgroup v2 without cpu, memory (the controllers cpu, cpuset, memory, pids)"],
     ),
     "a host whose controllers kubeadm is not to look at": (
-        inventory(kube_bootstrap="kubeadm", kubeadm_ignored_errors=["SystemVerification"]),
+        inventory(kube_bootstrap="kubeadm", kubeadm_ignore_preflight_errors=["SystemVerification"]),
         with_all(n1=changed(healthy("n1"), ("cgroup_controllers",), ["hugetlb"])),
         [],
     ),

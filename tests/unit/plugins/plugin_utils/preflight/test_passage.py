@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import passage
-from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.context import View
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.context import PreflightContext
 from ansible_collections.quorum.kube.plugins.plugin_utils.site import parse
 
 ADDRESSES = {"m1": "10.77.0.11", "m2": "10.77.0.12", "n1": "10.77.0.21"}
@@ -145,6 +145,6 @@ def test_a_host_tries_the_ports_of_the_others_that_it_needs_r7():
     ],
 )
 def test_silence_of_a_host_that_is_up_is_a_firewall_r7(probes, expected):
-    found = passage.blocked(View(site(), probes))
+    found = passage.blocked(PreflightContext(site(), probes))
 
     assert expected == [(one.host, one.variable, one.found) for one in found]

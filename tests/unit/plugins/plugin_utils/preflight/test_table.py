@@ -5,16 +5,16 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.plugin_utils.findings import WARNING, Finding
+from ansible_collections.quorum.kube.plugins.plugin_utils.findings import WARNING, PreflightFinding
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.table import summary, table
 
-TWIN = Finding(
+TWIN = PreflightFinding(
     "duplicate-address", "n2", "kube_node_ip", "10.77.0.11, which is m1's", "an address of its own", "correct it"
 )
-DOWN = Finding(
+DOWN = PreflightFinding(
     "reach", "node-with-a-very-long-name.in.a.domain", "ansible_host", "no connection", "a login", "start it", WARNING
 )
-EVEN = Finding("even-members", "inventory", "etcd", "2 members", "an odd number", "make it 3")
+EVEN = PreflightFinding("even-members", "inventory", "etcd", "2 members", "an odd number", "make it 3")
 
 EXPECTED = """\
          host                      variable      found                      expected               how to mend
@@ -31,11 +31,11 @@ def test_columns_are_aligned_and_long_cells_go_on_below():
 
 
 def test_errors_that_can_be_accepted_say_how():
-    assert "To go on in spite of it, set kube_preflight_accept: [even-members]" == table([EVEN, DOWN]).splitlines()[-1]
+    assert "To go on in spite of it, set kube_preflight_ignore: [even-members]" == table([EVEN, DOWN]).splitlines()[-1]
 
 
 def test_errors_that_cannot_be_accepted_are_counted_beside_those_that_can():
-    accept = "to accept the rest, set kube_preflight_accept: [even-members]"
+    accept = "to accept the rest, set kube_preflight_ignore: [even-members]"
 
     assert f"1 error must be mended; {accept}" == table([TWIN, EVEN, DOWN]).splitlines()[-1]
     assert f"2 errors must be mended; {accept}" == table([TWIN, EVEN, TWIN]).splitlines()[-1]

@@ -3,15 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What filter and score of topology spread have in common: which constraints count, and on which nodes.
 
-KK plugins/podtopologyspread/common.go and plugins/helper/spread.go. Private to this collection.
+KK plugins/podtopologyspread/common.go and plugins/helper/spread.go.
 """
 
 from __future__ import annotations
 
 from ....api.objects import HOSTNAME, SpreadConstraint, mapping, string_map
 from ....api.selectors import Selector, pairs, selects
-from ...ask import Ask
-from ...cluster.node_set import Bits
+from ...ask import CycleState
+from ...cluster.node_set import NodeSet
 from ...cluster.snapshot import place_of
 
 ZONE = "topology.kubernetes.io/zone"
@@ -21,19 +21,19 @@ SYSTEM_DEFAULTS = (
 )
 
 
-def constraints_of(ask: Ask) -> tuple[SpreadConstraint, ...]:
+def constraints_of(ask: CycleState) -> tuple[SpreadConstraint, ...]:
     """The pod's own constraints; the defaults only where it has none and something selects it."""
     if ask.shape.spread:
         return ask.shape.spread
     return ask.remembered("default constraints", _defaults)
 
 
-def needs_all_labels(ask: Ask) -> bool:
+def needs_all_labels(ask: CycleState) -> bool:
     """The system's own defaults alone also score nodes that lack a label."""
     return bool(ask.shape.spread) or ask.profile.default_constraints is not None
 
 
-def counted_nodes(ask: Ask, constraint: SpreadConstraint, labelled: Bits) -> Bits:
+def counted_nodes(ask: CycleState, constraint: SpreadConstraint, labelled: NodeSet) -> NodeSet:
     """The labelled nodes whose pods and domains count: of use to the pod as the constraint's policies say."""
     if constraint.honor_affinity:
         labelled &= ask.selected
@@ -42,13 +42,13 @@ def counted_nodes(ask: Ask, constraint: SpreadConstraint, labelled: Bits) -> Bit
     return labelled
 
 
-def _defaults(ask: Ask) -> tuple[SpreadConstraint, ...]:
+def _defaults(ask: CycleState) -> tuple[SpreadConstraint, ...]:
     defaults = SYSTEM_DEFAULTS if ask.profile.default_constraints is None else ask.profile.default_constraints
     selector = _default_selector(ask) if defaults else None
     return tuple(constraint._replace(selector=selector) for constraint in defaults) if selector else ()
 
 
-def _default_selector(ask: Ask) -> Selector:
+def _default_selector(ask: CycleState) -> Selector:
     """The selectors of the services and of the controller that the pod belongs to, all together (DefaultSelector)."""
     shape = ask.shape
     labels: dict[str, str] = {}

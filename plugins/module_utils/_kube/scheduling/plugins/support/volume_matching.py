@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which volumes unbound claims would get on which nodes. Private to this collection.
+"""Which volumes unbound claims would get on which nodes.
 
 KK plugins/volumebinding/binder.go FindPodVolumes and CH storage/volume FindMatchingVolume: the smallest claim is served
 first, each from the smallest volume that suits, and what finds none must be provisioned where the class allows it.
@@ -13,8 +13,8 @@ from collections.abc import Iterator
 from typing import NamedTuple, Optional
 
 from ....api.selectors import selects
-from ...ask import Ask
-from ...cluster.node_set import Bits, numbers_of
+from ...ask import CycleState
+from ...cluster.node_set import NodeSet, numbers_of
 from ...cluster.storage import Claim, PersistentVolume, StorageClass
 
 NO_PROVISIONER = ("", "kubernetes.io/no-provisioner")
@@ -24,14 +24,14 @@ class Offer(NamedTuple):
     """A volume that a claim could be bound to on some nodes; a reserved one is this claim's and no other's."""
 
     volume: PersistentVolume
-    nodes: Bits
+    nodes: NodeSet
     reserved: bool
 
 
 class Group(NamedTuple):
     """Nodes on which the same claims get the same volumes, and the same claims have to be provisioned."""
 
-    nodes: Bits
+    nodes: NodeSet
     bound: tuple[tuple[Claim, PersistentVolume], ...]
     provisioned: tuple[Claim, ...]
 
@@ -42,10 +42,10 @@ class Matching:
     `groups` are the nodes where every claim is served.
     """
 
-    def __init__(self, ask: Ask, claims: list[Claim], nodes: Bits) -> None:
+    def __init__(self, ask: CycleState, claims: list[Claim], nodes: NodeSet) -> None:
         self._ask = ask
-        self.unbound: Bits = 0
-        self.short: Bits = 0
+        self.unbound: NodeSet = 0
+        self.short: NodeSet = 0
         self.groups: list[Group] = []
         chosen = [claim for claim in claims if claim.selected_node is not None]
         for claim in chosen:
@@ -72,7 +72,7 @@ class Matching:
                 reached = cluster.everyone if terms is None else cluster.in_any_term(terms, with_fields=False)
                 yield Offer(volume, reached, reserved)
 
-    def _groups(self, offers: dict[Claim, list[Offer]], nodes: Bits) -> Iterator[tuple[Bits, frozenset[str]]]:
+    def _groups(self, offers: dict[Claim, list[Offer]], nodes: NodeSet) -> Iterator[tuple[NodeSet, frozenset[str]]]:
         """Nodes that are offered the same volumes, with the names of those that not every node is offered."""
         local: dict[int, list[str]] = {}
         seen: set[str] = set()
@@ -81,7 +81,7 @@ class Matching:
                 seen.add(offer.volume.name)
                 for number in numbers_of(offer.nodes & nodes):
                     local.setdefault(number, []).append(offer.volume.name)
-        groups: dict[frozenset[str], Bits] = {}
+        groups: dict[frozenset[str], NodeSet] = {}
         rest = nodes
         for number, names in local.items():
             key = frozenset(names)
@@ -95,7 +95,7 @@ class Matching:
         for key, members in groups.items():
             yield members, key | everywhere
 
-    def _provision(self, nodes: Bits, claims: list[Claim], bound: list[tuple[Claim, PersistentVolume]]) -> None:
+    def _provision(self, nodes: NodeSet, claims: list[Claim], bound: list[tuple[Claim, PersistentVolume]]) -> None:
         """A claim without a volume needs a provisioner, a fit topology and enough storage (checkVolumeProvisions)."""
         for claim in claims:
             found = self._ask.cluster.storage.classes.get(claim.storage_class)
@@ -108,7 +108,7 @@ class Matching:
         if nodes:
             self.groups.append(Group(nodes, tuple(bound), tuple(claims)))
 
-    def _able(self, storage_class: Optional[StorageClass]) -> Bits:
+    def _able(self, storage_class: Optional[StorageClass]) -> NodeSet:
         cluster = self._ask.cluster
         if storage_class is None or storage_class.provisioner in NO_PROVISIONER:
             return 0
@@ -119,7 +119,7 @@ class Matching:
             nodes |= cluster.selected(term) if term else 0
         return nodes
 
-    def _roomy(self, claim: Claim) -> Bits:
+    def _roomy(self, claim: Claim) -> NodeSet:
         """The nodes with enough capacity; all of them where the driver doesn't track it."""
         cluster = self._ask.cluster
         if claim.request is None or not cluster.storage.tracks_capacity(claim.storage_class):

@@ -115,7 +115,7 @@ def test_other_objects_lose_only_what_servers_manage():
 def test_the_kinds_of_a_snapshot_are_known_even_where_there_is_no_object():
     snapshot = Snapshot([{"kind": "Node", "metadata": {"name": "n"}}, head(["Node", "PersistentVolume"], "1.37.2")])
 
-    assert [True, True, False] == [snapshot.gives(kind) for kind in ("Node", "PersistentVolume", "StorageClass")]
+    assert [True, True, False] == [snapshot.is_complete(kind) for kind in ("Node", "PersistentVolume", "StorageClass")]
     assert [] == snapshot.of("ClusterSnapshot")
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import (
-    Node,
+    NodeMemory,
     container_cgroup,
     cpu_quota,
     cpu_shares,
@@ -96,7 +96,7 @@ def test_the_group_of_a_container(spec, expected):
     stored = default_pod_spec(spec, NEWEST)
     expected["v2"]["memory.swap.max"] = 0
 
-    found = container_cgroup(stored["containers"][0], stored, qos_class(stored, NEWEST), NEWEST, Node())
+    found = container_cgroup(stored["containers"][0], stored, qos_class(stored, NEWEST), NEWEST, NodeMemory())
     assert expected == found
 
 
@@ -109,12 +109,12 @@ def test_shares_weights_and_quotas_stay_in_their_ranges():
 @pytest.mark.parametrize(
     "requests, limits, node, critical, expected",
     [
-        ("-/1Gi", "-/2Gi", Node(16 * GIB, 8 * GIB), False, GIB // 2),
-        ("-/1Gi", "-/2Gi", Node(16 * GIB, 8 * GIB), True, 0),
-        ("-/1Gi", "-/2Gi", Node(16 * GIB), False, 0),
-        ("-/1Gi", "-/1Gi", Node(16 * GIB, 8 * GIB), False, 0),
-        ("1/-", None, Node(16 * GIB, 8 * GIB), False, 0),
-        ("-/32Gi", "-/64Gi", Node(16 * GIB, 8 * GIB), False, 0),
+        ("-/1Gi", "-/2Gi", NodeMemory(16 * GIB, 8 * GIB), False, GIB // 2),
+        ("-/1Gi", "-/2Gi", NodeMemory(16 * GIB, 8 * GIB), True, 0),
+        ("-/1Gi", "-/2Gi", NodeMemory(16 * GIB), False, 0),
+        ("-/1Gi", "-/1Gi", NodeMemory(16 * GIB, 8 * GIB), False, 0),
+        ("1/-", None, NodeMemory(16 * GIB, 8 * GIB), False, 0),
+        ("-/32Gi", "-/64Gi", NodeMemory(16 * GIB, 8 * GIB), False, 0),
     ],
 )
 def test_limited_swap_is_shared_by_memory_requests_of_burstable_pods(requests, limits, node, critical, expected):
@@ -127,7 +127,7 @@ def test_limited_swap_is_shared_by_memory_requests_of_burstable_pods(requests, l
 def test_without_the_gate_swap_is_not_written():
     spec = {"containers": [container()]}
 
-    found = container_cgroup(spec["containers"][0], spec, "BestEffort", gates_of("1.29", None), Node())
+    found = container_cgroup(spec["containers"][0], spec, "BestEffort", gates_of("1.29", None), NodeMemory())
     assert "memory.swap.max" not in found["v2"]
 
 
@@ -135,10 +135,10 @@ def test_memory_qos_with_its_gate_until_1_36():
     gates = gates_of("1.36", {"MemoryQoS": True})
     spec = {"containers": [container(requests="-/1Gi", limits="-/2Gi")]}
 
-    unified = container_cgroup(spec["containers"][0], spec, "Burstable", gates, Node())["v2"]
+    unified = container_cgroup(spec["containers"][0], spec, "Burstable", gates, NodeMemory())["v2"]
     assert (GIB, (GIB + GIB * 9 // 10) // 4096 * 4096) == (unified["memory.min"], unified["memory.high"])
     assert GIB == pod_cgroup(spec, "Burstable", gates)["v2"]["memory.min"]
-    assert "memory.min" not in container_cgroup(spec["containers"][0], spec, "Burstable", NEWEST, Node())["v2"]
+    assert "memory.min" not in container_cgroup(spec["containers"][0], spec, "Burstable", NEWEST, NodeMemory())["v2"]
 
 
 @pytest.mark.parametrize(

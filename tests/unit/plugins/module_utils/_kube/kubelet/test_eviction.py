@@ -9,8 +9,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import (
     SIGNALS,
-    Candidate,
     Layout,
+    RunningPod,
     ranked,
     request,
     threshold_order,
@@ -31,7 +31,7 @@ def candidate(name, requests=None, priority=None, usage=None, annotations=None, 
         **({} if priority is None else {"priority": priority}),
         **spec,
     }
-    return Candidate("default", name, fields, {"annotations": annotations or {}}, usage)
+    return RunningPod("default", name, fields, {"annotations": annotations or {}}, usage)
 
 
 def memory(count):

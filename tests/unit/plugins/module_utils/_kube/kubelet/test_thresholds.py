@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of, newest_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.admission import refusal_text
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, Candidate, Layout
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, Layout, RunningPod
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.thresholds import (
     observed_in,
     stated,
@@ -124,7 +124,7 @@ def test_the_sentence_on_the_threshold_stands_in_the_message():
 
 
 def candidate(priority=None, annotations=None, tolerations=()):
-    return Candidate(
+    return RunningPod(
         "default", "p", {"priority": priority, "tolerations": list(tolerations)}, {"annotations": annotations}, None
     )
 

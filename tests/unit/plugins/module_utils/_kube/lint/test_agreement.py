@@ -9,9 +9,9 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import View
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import judge
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import Question, told_schedule
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 ROOM = {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}}
@@ -83,8 +83,10 @@ def test_room_and_rollouts_are_estimated_as_they_are_simulated(
 ) -> None:
     documents = [Document(deployment(replicas, rule, STRATEGIES[strategy]), {"file": "f", "document": 1, "line": 1})]
     cluster = nodes(count, tainted)
-    found = {finding.rule for finding in judge(View(documents, Snapshot(cluster))) if finding.severity == "error"}
-    question = Question(
+    found = {
+        finding.rule for finding in judge(CheckContext(documents, Snapshot(cluster))) if finding.severity == "error"
+    }
+    question = ScheduleRequest(
         manifests=Documents(documents, [], {}),
         snapshot=Snapshot(cluster),
         gates=newest_gates(),
@@ -94,7 +96,7 @@ def test_room_and_rollouts_are_estimated_as_they_are_simulated(
         in_turn=True,
         rollout=True,
     )
-    told = told_schedule(question)
+    told = schedule_report(question)
     (rollout,) = told["rollouts"]
     expected = set()
     if told["summary"]["no"]:

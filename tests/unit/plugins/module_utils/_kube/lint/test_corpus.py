@@ -16,7 +16,7 @@ from pathlib import Path
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import SUFFIXES, load
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import View
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import judge
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.tests.kubernetes import corpus
@@ -44,15 +44,15 @@ def line(root: Path, finding: Finding) -> str:
 
 def judged(root: Path) -> Iterator[str]:
     for folder, files in inputs(root):
-        yield from section(root, folder, View(load(files).documents))
+        yield from section(root, folder, CheckContext(load(files).documents))
     workloads, cluster = (root / name for name in WITH_NODES)
     snapshot = [document.value for document in load([str(cluster)]).documents]
     for folder, files in inputs(workloads):
-        view = View(load(files).documents, Snapshot(snapshot))
+        view = CheckContext(load(files).documents, Snapshot(snapshot))
         yield from section(root, f"{WITH_NODES[0]}/{folder} on {WITH_NODES[1]}", view)
 
 
-def section(root: Path, title: str, view: View) -> Iterator[str]:
+def section(root: Path, title: str, view: CheckContext) -> Iterator[str]:
     found = [line(root, finding) for finding in judge(view)]
     if found:
         yield from (f"# {title}", *found, "")

@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import View
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import CHECKS, judge
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import Question, told_schedule
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 PAGE = next(
@@ -53,7 +53,7 @@ def example(section: str) -> tuple[list[Document], Snapshot | None]:
 
 
 def told(documents: list[Document], snapshot: Snapshot) -> dict[str, Any]:
-    question = Question(
+    question = ScheduleRequest(
         manifests=Documents(documents, [], {}),
         snapshot=snapshot,
         gates=newest_gates(),
@@ -63,7 +63,7 @@ def told(documents: list[Document], snapshot: Snapshot) -> dict[str, Any]:
         survive=1,
         rollout=True,
     )
-    return told_schedule(question)
+    return schedule_report(question)
 
 
 def test_the_sections_are_the_rules_in_their_order() -> None:
@@ -81,9 +81,9 @@ def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
     section = sections().get(rule, "")
     assert section, f"docs/relations.md has no section {rule}"
     documents, snapshot = example(section)
-    view = View(documents, snapshot)
+    view = CheckContext(documents, snapshot)
     if rule in SIMULATED:
         assert snapshot is not None
         schedule = told(documents, snapshot)
-        view = View(documents, snapshot, rollouts=schedule["rollouts"], survival=schedule["survival"])
+        view = CheckContext(documents, snapshot, rollouts=schedule["rollouts"], survival=schedule["survival"])
     assert rule in [finding.rule for finding in judge(view)]

@@ -16,9 +16,9 @@ from typing import Any, NamedTuple
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import View
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint import rules as folder_of_checks
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import CHECKS, NAMES
-from ansible_collections.quorum.kube.plugins.module_utils._kube.relations import rules as folder_of_checks
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 TABLES = Path(__file__).parent / "tables"
@@ -44,13 +44,13 @@ def cases() -> Iterator[Any]:
             yield pytest.param(rule, case, id=f"{rule}: {case['case']}")
 
 
-def view_of(case: dict[str, Any]) -> View:
+def view_of(case: dict[str, Any]) -> CheckContext:
     documents = [
         Document(value, {"file": "input.yml", "document": number, "line": None})
         for number, value in enumerate(case["input"], start=1)
     ]
     snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
-    return View(documents, snapshot, rollouts=case.get("rollouts"), survival=case.get("survival", ()))
+    return CheckContext(documents, snapshot, rollouts=case.get("rollouts"), survival=case.get("survival", ()))
 
 
 def told(finding: Finding) -> dict[str, str]:

@@ -8,7 +8,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.manifests impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import parsed_paths
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import Node
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.limit_ranges import is_limit_range
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import is_critical, told_documents
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import container, sidecar
@@ -16,7 +16,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods 
 NEWEST = gates_of(None, None)
 
 
-def told(definition, paths=None, node=Node(16 * 2**30)):  # noqa: B008 - a constant
+def told(definition, paths=None, node=NodeMemory(16 * 2**30)):  # noqa: B008 - a constant
     template_paths = parsed_paths(paths)
     loaded = load(
         definition=definition,
@@ -67,7 +67,9 @@ def test_a_workload_is_told_whole():
 def test_without_the_nodes_memory_there_is_no_score():
     assert [None] == [
         each["oom_score_adj"]
-        for each in told({"kind": "Pod", "spec": {"containers": [container()]}}, node=Node())["pods"][0]["containers"]
+        for each in told({"kind": "Pod", "spec": {"containers": [container()]}}, node=NodeMemory())["pods"][0][
+            "containers"
+        ]
     ]
 
 

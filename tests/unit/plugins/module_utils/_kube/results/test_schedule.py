@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import Question, told_schedule
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
@@ -57,10 +57,10 @@ def deployment(replicas, strategy=None, **spec):
 
 def report(manifests, objects, **options):
     documents = [Located(manifest, {"file": "f", "document": 1, "line": 1}) for manifest in manifests]
-    question = Question(
+    question = ScheduleRequest(
         Loaded(documents, [], {}), Snapshot(objects, complete=True), newest_gates(), {}, "default", None, **options
     )
-    return told_schedule(question)
+    return schedule_report(question)
 
 
 def test_replicas_are_placed_in_turn_until_no_node_is_left():

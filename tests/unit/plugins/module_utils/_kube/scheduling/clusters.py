@@ -11,7 +11,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import numbers_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Judging
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.scoring import scores_by_node
 
 Manifest = dict[str, Any]
@@ -62,10 +62,10 @@ def pod(
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": full}
 
 
-def judging(objects: list[Manifest], *, version: str | None = None, complete: bool = True, **options: Any) -> Judging:
+def judging(objects: list[Manifest], *, version: str | None = None, complete: bool = True, **options: Any) -> Scheduler:
     gates = gates_of(version, options.get("feature_gates"))
     profiles = options.get("profiles")
-    return Judging(Snapshot(objects, complete=complete), options.get("manifests", ()), gates, profiles)
+    return Scheduler(Snapshot(objects, complete=complete), options.get("manifests", ()), gates, profiles)
 
 
 def verdicts(asked: Manifest, objects: list[Manifest], **options: Any) -> list[Manifest]:

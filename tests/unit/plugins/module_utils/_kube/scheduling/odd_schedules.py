@@ -13,9 +13,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
-    Question,
+    ScheduleRequest,
     is_around_pods,
-    told_schedule,
+    schedule_report,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
@@ -214,7 +214,7 @@ def question(randomly):
         around = [spoilt(randomly.choice(CLUSTER[5:]), randomly)]
     else:
         profiles = profiles_of(spoilt(CONFIGURATION, randomly))
-    return Question(
+    return ScheduleRequest(
         manifests=load(
             definition=[workload, *around], understood=lambda each: is_workload(each) or is_around_pods(each)
         ),
@@ -233,7 +233,7 @@ def question(randomly):
 def ask_for_a_schedule(seed):
     """Whether the question of this seed was refused; a refusal has its problems, an answer is whole."""
     try:
-        found = told_schedule(question(random.Random(seed)))
+        found = schedule_report(question(random.Random(seed)))
     except InputError as refused:
         assert refused.problems
         return True

@@ -11,7 +11,7 @@ import random
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Run
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Simulation
 from ansible_collections.quorum.kube.tests.kubernetes.worlds import NAMESPACES, World
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import judging, verdict
 
@@ -48,12 +48,12 @@ def test_pods_that_came_and_went_leave_nothing_behind(seed):
     cluster = before.cluster
     chosen = random.Random(seed)
 
-    with cluster.rehearsal():
+    with cluster.dry_run():
         for number, pods in enumerate(cluster.population.by_node):
             for pod in list(pods):
                 if chosen.random() < 0.5:
                     cluster.remove(pod, number)
-        list(Run(before).all(ref for pod in asked for ref in pods_of(pod)))
+        list(Simulation(before).all(ref for pod in asked for ref in pods_of(pod)))
 
     assert told(before, asked) == expected
 
@@ -66,7 +66,7 @@ def test_a_run_places_pods_on_feasible_nodes_and_counts_as_a_new_cluster_does(se
 
     for pod in asked[:4]:
         for ref in pods_of(pod):
-            for each in Run(judge).all([ref]):
+            for each in Simulation(judge).all([ref]):
                 names = judge.cluster.names
                 if each.number is not None:
                     assert names[each.number] in names_of(each.judged.answer.feasible, names)

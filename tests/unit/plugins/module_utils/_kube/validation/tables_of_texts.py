@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import Gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import Shapes
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 
 FOLDER = Path(__file__).parent / "tables"
 
@@ -31,11 +31,13 @@ class Case(NamedTuple):
         return f"{self.theme}: {self.title}"
 
 
-def lines(value: dict[str, Any], gates: Gates) -> list[str]:
+def lines(value: dict[str, Any], gates: FeatureGates) -> list[str]:
     """What the gate says of an object of any kind."""
     judge = Judge(gates)
     known = judge.knows(value)
-    errors = judge.errors(value) if known else object_errors(judge.rules, Shapes(), value, lambda _version, _kind: True)
+    errors = (
+        judge.errors(value) if known else object_errors(judge.rules, SchemaCache(), value, lambda _version, _kind: True)
+    )
     return [error.text for error in errors]
 
 

@@ -13,14 +13,14 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.removed_apis import RETIREMENTS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.rules import Rules
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import Shapes
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 
 NEWEST = newest_gates()
 NAMELESS = "metadata.name: Required value: name or generateName is required"
 
 
 def texts(value: dict[str, Any], release: str = "1.37", served: bool = False) -> list[str]:
-    errors = object_errors(Rules(gates_of(release, None)), Shapes(), value, lambda _version, _kind: served)
+    errors = object_errors(Rules(gates_of(release, None)), SchemaCache(), value, lambda _version, _kind: served)
     return [error.text for error in errors]
 
 
