@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works first on a clean clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo test test-all lint unit integration sanity package reports kubernetes fidelity fuzz scenario scenarios bench assets lab-up lab-down clean
+.PHONY: help demo defaults test test-all lint unit integration sanity package reports kubernetes fidelity fuzz scenario scenarios bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION or STEPS for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -21,6 +21,9 @@ test: ## The tests for every change, from lint to a cluster with a failover (STE
 
 test-all: ## All tests, as in CI: every scenario, Python and ansible-core, and the long comparisons
 	@.ci/pipeline test-all $(STEPS)
+
+defaults: ## Generate the defaults of each role from its argument_specs
+	@. .ci/env; python .ci/quorum_ci/defaults.py roles/*
 
 lint: ## Format, style, types, layers, playbooks, roles, changelog, documentation
 	@$(WITH_PROGRESS) .ci/lint

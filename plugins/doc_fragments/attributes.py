@@ -11,9 +11,9 @@ class ModuleDocFragment:
 options: {}
 attributes:
   check_mode:
-    description: Can run in check mode and tell what would change without changing it.
+    description: Can run in check mode and report what would change without changing it.
   diff_mode:
-    description: Tells what changed, or would change, in diff mode.
+    description: Shows what changed, or would change, in diff mode.
   idempotent:
     description: A second run with the same options changes nothing.
 """
@@ -44,4 +44,10 @@ attributes:
     support: full
   idempotent:
     support: full
+"""
+
+    INTERNAL = r"""
+options: {}
+notes:
+  - This module serves the roles of this collection. Its options and return values can change in any version.
 """

@@ -1,92 +1,119 @@
 ---
-# The release of the cluster and of this host's programs, from 1.34 to 1.37. A host that runs another one is not changed.
+# Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
+
+# The release of the cluster and of this host's programs, from 1.34 to 1.37.
 kubeadm_version: 1.37.2
 
-# Where kubeadm, kubelet and kubectl come from: urls, a local folder, or packages of a repository that the host has.
+# Where kubeadm, kubelet and kubectl come from. Choices: local, packages, urls.
 kubeadm_source: urls
 
-# local: the folder with kubernetes-vVERSION in it, on the controller, or on the host itself.
+# For local, the folder with kubernetes-vVERSION in it.
 kubeadm_source_dir: ""
+
+# Whether that folder is on the host itself.
 kubeadm_source_remote: false
 
-# urls: where the releases are. Checksums are those published beside the programs, unless they are given here.
-#   {kubeadm: "sha256:…", kubelet: "sha256:…", kubectl: "sha256:…"}
-kubeadm_url: https://dl.k8s.io/release
+# For urls, where the releases are.
+kubeadm_url: "https://dl.k8s.io/release"
+
+# For urls, a checksum for each program; those published beside the programs are used without it.
 kubeadm_checksums: {}
 
 # Which of kubeadm_control_plane is this host; any other name on a worker.
 kubeadm_hostname: "{{ inventory_hostname }}"
 
-# The name and the address of this host as a node.
+# The name of this host as a node.
 kubeadm_node_name: "{{ inventory_hostname }}"
+
+# The address of this host as a node. Must be given.
 kubeadm_address: ""
 
-# The hosts with an API server. The first one makes the cluster, the others join it; every other host is a worker.
-#   - {name: master-1, address: 172.19.170.183}
+# The hosts with an API server. The first one makes the cluster. At least one must be given. Keys: name, address.
 kubeadm_control_plane: []
 
-# Whether this host runs ordinary pods. On a host of kubeadm_control_plane it then gets no taint.
+# Whether this host runs ordinary pods; a control plane that does gets no taint.
 kubeadm_schedulable: true
 
-# The name or address under which every host reaches the API servers, and its port.
+# The name or address under which every host reaches the API servers. Must be given.
 kubeadm_endpoint: ""
+
+# The port of the endpoint.
 kubeadm_endpoint_port: 6443
 
 # The port of each API server.
 kubeadm_api_port: 6443
 
-# Whether the endpoint takes connections before the first API server is up, as a balancer of our own does.
+# Whether the endpoint takes connections before the first API server is up.
 kubeadm_endpoint_required: true
 
-# Names and addresses that the API servers' certificates hold beside those of the hosts themselves.
+# Names and addresses that the API servers' certificates hold beside their own.
 kubeadm_cert_sans: []
 
-# The cluster's name, and the subnets of its pods and services.
+# The name of the cluster.
 kubeadm_cluster_name: kubernetes
+
+# The subnet of all pods.
 kubeadm_pod_subnet: 10.244.0.0/16
+
+# The subnet of all services.
 kubeadm_service_subnet: 10.96.0.0/16
 
-# The members of an etcd that exists, whose client files are in /etc/kubernetes/etcd; without any, kubeadm makes a member on each control plane.
+# The members of an etcd that exists, as URLs; kubeadm makes its own without any.
 kubeadm_etcd_endpoints: []
 
-# kube-proxy's mode; empty for nftables where the kernel can, and iptables elsewhere.
+# kube-proxy's mode; empty for nftables where the kernel can, and iptables elsewhere. Choices: , iptables, ipvs,
+# nftables.
 kubeadm_proxy_mode: ""
 
-# What is put into kubeadm's ClusterConfiguration, KubeletConfiguration and KubeProxyConfiguration when the cluster is made.
+# What is put into kubeadm's ClusterConfiguration.
 kubeadm_cluster_configuration: {}
+
+# What is put into the KubeletConfiguration.
 kubeadm_kubelet_configuration: {}
+
+# What is put into the KubeProxyConfiguration.
 kubeadm_kube_proxy_configuration: {}
 
-# Checks of kubeadm's that do not stop it, such as Mem.
+# Checks of kubeadm's that do not stop it.
 kubeadm_ignore_preflight_errors: []
 
 # The container runtime's socket.
-kubeadm_cri_socket: unix:///run/containerd/containerd.sock
+kubeadm_cri_socket: "unix:///run/containerd/containerd.sock"
 
-# Seconds for one step of kubeadm, for all of it, and for another host to make the cluster that this one joins.
+# Seconds for one step of kubeadm.
 kubeadm_phase_timeout_seconds: 120
+
+# Seconds for all of it.
 kubeadm_timeout_seconds: 300
+
+# Seconds to wait for another host to make the cluster.
 kubeadm_join_wait_seconds: 60
 
-# What the entry points nodes, kubeconfig and network work with, when the hosts are members.
-# The host of the control plane on which the cluster is asked; one of kubeadm_state.serving.
+# The host of the control plane on which the cluster is asked, and whose kubeconfig is kept. Must be given.
 kubeadm_control_plane_host: ""
 
-# The nodes of this run, by name. They are waited for.
+# The names of the nodes that are waited for.
 kubeadm_expected_nodes: []
 
-# The cluster's nodes as kubectl tells them: what the entry point nodes has read into kubeadm_listed.
-kubeadm_nodes: {}
-
-# Where the administrator's kubeconfig is kept on the controller, and under which URL it finds the API.
+# The administrator's kubeconfig on the controller, which the entry point kubeconfig writes and network applies
+# manifests by.
 kubeadm_kubeconfig: ""
+
+# The URL under which it finds the API. Must be given.
 kubeadm_api_url: ""
 
-# How pods reach each other: routed, or none. Manifests on the controller may bring a network of their own.
+# Whether pods reach each other by routes, or by what manifests bring. Choices: none, routed.
 kubeadm_network: none
+
+# Files on the controller with a network.
 kubeadm_network_manifests: []
 
-# Hosts that the run leaves out because of --limit, and whether those of them that are members are given routes to the pods of new nodes.
-#   - {name: node-1, node_name: node-1}
+# The cluster's nodes, a NodeList as kubectl tells it.
+kubeadm_nodes: {}
+
+# Hosts that the run leaves out because of --limit, each with its name in the inventory (name) and as a node
+# (node_name). For those that are members, routes to the pods of new nodes are made by delegation.
 kubeadm_excluded_hosts: []
+
+# Whether they are given the routes; else they are named, with the command that does it.
 kubeadm_update_excluded_hosts: true

@@ -1,19 +1,19 @@
 ---
-# What each node shall have, as the option nodes of the module quorum.kube.node_labels takes it; the filter quorum.kube.declared_nodes makes it
-# of the inventory.
-#   - {name: node-1, address: 172.19.170.186, labels: {example.com/rack: r7}, taints: ["dedicated=db:NoSchedule"]}
+# Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
+
+# What each node shall have, as the option nodes of quorum.kube.node_labels takes it.
 node_labels_nodes: []
 
-# The kubeconfig of an administrator, a file on the controller. Empty: what kubectl would use there.
+# The kubeconfig of an administrator, a file on the controller. Empty stands for what kubectl would use there.
 node_labels_kubeconfig: ""
 
-# Whose record is kept on the nodes. Another owner's labels are not touched, so that several inventories can share a cluster.
+# Whose record is kept on the nodes.
 node_labels_owner: inventory
 
-# What becomes of declared keys that someone else has set: "keep" leaves them and warns, "fail" names them all, "take" makes them ours.
+# What becomes of declared keys that someone else has set. Choices: keep, take, fail.
 node_labels_conflicts: keep
 
-# A node that has not joined the cluster: "skip" passes over it with a warning, "fail" stops before anything is sent. A wrong name always does.
+# Whether a node that has not joined the cluster is passed over with a warning, or stops the run. Choices: fail, skip.
 node_labels_unjoined: skip
 
 # Seconds to wait at most until all nodes have joined.
