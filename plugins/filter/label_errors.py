@@ -38,16 +38,16 @@ _value:
 
 from collections.abc import Mapping
 
-from ..module_utils._kube.api.names import label_key, label_value
-from ..module_utils._kube.api.versions import gates_of
+from ..module_utils._kube.api.names import label_key_errors, label_value_errors
+from ..module_utils._kube.api.versions import parse_feature_gates
 
 
 def label_errors(label, kubernetes_version=None):
     if not isinstance(label, Mapping) or not {"key", "value"} & set(label):
         raise ValueError("expected a mapping with key and value")
-    gates = gates_of(kubernetes_version, None)
+    gates = parse_feature_gates(kubernetes_version, None)
     reasons = []
-    for part, check in (("key", label_key), ("value", label_value)):
+    for part, check in (("key", label_key_errors), ("value", label_value_errors)):
         if part in label:
             text = label[part]
             if not isinstance(text, str):

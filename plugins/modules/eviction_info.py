@@ -225,9 +225,15 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils._input.manifest_options import byte_option
 from ..module_utils._input.manifests import load
 from ..module_utils._kube.api.errors import Problem
-from ..module_utils._kube.api.versions import gates_of
-from ..module_utils._kube.kubelet.eviction import Layout
-from ..module_utils._kube.kubelet.thresholds import MEMORY_AVAILABLE, Threshold, observed_in, stated, threshold_of
+from ..module_utils._kube.api.versions import parse_feature_gates
+from ..module_utils._kube.kubelet.eviction import DiskLayout
+from ..module_utils._kube.kubelet.thresholds import (
+    MEMORY_AVAILABLE,
+    Threshold,
+    observation_from_summary,
+    parse_observation,
+    parse_threshold,
+)
 from ..module_utils._kube.results.eviction import Running
 from ..module_utils._module import run
 
@@ -261,14 +267,14 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 
 def work(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
-    running = Running(gates_of(params["kubernetes_version"], params["feature_gates"]), params["namespace"])
+    running = Running(parse_feature_gates(params["kubernetes_version"], params["feature_gates"]), params["namespace"])
     running.add_stated(params["pods"])
     loaded = load(params["src"], params["definition"], lambda document: document.get("kind") == "Pod")
     if params["stats_summary"] is None and (loaded.documents or loaded.unreadable):
         running.problems.append(Problem("stats_summary", "not set", "the kubelet's summary beside src and definition"))
     elif params["stats_summary"] is not None:
         running.add_summarized([document.value for document in loaded.documents], params["stats_summary"])
-    layout = Layout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
+    layout = DiskLayout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
     memory = byte_option(params, "node_memory")
     threshold = observed_threshold(params, running)
     told = running.told(params["signal"], params["signals"], layout, memory, threshold, params["conditions"])
@@ -280,11 +286,13 @@ def observed_threshold(params: dict[str, Any], running: Running) -> Optional[Thr
     if params["threshold"] is None:
         return None
     signal = params["signal"] or ""
-    observed = stated(params["observed"], running.problems) or observed_in(params["stats_summary"], signal)
+    observed = parse_observation(params["observed"], running.problems) or observation_from_summary(
+        params["stats_summary"], signal
+    )
     hugepages = byte_option(params, "hugepages")
     if observed and hugepages and signal == MEMORY_AVAILABLE and running.gates.enabled("HugepageAwareEviction"):
         observed = observed.without(hugepages)
-    return threshold_of(params["threshold"], observed, running.problems)
+    return parse_threshold(params["threshold"], observed, running.problems)
 
 
 def main() -> None:

@@ -115,10 +115,10 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, secrets_of
-from ..module_utils._clients.kubelet import KubeletStats, ask_kubelets
-from ..module_utils._kube.api.quantity import parse
-from ..module_utils._kube.api.versions import FeatureGates, gates_of
-from ..module_utils._kube.kubelet.eviction import Layout
+from ..module_utils._clients.kubelet import KubeletStats, read_kubelet_stats
+from ..module_utils._kube.api.quantity import parse_quantity
+from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
+from ..module_utils._kube.kubelet.eviction import DiskLayout
 from ..module_utils._kube.results.eviction import Running
 from ..module_utils._module import run
 
@@ -136,9 +136,9 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 def work(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
     module.no_log_values |= secrets_of(params)
-    layout = Layout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
-    kubelets = ask_kubelets(params, params["nodes"])
-    gates = gates_of(params["kubernetes_version"] or kubelets.release or None, params["feature_gates"])
+    layout = DiskLayout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
+    kubelets = read_kubelet_stats(params, params["nodes"])
+    gates = parse_feature_gates(params["kubernetes_version"] or kubelets.release or None, params["feature_gates"])
     return {
         "nodes": [told(state, gates, params["signal"], layout) for state in kubelets.nodes],
         "signal": params["signal"],
@@ -146,11 +146,11 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     }
 
 
-def told(state: KubeletStats, gates: FeatureGates, signal: str, layout: Layout) -> dict[str, Any]:
+def told(state: KubeletStats, gates: FeatureGates, signal: str, layout: DiskLayout) -> dict[str, Any]:
     """What comes of one node."""
     running = Running(gates)
     running.add_summarized([] if state.silent else state.pods, {"pods": [], **state.summary})
-    ranked = running.told(signal, [], layout, parse(state.memory).value() if state.memory else None)
+    ranked = running.told(signal, [], layout, parse_quantity(state.memory).value() if state.memory else None)
     named = {"name": state.name, "silent": state.silent, "pressures": list(state.pressures)}
     return {**named, **{name: value for name, value in ranked.items() if name != "threshold_order"}}
 

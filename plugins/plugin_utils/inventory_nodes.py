@@ -10,7 +10,7 @@ from pathlib import PurePosixPath
 from typing import Any
 
 from ..module_utils._kube.api.objects import HOSTNAME
-from ..module_utils._kube.api.quantity import parse
+from ..module_utils._kube.api.quantity import parse_quantity
 from .inventory import GROUPS, Host, Unreadable, read
 from .nodes import CONTROL_PLANE_KEYS, InventoryNode, nodes_of, refuse
 from .plain import plain
@@ -128,8 +128,8 @@ def _allocatable(capacity: Mapping[str, str]) -> dict[str, str]:
     """What is left of memory and disk once the kubelet has kept its hard eviction thresholds back."""
     left = {}
     if "memory" in capacity:
-        left["memory"] = str(max(0, parse(capacity["memory"]).value() - EVICTION_MEMORY))
+        left["memory"] = str(max(0, parse_quantity(capacity["memory"]).value() - EVICTION_MEMORY))
     if "ephemeral-storage" in capacity:
-        size = parse(capacity["ephemeral-storage"]).value()
+        size = parse_quantity(capacity["ephemeral-storage"]).value()
         left["ephemeral-storage"] = str(size - size * EVICTION_STORAGE // 100)
     return left

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._kube.api.versions import newest_gates
+from ..module_utils._kube.api.versions import default_feature_gates
 from ..module_utils._kube.nodes.declarations import NOTHING, AbsentTaint, Declarations, Declared
 from .addresses import parse_address
 from .findings import VAULTED
@@ -57,7 +57,7 @@ def nodes_of(inventory: Inventory) -> tuple[list[InventoryNode], list[Mistake]]:
     Workloads may run on a host of the control plane when `kube_control_plane_schedulable` says so and, where nothing
     does, when it is in kube_node as well.
     """
-    declarations = Declarations(newest_gates())
+    declarations = Declarations(default_feature_gates())
     nodes: list[InventoryNode] = []
     mistakes: list[Mistake] = []
     for host in inventory.hosts:

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..module_utils._kube.api.template_paths import parsed_paths
-from ..module_utils._kube.api.versions import FeatureGates, gates_of
-from ..module_utils._kube.api.workloads import pods_of
+from ..module_utils._kube.api.template_paths import parse_template_paths
+from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
+from ..module_utils._kube.api.workloads import pod_templates
 from ..module_utils._kube.resources.defaulting import default_pod_spec
 from ..module_utils._kube.resources.qos import qos_class
 from ..module_utils._kube.results.qos import mistakes_of
@@ -21,11 +21,11 @@ def stored_pod(
     value: Any, kubernetes_version: Any = None, feature_gates: Any = None, pod_template_paths: Any = None
 ) -> tuple[dict[str, Any], FeatureGates]:
     """The defaulted specification of the one pod or pod template that a pod or workload is."""
-    gates = gates_of(kubernetes_version, plain(feature_gates))
+    gates = parse_feature_gates(kubernetes_version, plain(feature_gates))
     if not isinstance(value, Mapping):
         raise ValueError(f"expected a pod or workload as a mapping, found {type(value).__name__}")
     document = plain(value)
-    refs = pods_of(document, parsed_paths(plain(pod_template_paths)))
+    refs = pod_templates(document, parse_template_paths(plain(pod_template_paths)))
     if len(refs) != 1:
         kind = document.get("kind") or "a mapping without kind"
         raise ValueError(f"expected a pod or workload, found {kind}" + (f" with {len(refs)} pods" if refs else ""))

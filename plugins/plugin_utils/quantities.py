@@ -7,12 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..module_utils._kube.api.quantity import Quantity, QuantityError, parse
+from ..module_utils._kube.api.quantity import Quantity, QuantityError, parse_quantity
 
 
 def read(value: Any) -> Quantity:
     """The quantity that a value is; the error names the value before the API's own text."""
     try:
-        return parse(value)
+        return parse_quantity(value)
     except QuantityError as error:
         raise ValueError(f'"{value}": {error}') from None

@@ -19,8 +19,8 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Simulation
@@ -28,7 +28,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simul
 Manifest = dict[str, Any]
 
 NODES = int(os.environ.get("QUORUM_BENCH_NODES", "5000"))
-GATES = gates_of(None, None)
+GATES = parse_feature_gates(None, None)
 HOSTNAME, ZONE = "kubernetes.io/hostname", "topology.kubernetes.io/zone"
 SELECTOR = {"matchLabels": {"app": "web"}}
 MEBIBYTES_AT_MOST = 1024
@@ -124,7 +124,7 @@ def grown(nodes: int) -> dict[str, float]:
     """What a cluster of so many nodes and five times as many pods costs: its index, and that with an answer."""
     chosen = random.Random(1)
     objects = [*map(node, range(nodes)), *(placed(number, chosen, nodes) for number in range(PODS_OF_A_NODE * nodes))]
-    (ref,) = pods_of(large())
+    (ref,) = pod_templates(large())
     indexing, judging = seconds(lambda: Scheduler(Snapshot(objects), (), GATES))
     asking, _told = seconds(lambda: [judging.told(found) for found in judging.each(ref)])
     return {"index": indexing, "index and one pod": indexing + asking}
@@ -151,12 +151,12 @@ def main() -> int:
     pods = [placed(number, chosen) for number in range(4 * NODES)]
     took, judging = seconds(lambda: Scheduler(Snapshot([*nodes, *pods]), (), GATES))
     tell(f"index {NODES} nodes and {4 * NODES} pods", took, 5 * scale)
-    (ref,) = pods_of(large())
+    (ref,) = pod_templates(large())
     took, told = seconds(lambda: [judging.told(found) for found in judging.each(ref)])
     tell(f"one pod, a reason for each of {len(told[0]['reasons'])} nodes", took, 1 * scale)
     for what, manifests, bound in in_turn():
         judging = Scheduler(Snapshot(nodes), (), GATES)
-        refs = [ref for manifest in manifests for ref in pods_of(manifest)]
+        refs = [ref for manifest in manifests for ref in pod_templates(manifest)]
         took, count = seconds(
             lambda refs=refs, judging=judging: sum(each.number is not None for each in Simulation(judging).all(refs))
         )

@@ -24,7 +24,7 @@ from typing import Any
 
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Documents, load
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
@@ -35,7 +35,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.generators import Generato
 
 PODS = 1000
 ROUNDS = int(os.environ.get("QUORUM_BENCH_ROUNDS", "5"))
-GATES = gates_of(None, None)
+GATES = parse_feature_gates(None, None)
 
 
 def files_of(folder: Path) -> list[Path]:

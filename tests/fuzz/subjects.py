@@ -12,7 +12,7 @@ from functools import cache
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, Documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
@@ -59,7 +59,7 @@ def judge_object(value: dict[str, Any], seed: int) -> bool:
 
 @cache
 def _of_release(release: str) -> tuple[FeatureGates, Report]:
-    gates = gates_of(release, None)
+    gates = parse_feature_gates(release, None)
     return gates, Report(gates, {}, "default")
 
 

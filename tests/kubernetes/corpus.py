@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, load
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 
 BESIDE = Path(__file__).resolve().parents[2].parent / "shared" / "corpus"
 CORPUS = Path(os.environ.get("QUORUM_KUBE_CORPUS") or BESIDE)
@@ -43,7 +43,7 @@ def in_default_namespace(value: Any) -> dict[str, Any]:
 
 def pods(value: Any) -> Iterator[dict[str, Any]]:
     """The pods that an object's templates stand for."""
-    for ref in pods_of(value):
+    for ref in pod_templates(value):
         spec = {**ref.spec}
         for name in ("priorityClassName", "priority", "runtimeClassName", "overhead"):
             spec.pop(name, None)

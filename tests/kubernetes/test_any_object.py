@@ -10,7 +10,7 @@ from collections import Counter
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.rules import Rules
@@ -31,7 +31,7 @@ METADATA: dict[str, dict[str, Any]] = {
 
 
 def own_lines(release: str, value: dict[str, Any]) -> list[str]:
-    rules = Rules(gates_of(release, None))
+    rules = Rules(parse_feature_gates(release, None))
     return [error.text for error in object_errors(rules, SchemaCache(), value, lambda _version, _kind: True)]
 
 

@@ -11,8 +11,8 @@ from collections.abc import Iterable
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.quantity import parse
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.quantity import parse_quantity
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaulting import default_pod_spec
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
@@ -26,14 +26,14 @@ ROLES = ("initContainers", "containers")
 
 @pytest.fixture(scope="module")
 def gates(release: str) -> FeatureGates:
-    return gates_of(release, None)
+    return parse_feature_gates(release, None)
 
 
 def amounts(resources: Any) -> dict[str, dict[str, str]]:
     """Requests and limits in canonical text; nothing where there are none."""
     stated = resources or {}
     return {
-        kind: {name: parse(value).canonical() for name, value in sorted(stated[kind].items())}
+        kind: {name: parse_quantity(value).canonical() for name, value in sorted(stated[kind].items())}
         for kind in ("requests", "limits")
         if stated.get(kind)
     }

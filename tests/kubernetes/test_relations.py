@@ -20,7 +20,7 @@ import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import (
     PodTemplateRef,
     is_workload,
-    pods_of,
+    pod_templates,
 )
 from ansible_collections.quorum.kube.tests.kubernetes.client import CLUSTER_SCOPED, RESOURCES, Answer, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -125,7 +125,7 @@ def manifests_of(value: Manifest, now: bool = False) -> Iterator[Manifest]:
             value["metadata"].setdefault("namespace", ALWAYS_THERE)
         yield value
         return
-    for ref in pods_of(value):
+    for ref in pod_templates(value):
         for container in [*ref.spec["containers"], *ref.spec.get("initContainers", ())]:
             container.setdefault("image", "image")
         if value["kind"] == "Deployment" and "selector" in value["spec"]:

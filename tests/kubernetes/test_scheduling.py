@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS, pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS, pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.configuration import Profile
@@ -69,7 +69,7 @@ def oracle(programs: Programs) -> Iterator[Oracle]:
 @pytest.fixture(scope="module")
 def gates(oracle: Oracle) -> FeatureGates:
     version = oracle.client.request("GET", "/version").body["gitVersion"]
-    return gates_of(version, None)
+    return parse_feature_gates(version, None)
 
 
 def difference(
@@ -77,7 +77,7 @@ def difference(
 ) -> dict[str, Any]:
     """Where the gate says otherwise than the scheduler; empty where both agree."""
     judging = Scheduler(Snapshot(snapshot, complete=True), (), gates, profiles)
-    (found,) = (judged for ref in pods_of(pod) for judged in judging.each(ref))
+    (found,) = (judged for ref in pod_templates(pod) for judged in judging.each(ref))
     feasible = frozenset(names_of(found.answer.feasible, judging.cluster.names))
     said = scheduling_failure_messages(found.ask, found.answer, judging.budgets)
     differs: dict[str, Any] = {}

@@ -6,14 +6,14 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.openapi import published
 
 
 def test_the_fields_are_those_that_the_server_publishes(client: Client, release: str) -> None:
-    if gates_of(release, None).release.minor != NEWEST_MINOR:
+    if parse_feature_gates(release, None).version.minor != NEWEST_MINOR:
         pytest.skip(f"the table is that of 1.{NEWEST_MINOR}, the programs are of {release}")
     theirs = published(client)
 

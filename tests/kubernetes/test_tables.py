@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, parse_feature_gates
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import server_lines
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.tables_of_texts import (
@@ -21,8 +21,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.valid
 @pytest.mark.parametrize("case", cases(), ids=lambda case: case.name)
 def test_the_real_server_says_the_same(client: Client, release: str, case: Case) -> None:
     """Lines that come from maps have no order in the server. An older one is compared with the gate of its release."""
-    gates = gates_of(release, None)
-    expected = case.errors if gates.release.minor == NEWEST_MINOR else lines(case.value, gates)
+    gates = parse_feature_gates(release, None)
+    expected = case.errors if gates.version.minor == NEWEST_MINOR else lines(case.value, gates)
     answer = client.create(case.value, dry_run=True)
     if case.admission:
         assert 403 == answer.status

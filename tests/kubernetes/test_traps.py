@@ -9,7 +9,7 @@ import json
 import re
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
@@ -22,7 +22,7 @@ WARNING = re.compile(r'299 - "(.*)"$')
 
 
 def test_warnings_of_the_server(client: Client, release: str, seed: int, count: int) -> None:
-    report = Report(gates_of(release, None), {}, "default")
+    report = Report(parse_feature_gates(release, None), {}, "default")
     missing, told = [], 0
     asked = max(count // 3, FEWEST)
     for number in range(seed, seed + asked):

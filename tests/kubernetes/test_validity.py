@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any, Optional
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS, Judge
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
@@ -25,7 +25,7 @@ SHOWN = 5
 
 @pytest.fixture(scope="module")
 def gates(release: str) -> FeatureGates:
-    return gates_of(release, None)
+    return parse_feature_gates(release, None)
 
 
 @pytest.fixture(scope="module")

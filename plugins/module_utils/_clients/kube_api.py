@@ -17,9 +17,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem, ProblemCollector
-from .._kube.api.interning import Sharing
+from .._kube.api.interning import Interner
 from .._kube.api.objects import text
-from .._kube.api.snapshot_fields import pruned, release_of
+from .._kube.api.snapshot_fields import prune_object, server_version
 
 try:
     from ansible_collections.kubernetes.core.plugins.module_utils.k8s.client import get_api_client
@@ -116,16 +116,16 @@ def live_objects(params: Mapping[str, Any]) -> LiveObjects:
 
     Raises one `InputError` where kubernetes.core or its library is missing, or the cluster cannot be asked.
     """
-    found, sharing = LiveObjects([], []), Sharing()
+    found, sharing = LiveObjects([], []), Interner()
     with cluster(params) as client:
         for version, kind in KINDS:
             items: Optional[Page] = None
             for page in pages_of_kind(client, version, kind, found.warnings):
                 items = [] if items is None else items
-                items += map(sharing.of, page)
+                items += map(sharing.intern, page)
             if items is not None:
                 found.lists.append({"apiVersion": version, "kind": f"{kind}List", "items": items})
-        return found._replace(release=release_of(client.client.version.get("kubernetes") or {}))
+        return found._replace(release=server_version(client.client.version.get("kubernetes") or {}))
 
 
 @contextlib.contextmanager
@@ -164,8 +164,8 @@ def _secrets(value: Any) -> Iterator[str]:
 def check_access(params: Mapping[str, Any]) -> None:
     """Raises one `InputError` with what keeps any cluster from being asked: libraries, the file of a kubeconfig."""
     mistakes = ProblemCollector()
-    mistakes.of(_needs_libraries, None)
-    mistakes.of(lambda: _needs_files(params["kubeconfig"]), None)
+    mistakes.collect(_needs_libraries, None)
+    mistakes.collect(lambda: _needs_files(params["kubeconfig"]), None)
     mistakes.raise_if_any()
 
 
@@ -205,7 +205,7 @@ def pages_of_kind(client: Any, version: str, kind: str, warnings: list[str]) -> 
         return
     try:
         for page in _pages(resource):
-            yield [pruned({"apiVersion": version, "kind": kind, **item}) for item in page]
+            yield [prune_object({"apiVersion": version, "kind": kind, **item}) for item in page]
     except kubernetes.client.ApiException as error:
         if error.status != _FORBIDDEN or kind in ("Node", "Pod"):
             raise _refused(f"the list of {resource.name}: {error.status} {error.reason}") from None

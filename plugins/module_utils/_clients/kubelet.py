@@ -12,7 +12,7 @@ from urllib.parse import quote
 
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import mapping, mappings, text
-from .._kube.api.snapshot_fields import release_of
+from .._kube.api.snapshot_fields import server_version
 from .kube_api import ApiError, cluster, objects_of
 
 SUMMARY = "/api/v1/nodes/{name}/proxy/stats/summary"
@@ -36,7 +36,7 @@ class Kubelets(NamedTuple):
     release: str
 
 
-def ask_kubelets(params: Mapping[str, Any], wanted: list[str]) -> Kubelets:
+def read_kubelet_stats(params: Mapping[str, Any], wanted: list[str]) -> Kubelets:
     """Every wanted node, or all of them; a kubelet that does not answer is told and the others go on.
 
     A wanted node that does not exist raises one `InputError`.
@@ -51,7 +51,7 @@ def ask_kubelets(params: Mapping[str, Any], wanted: list[str]) -> Kubelets:
         if problems:
             raise InputError(problems)
         states = [_state(client, name, nodes[name]) for name in (wanted or sorted(nodes))]
-        return Kubelets(states, release_of(client.client.version.get("kubernetes") or {}))
+        return Kubelets(states, server_version(client.client.version.get("kubernetes") or {}))
 
 
 def _state(client: Any, name: str, node: Mapping[str, Any]) -> KubeletStats:

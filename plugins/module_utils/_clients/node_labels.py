@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import mapping
-from .._kube.api.versions import newest_gates
+from .._kube.api.versions import default_feature_gates
 from .._kube.nodes.declarations import NOTHING, Declarations
 from .._kube.nodes.ownership import is_recorded, plan
 from .kube_api import ACCESS_ARGUMENT_SPEC, cluster
@@ -90,7 +90,7 @@ def label(params: Mapping[str, Any], check_mode: bool) -> Told:
 
 def _read(params: Mapping[str, Any], check_mode: bool) -> tuple[list[DesiredNode], Terms]:
     """The declarations, one for each node, and how they are met."""
-    declarations = Declarations(newest_gates())
+    declarations = Declarations(default_feature_gates())
     terms = Terms(
         declarations.record_key(params["owner"]), params["conflicts"] == "take", check_mode, params["workers"]
     )

@@ -9,7 +9,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, BinaryIO, NamedTuple
 
-from .._kube.api.snapshot_fields import head, release_of
+from .._kube.api.snapshot_fields import server_version, snapshot_header
 from .kube_api import KINDS, cluster, pages_of_kind
 
 
@@ -29,13 +29,13 @@ def save(params: Mapping[str, Any], file: BinaryIO) -> Saved:
     counts: dict[str, int] = {}
     warnings: list[str] = []
     with cluster(params) as client:
-        release = release_of(client.client.version.get("kubernetes") or {})
+        release = server_version(client.client.version.get("kubernetes") or {})
         for version, kind in KINDS:
             for page in pages_of_kind(client, version, kind, warnings):
                 counts[kind] = counts.get(kind, 0) + len(page)
                 if page:
                     _line(file, {"apiVersion": version, "kind": f"{kind}List", "items": page})
-    _line(file, head(sorted(counts), release))
+    _line(file, snapshot_header(sorted(counts), release))
     return Saved(counts, warnings, release)
 
 

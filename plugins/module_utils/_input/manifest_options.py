@@ -9,12 +9,12 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem, ProblemCollector
-from .._kube.api.names import dns_label
-from .._kube.api.quantity import QuantityError, parse
-from .._kube.api.template_paths import Path, parsed_paths
-from .._kube.api.versions import FeatureGates, gates_of, newest_gates
+from .._kube.api.names import dns1123_label_errors
+from .._kube.api.quantity import QuantityError, parse_quantity
+from .._kube.api.template_paths import Path, parse_template_paths
+from .._kube.api.versions import FeatureGates, default_feature_gates, parse_feature_gates
 from .._kube.api.workloads import TemplatePaths, is_workload
-from .manifests import Documents, Understood, load
+from .manifests import Documents, ObjectFilter, load
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "src": {"type": "list", "elements": "path", "default": []},
@@ -36,23 +36,25 @@ class ManifestInput(NamedTuple):
     namespace: str
 
 
-def read_input(params: Mapping[str, Any], understood: Understood = lambda document: False) -> ManifestInput:
+def read_input(params: Mapping[str, Any], understood: ObjectFilter = lambda document: False) -> ManifestInput:
     """The input behind a module's parameters; kinds that are `understood` count beside those that hold pods.
 
     The mistakes of all of them raise one `InputError`.
     """
     mistakes, namespace = ProblemCollector(), params["namespace"]
-    if dns_label(namespace):
+    if dns1123_label_errors(namespace):
         mistakes.problems.append(Problem("namespace", f'"{namespace}"', "the name of a namespace, such as shop-2"))
-    gates = mistakes.of(lambda: gates_of(params["kubernetes_version"], params["feature_gates"]), newest_gates())
+    gates = mistakes.collect(
+        lambda: parse_feature_gates(params["kubernetes_version"], params["feature_gates"]), default_feature_gates()
+    )
     none: dict[str, tuple[Path, ...]] = {}
-    paths = mistakes.of(lambda: parsed_paths(params["pod_template_paths"]), none)
-    documents = mistakes.of(lambda: _loaded(params, paths, understood), Documents([], [], {}))
+    paths = mistakes.collect(lambda: parse_template_paths(params["pod_template_paths"]), none)
+    documents = mistakes.collect(lambda: _loaded(params, paths, understood), Documents([], [], {}))
     mistakes.raise_if_any()
     return ManifestInput(documents, gates, paths, namespace)
 
 
-def _loaded(params: Mapping[str, Any], paths: TemplatePaths, understood: Understood) -> Documents:
+def _loaded(params: Mapping[str, Any], paths: TemplatePaths, understood: ObjectFilter) -> Documents:
     return load(
         params["src"], params["definition"], lambda document: is_workload(document, paths) or understood(document)
     )
@@ -64,7 +66,7 @@ def byte_option(params: Mapping[str, Any], name: str) -> Optional[int]:
     if value is None:
         return None
     try:
-        amount = parse(value).value()
+        amount = parse_quantity(value).value()
     except QuantityError as error:
         raise InputError([Problem(name, f'"{value}": {error}', "a quantity such as 16Gi")]) from None
     if amount <= 0:

@@ -15,8 +15,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, BinaryIO, NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem
-from .._kube.api.interning import Sharing
-from .._kube.api.workloads import objects_of
+from .._kube.api.interning import Interner
+from .._kube.api.workloads import flatten_list
 from . import json_text, yaml_text
 
 SUFFIXES = (".yml", ".yaml", ".json")
@@ -61,28 +61,28 @@ class _Found(NamedTuple):
     item_lines: tuple[int, ...] = ()
 
 
-Understood = Callable[[Mapping[str, Any]], bool]
+ObjectFilter = Callable[[Mapping[str, Any]], bool]
 Kept = Callable[[Mapping[str, Any]], Mapping[str, Any]]
 
 
-def load(src: Iterable[str] = (), definition: Any = None, understood: Optional[Understood] = None) -> Documents:
+def load(src: Iterable[str] = (), definition: Any = None, include: Optional[ObjectFilter] = None) -> Documents:
     """Reads files, folders and globs, then a definition (text, mapping, or list of mappings), with lists expanded.
 
-    Objects that aren't `understood` are counted by kind. Paths that lead to nothing are all named in one `InputError`.
+    Objects that aren't `include` are counted by kind. Paths that lead to nothing are all named in one `InputError`.
     """
     result = Documents([], [], {})
     for path in _files(src):
-        _take(result, path, _read(path), understood)
+        _take(result, path, _read(path), include)
     if definition is not None:
-        _take(result, "definition", _defined(definition), understood)
+        _take(result, "definition", _defined(definition), include)
     return result
 
 
-def load_many(src: Iterable[str]) -> Documents:
+def load_interned(src: Iterable[str]) -> Documents:
     """Reads files that hold a whole cluster: what its objects have in common is in memory once."""
-    result, sharing = Documents([], [], {}), Sharing()
+    result, sharing = Documents([], [], {}), Interner()
     for path in _files(src):
-        _take(result, path, _read(path), None, sharing.of)
+        _take(result, path, _read(path), None, sharing.intern)
     return result
 
 
@@ -90,7 +90,7 @@ def _take(
     result: Documents,
     file: str,
     found: Iterable[_Found],
-    understood: Optional[Understood],
+    include: Optional[ObjectFilter],
     kept: Optional[Kept] = None,
 ) -> None:
     for each in found:
@@ -100,22 +100,22 @@ def _take(
             if each.value is not None:
                 _refuse(result, file, each, f"the document is a {_type_name(each.value)}, expected a mapping")
         else:
-            _take_objects(result, file, each, understood, kept)
+            _take_objects(result, file, each, include, kept)
 
 
 def _take_objects(
-    result: Documents, file: str, found: _Found, understood: Optional[Understood], kept: Optional[Kept]
+    result: Documents, file: str, found: _Found, include: Optional[ObjectFilter], kept: Optional[Kept]
 ) -> None:
     for message in _no_objects(found.value):
         _refuse(result, file, found, message)
-    objects = list(objects_of(found.value))
+    objects = list(flatten_list(found.value))
     own_lines = len(objects) == len(found.item_lines)
     for index, value in enumerate(objects):
         line = found.item_lines[index] if own_lines else found.line
         kind = value.get("kind")
         if not isinstance(kind, str) or not kind:
             _refuse(result, file, found._replace(line=line), "kind is missing" if not kind else "kind is no text")
-        elif understood is None or understood(value):
+        elif include is None or include(value):
             result.documents.append(Document(kept(value) if kept else value, file, found.document, line))
         else:
             result.skipped[kind] = result.skipped.get(kind, 0) + 1

@@ -13,7 +13,7 @@ from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
 from .._kube.scheduling.configuration import Profile
 from .._kube.scheduling.profiles import profiles_of
-from .manifests import Documents, load_many
+from .manifests import Documents, load_interned
 
 SNAPSHOT_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "snapshot": {"type": "list", "elements": "path", "default": []},
@@ -52,11 +52,11 @@ def read_snapshot(params: Mapping[str, Any]) -> ClusterInput:
 def read_given(params: Mapping[str, Any]) -> Given:
     """What can be known without asking anyone; all mistakes raise one `InputError`."""
     mistakes = ProblemCollector()
-    profiles = mistakes.of(lambda: _profiles(params["scheduler_config"]), None)
-    found = mistakes.of(lambda: _loaded(params["snapshot"], "snapshot"), Documents([], [], {}))
-    live = mistakes.of(lambda: _is_live(params), False)
+    profiles = mistakes.collect(lambda: _profiles(params["scheduler_config"]), None)
+    found = mistakes.collect(lambda: _loaded(params["snapshot"], "snapshot"), Documents([], [], {}))
+    live = mistakes.collect(lambda: _is_live(params), False)
     if live:
-        mistakes.of(lambda: check_access(params), None)
+        mistakes.collect(lambda: check_access(params), None)
     objects = [*(document.value for document in found.documents), *params["cluster_objects"]]
     snapshot = Snapshot(objects, complete=params["snapshot_complete"])
     if not snapshot.of("Node"):
@@ -92,7 +92,7 @@ def _is_live(params: Mapping[str, Any]) -> bool:
 def _loaded(paths: Sequence[str], option: str) -> Documents:
     """The documents behind an option's paths; one that leads to nothing is told as that option's."""
     try:
-        return load_many(paths)
+        return load_interned(paths)
     except InputError as error:
         named = [problem._replace(place=problem.place.replace("src", option, 1)) for problem in error.problems]
         raise InputError(named) from None

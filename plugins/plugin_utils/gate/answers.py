@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from ...module_utils._input.manifests import Document
 from ...module_utils._kube.api.findings import Subject
-from ...module_utils._kube.api.scopes import CLUSTER_WIDE
+from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 
 CREATED = "create"
 HIDDEN = "(hidden)"
@@ -62,7 +62,7 @@ class ObjectResult(NamedTuple):
     def subject(self, namespace: str) -> Subject:
         """The object; `namespace` is for one that names none and has one."""
         value = self.document.value
-        return Subject.of(value, self.document.source, "" if value.get("kind") in CLUSTER_WIDE else namespace)
+        return Subject.of(value, self.document.source, "" if value.get("kind") in CLUSTER_SCOPED else namespace)
 
     def as_new(self, document: Document) -> ObjectResult:
         """The same answer as that of an object that is not there yet."""

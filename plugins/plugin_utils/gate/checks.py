@@ -16,7 +16,7 @@ from ...module_utils._input.manifests import Document
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject, worst_first
 from ...module_utils._kube.lint.context import CheckContext
 from ...module_utils._kube.lint.engine import judge as judge_relations
-from ...module_utils._kube.resources.qos import CLASSES
+from ...module_utils._kube.resources.qos import QOS_CLASSES
 from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..policy import CaseResult, Policy, counted, run_cases
 from ..policy import judge as judge_policy
@@ -138,6 +138,6 @@ def _summary(told: Entry) -> dict[str, Any]:
     answers = Counter("waiting" if each["waiting"] else each["schedulable"] for each in told["results"])
     return {
         "pods": len(told["pods"]),
-        "classes": {name: classes[name] for name in CLASSES},
+        "classes": {name: classes[name] for name in QOS_CLASSES},
         "schedulable": {name: answers[name] for name in ("yes", "no", "unknown", "waiting")},
     }

@@ -79,7 +79,7 @@ def told_by_engine(request: Request, losses: Iterable[int], shapes: SchemaCache)
         "nodes": _node_names(request),
         "eviction": eviction(told),
         "skipped_kinds": _skipped(request),
-        "release": str(manifests.gates.release),
+        "release": str(manifests.gates.version),
     }
 
 

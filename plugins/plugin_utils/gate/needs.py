@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 from ...module_utils._input.manifests import Document
 from ...module_utils._kube.api.objects import mapping, text
-from ...module_utils._kube.api.scopes import CLUSTER_WIDE
+from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from .answers import ApiError
 
 FORBIDDEN, NOT_FOUND = 403, 404
@@ -69,7 +69,7 @@ def _concerns(other: Document, message: str, place: str, namespace: str) -> bool
     if kind in NAMED and "found" in message and _names(message, name):
         return True
     where = name if kind == "Namespace" else _place(other.value, namespace)
-    if where != place and (kind == "Namespace" or kind not in CLUSTER_WIDE):
+    if where != place and (kind == "Namespace" or kind not in CLUSTER_SCOPED):
         return False
     matches = (reason.sentence.search(message) for reason in REASONS if kind in reason.kinds)
     return any(match and match.groupdict().get("name", name) == name for match in matches)

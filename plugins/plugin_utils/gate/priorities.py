@@ -11,7 +11,7 @@ from typing import Any
 from ...module_utils._input.manifest_options import ManifestInput
 from ...module_utils._input.snapshot import ClusterInput
 from ...module_utils._kube.api.objects import int_or_default, integer, text
-from ...module_utils._kube.api.workloads import pods_of
+from ...module_utils._kube.api.workloads import pod_templates
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ...module_utils._kube.scheduling.results.admission import Admission
 
@@ -28,7 +28,7 @@ def with_priorities(
     known: dict[tuple[Any, ...], int] = {}
     found: dict[tuple[Any, ...], int] = {}
     for document in documents:
-        for ref in pods_of(document.value, manifests.template_paths, manifests.namespace):
+        for ref in pod_templates(document.value, manifests.template_paths, manifests.namespace):
             stated = _stated(ref.spec)
             key = tuple(stated.items())
             if key not in known:

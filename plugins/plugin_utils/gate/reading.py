@@ -16,7 +16,7 @@ from ...module_utils._input.manifests import Documents
 from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC
 from ...module_utils._input.snapshot import ClusterInput
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
-from ...module_utils._kube.api.versions import newest_gates
+from ...module_utils._kube.api.versions import default_feature_gates
 from ...module_utils._kube.kubelet.cgroups import NodeMemory
 from ..option_values import value_mistakes
 from ..policy import Policy
@@ -53,7 +53,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 }
 
 MEMORIES = ("node_memory", "node_swap")
-NOTHING = ManifestInput(Documents([], [], {}), newest_gates(), {}, "")
+NOTHING = ManifestInput(Documents([], [], {}), default_feature_gates(), {}, "")
 
 
 class Request(NamedTuple):
@@ -87,10 +87,10 @@ def read_request(params: Mapping[str, Any], known: Iterable[Problem] = ()) -> Re
     """
     mistakes = ProblemCollector()
     mistakes.problems += known
-    node = NodeMemory(*[mistakes.of(partial(byte_option, params, name), None) for name in MEMORIES])
-    policy = mistakes.of(lambda: _policy(params), Policy())
-    target = mistakes.of(lambda: read_target(params), None)
-    manifests = mistakes.of(lambda: _manifests(offline(params, target)), NOTHING)
+    node = NodeMemory(*[mistakes.collect(partial(byte_option, params, name), None) for name in MEMORIES])
+    policy = mistakes.collect(lambda: _policy(params), Policy())
+    target = mistakes.collect(lambda: read_target(params), None)
+    manifests = mistakes.collect(lambda: _manifests(offline(params, target)), NOTHING)
     reports = wanted_reports(params["report"], _read(params, manifests.documents), mistakes)
     mistakes.raise_if_any()
     cluster = None

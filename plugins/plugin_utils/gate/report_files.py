@@ -65,7 +65,7 @@ def prepare(reports: Iterable[WantedReport]) -> None:
     """Makes the folders of the reports; those that cannot be made raise one `InputError`."""
     mistakes = ProblemCollector()
     for report in reports:
-        mistakes.of(partial(_make_folder, report), None)
+        mistakes.collect(partial(_make_folder, report), None)
     mistakes.raise_if_any()
 
 

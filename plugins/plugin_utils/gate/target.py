@@ -13,7 +13,7 @@ from ...module_utils._clients.kube_api import is_asked
 from ...module_utils._input.manifest_options import ManifestInput
 from ...module_utils._input.snapshot import ClusterInput, Given, read_given, with_live
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
-from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, gates_of
+from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, parse_feature_gates
 from .own_pods import without_own_pods
 
 ABSENT, GATED, PRESENT = "absent", "gated", "present"
@@ -37,7 +37,7 @@ def read_target(params: Mapping[str, Any]) -> Given | None:
     live = params["live"] or (params["live"] is None and (is_asked(params) or params["state"] == PRESENT))
     mistakes = ProblemCollector()
     mistakes.problems += _of_options(params, bool(given or live))
-    found = mistakes.of(lambda: read_given(params if given else {**params, "live": live}), None)
+    found = mistakes.collect(lambda: read_given(params if given else {**params, "live": live}), None)
     mistakes.raise_if_any()
     return found if given or live else None
 
@@ -67,7 +67,7 @@ def asked(params: Mapping[str, Any], target: Given, manifests: ManifestInput) ->
     """The cluster as it is, without the pods that the input's own workloads run there, and the input by its release."""
     cluster = with_live(target, params)
     if target.live and not params["kubernetes_version"]:
-        gates = gates_of(known_release(cluster.snapshot.release), params["feature_gates"])
+        gates = parse_feature_gates(known_release(cluster.snapshot.release), params["feature_gates"])
         manifests = manifests._replace(gates=gates)
     workloads = [document.value for document in manifests.documents.documents]
     snapshot = without_own_pods(cluster.snapshot, workloads, manifests.namespace)
@@ -96,7 +96,7 @@ def _hopeless(settings: Any) -> Any:
 
 def _is_right(version: str, settings: Mapping[str, Any]) -> bool:
     try:
-        gates_of(version, settings)
+        parse_feature_gates(version, settings)
     except InputError:
         return False
     return True

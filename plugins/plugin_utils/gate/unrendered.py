@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from ...module_utils._input.manifests import Documents
 from ...module_utils._kube.api.errors import Problem
-from ...module_utils._kube.api.workloads import group_of
+from ...module_utils._kube.api.workloads import api_group
 
 CHART = ("a Helm chart that is not rendered", "helm template {}")
 KUSTOMIZATION = ("a kustomization that is not built", "kustomize build {}")
@@ -22,7 +22,7 @@ EXPECTED = "what `{}` prints, in a file"
 def unrendered(src: Sequence[str], documents: Documents) -> Iterator[Problem]:
     """One for each chart or kustomization that was read as if it were manifests; what lies below one goes with it."""
     files = {str(entry["file"]) for entry in documents.unreadable}
-    files |= {each.file for each in documents.documents if group_of(each.value) == GROUP}
+    files |= {each.file for each in documents.documents if api_group(each.value) == GROUP}
     told: list[str] = []
     for file in sorted(files):
         folder, name = os.path.split(file)

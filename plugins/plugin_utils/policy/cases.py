@@ -10,7 +10,7 @@ from datetime import date
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.api.documents import Located
+from ...module_utils._kube.api.documents import SourceDocument
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.api.workloads import TemplatePaths
@@ -19,7 +19,7 @@ from .model import PREFIX, Case, Policy
 
 Objects = Sequence[Mapping[str, Any]]
 _NO_PATHS: TemplatePaths = MappingProxyType({})
-Gate = Callable[[Objects, Objects], tuple[Mapping[str, Any], Sequence[Located]]]
+Gate = Callable[[Objects, Objects], tuple[Mapping[str, Any], Sequence[SourceDocument]]]
 
 
 class CaseResult(NamedTuple):

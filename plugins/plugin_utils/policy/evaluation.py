@@ -12,10 +12,10 @@ from fnmatch import fnmatchcase
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.api.documents import Located
+from ...module_utils._kube.api.documents import SourceDocument
 from ...module_utils._kube.api.findings import NOTE, SEVERITIES, Finding, Subject, Waiver, worst_first
-from ...module_utils._kube.api.scopes import CLUSTER_WIDE
-from ...module_utils._kube.api.workloads import PodTemplateRef, TemplatePaths, pods_of
+from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
+from ...module_utils._kube.api.workloads import PodTemplateRef, TemplatePaths, pod_templates
 from .model import Policy, Rule
 from .requirements.requirement import Losses, Stuck, WorkloadReport
 from .rules import UNBENDING
@@ -43,7 +43,7 @@ class Opinion(NamedTuple):
 def judge(
     policy: Policy,
     result: Entry,
-    documents: Sequence[Located],
+    documents: Sequence[SourceDocument],
     today: date,
     namespace: str = "default",
     template_paths: TemplatePaths = _NO_PATHS,
@@ -61,20 +61,20 @@ def judge(
 def opinions(
     policy: Policy,
     result: Entry,
-    documents: Sequence[Located],
+    documents: Sequence[SourceDocument],
     namespace: str = "default",
     template_paths: TemplatePaths = _NO_PATHS,
 ) -> Iterator[Opinion]:
     """What the policy's own rules say, workload by workload."""
     view = _View(result)
     for document in documents if policy.rules else ():
-        for ref in pods_of(document.value, template_paths, namespace):
+        for ref in pod_templates(document.value, template_paths, namespace):
             subject = _subject(document, namespace)
             yield from _of_workload(policy.rules, view.workload(ref, subject), subject)
 
 
-def _subject(document: Located, namespace: str) -> Subject:
-    own = "" if document.value.get("kind") in CLUSTER_WIDE else namespace
+def _subject(document: SourceDocument, namespace: str) -> Subject:
+    own = "" if document.value.get("kind") in CLUSTER_SCOPED else namespace
     return Subject.of(document.value, document.source, own)
 
 

@@ -10,7 +10,7 @@ from difflib import get_close_matches
 from typing import Any
 
 from ...module_utils._kube.api.errors import Problem
-from ...module_utils._kube.api.quantity import Quantity, QuantityError, parse
+from ...module_utils._kube.api.quantity import Quantity, QuantityError, parse_quantity
 from ...module_utils._kube.resources.resource_names import HUGEPAGES
 
 Entry = Mapping[str, Any]
@@ -108,7 +108,7 @@ class Reader:
 
     def _amount(self, value: Any, place: str) -> Quantity | None:
         try:
-            return parse(value)
+            return parse_quantity(value)
         except QuantityError:
             self.mistake(place, f"{shown(value)} is no quantity", "a quantity such as 500m or 2Gi")
             return None

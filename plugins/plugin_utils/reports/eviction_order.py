@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.api.quantity import BINARY_SI, Quantity, parse
+from ...module_utils._kube.api.quantity import BINARY_SI, Quantity, parse_quantity
 from ...module_utils._kube.kubelet.eviction import CRITICAL_PRIORITY
 from .subjects import Entry, Identity, identity
 
@@ -117,7 +117,7 @@ def _order(entry: EvictionEntry) -> tuple[bool, bool, int, float, int]:
 
 
 def _bytes(quantity: Any, default: int) -> int:
-    return default if quantity is None else parse(quantity).value()
+    return default if quantity is None else parse_quantity(quantity).value()
 
 
 def _told(amount: int) -> str:

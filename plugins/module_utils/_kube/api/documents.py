@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Protocol
 
 
-class Located(Protocol):
+class SourceDocument(Protocol):
     """An object and where it was read."""
 
     @property
@@ -19,11 +19,11 @@ class Located(Protocol):
     def source(self) -> dict[str, Any]: ...
 
 
-class Loaded(Protocol):
+class LoadedManifests(Protocol):
     """What the loader of manifests hands over."""
 
     @property
-    def documents(self) -> Sequence[Located]: ...
+    def documents(self) -> Sequence[SourceDocument]: ...
 
     @property
     def unreadable(self) -> list[dict[str, Any]]: ...

@@ -36,7 +36,7 @@ class ProblemCollector:
     def __init__(self) -> None:
         self.problems: list[Problem] = []
 
-    def of(self, read: Callable[[], Value], otherwise: Value) -> Value:
+    def collect(self, read: Callable[[], Value], otherwise: Value) -> Value:
         """What the part holds; something else where it raised, and its problems are remembered."""
         try:
             return read()

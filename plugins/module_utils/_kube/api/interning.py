@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 
-class Sharing:
+class Interner:
     """Keeps each part that objects have in common once: pods of one workload differ in little.
 
     Nobody may change an object afterwards.
@@ -19,7 +19,7 @@ class Sharing:
         self._texts: dict[str, str] = {}
         self._parts: dict[str, Any] = {}
 
-    def of(self, document: Mapping[str, Any]) -> dict[str, Any]:
+    def intern(self, document: Mapping[str, Any]) -> dict[str, Any]:
         """The same object; each field of its metadata, specification and status is that of the first that was equal."""
         return {self._shared(name): self._section(value) for name, value in document.items()}
 

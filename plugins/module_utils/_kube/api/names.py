@@ -46,7 +46,7 @@ _LABEL_LENGTH = 63
 _SUBDOMAIN_LENGTH = 253
 
 
-def regex_reason(text: str, pattern: str, *examples: str) -> str:
+def regex_error(text: str, pattern: str, *examples: str) -> str:
     """The API's sentence about a pattern that a text doesn't follow (validation.go RegexError, its commas included)."""
     if not examples:
         return f"{text} (regex used for validation is '{pattern}')"
@@ -54,7 +54,7 @@ def regex_reason(text: str, pattern: str, *examples: str) -> str:
     return f"{text} (e.g. {shown}regex used for validation is '{pattern}')"
 
 
-def length_reason(limit: int, unit: str = "characters") -> str:
+def max_len_error(limit: int, unit: str = "characters") -> str:
     """The API's sentence about a text that is too long."""
     return f"must be no more than {limit} {unit}"
 
@@ -65,44 +65,44 @@ def byte_length(text: str) -> int:
 
 
 @lru_cache(maxsize=4096)
-def dns_label(text: str, unit: str = "characters") -> tuple[str, ...]:
+def dns1123_label_errors(text: str, unit: str = "characters") -> tuple[str, ...]:
     """The reasons why `text` is no RFC 1123 label, such as a container's name."""
     reasons = _too_long(text, _LABEL_LENGTH, unit)
     if not _MATCHES[_LABEL](text):
         if _MATCHES[_SUBDOMAIN](text):
             return (*reasons, "must not contain dots")
-        return (*reasons, regex_reason(_LABEL_TEXT, _LABEL, "my-name", "123-abc"))
+        return (*reasons, regex_error(_LABEL_TEXT, _LABEL, "my-name", "123-abc"))
     return reasons
 
 
-def old_dns_label(text: str) -> tuple[str, ...]:
+def dns1035_label_errors(text: str) -> tuple[str, ...]:
     """The reasons why `text` is no RFC 1035 label, such as a Service's name up to 1.35."""
     reasons = _too_long(text, _LABEL_LENGTH)
     if _MATCHES[_OLD_LABEL](text):
         return reasons
-    return (*reasons, regex_reason(_OLD_LABEL_TEXT, _OLD_LABEL, "my-name", "abc-123"))
+    return (*reasons, regex_error(_OLD_LABEL_TEXT, _OLD_LABEL, "my-name", "abc-123"))
 
 
 @lru_cache(maxsize=4096)
-def dns_subdomain(text: str, unit: str = "characters") -> tuple[str, ...]:
+def dns1123_subdomain_errors(text: str, unit: str = "characters") -> tuple[str, ...]:
     """The reasons why `text` is no RFC 1123 subdomain, such as a Pod's name."""
     reasons = _too_long(text, _SUBDOMAIN_LENGTH, unit)
     if not _MATCHES[_SUBDOMAIN](text):
-        return (*reasons, regex_reason(_SUBDOMAIN_TEXT, _SUBDOMAIN, "example.com"))
+        return (*reasons, regex_error(_SUBDOMAIN_TEXT, _SUBDOMAIN, "example.com"))
     return reasons
 
 
-def label_key(text: str, gates: FeatureGates) -> tuple[str, ...]:
+def label_key_errors(text: str, gates: FeatureGates) -> tuple[str, ...]:
     """The reasons why `text` is no label key, which is what Kubernetes calls a qualified name."""
-    return _label_key(text, gates.has("lengths of labels in bytes"), gates.has("label keys are called so"))
+    return _label_key(text, gates.has("lengths of labels in bytes"), gates.has("qualified names are called label keys"))
 
 
-def label_value(text: str, gates: FeatureGates) -> tuple[str, ...]:
+def label_value_errors(text: str, gates: FeatureGates) -> tuple[str, ...]:
     """The reasons why `text` is no label value; empty text is one."""
     return _label_value(text, gates.has("lengths of labels in bytes"))
 
 
-def masked_prefix(name: str) -> str:
+def mask_trailing_dash(name: str) -> str:
     """A `generateName` as validation sees it: a final dash is a letter (generic.go maskTrailingDash)."""
     return name[:-2] + "a" if len(name) > 1 and name.endswith("-") else name
 
@@ -110,7 +110,7 @@ def masked_prefix(name: str) -> str:
 @lru_cache(maxsize=4096)
 def _label_key(text: str, in_bytes: bool, called_label_key: bool) -> tuple[str, ...]:
     unit = "bytes" if in_bytes else "characters"
-    about_characters = regex_reason(_CHARACTERS, _KEY_NAME, "MyName", "my.name", "123-abc")
+    about_characters = regex_error(_CHARACTERS, _KEY_NAME, "MyName", "my.name", "123-abc")
     prefix, slash, name = text.rpartition("/")
     if "/" in prefix:
         what = "a valid label key" if called_label_key else "a qualified name"
@@ -119,7 +119,7 @@ def _label_key(text: str, in_bytes: bool, called_label_key: bool) -> tuple[str, 
     if slash and not prefix:
         reasons.append("prefix part must be non-empty")
     elif slash:
-        reasons.extend(f"prefix part {reason}" for reason in dns_subdomain(prefix, unit))
+        reasons.extend(f"prefix part {reason}" for reason in dns1123_subdomain_errors(prefix, unit))
     if not name:
         reasons.append("name part must be non-empty")
     else:
@@ -133,9 +133,9 @@ def _label_key(text: str, in_bytes: bool, called_label_key: bool) -> tuple[str, 
 def _label_value(text: str, in_bytes: bool) -> tuple[str, ...]:
     reasons = _too_long(text, _LABEL_LENGTH, "bytes" if in_bytes else "characters")
     if not _MATCHES[_VALUE](text):
-        return (*reasons, regex_reason(_VALUE_TEXT, _VALUE, "MyValue", "my_value", "12345"))
+        return (*reasons, regex_error(_VALUE_TEXT, _VALUE, "MyValue", "my_value", "12345"))
     return reasons
 
 
 def _too_long(text: str, limit: int, unit: str = "characters") -> tuple[str, ...]:
-    return (length_reason(limit, unit),) if byte_length(text) > limit else ()
+    return (max_len_error(limit, unit),) if byte_length(text) > limit else ()

@@ -12,7 +12,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .selectors import Requirement, Selector, canonical_integer
+from .selectors import Requirement, Selector, parse_canonical_int64
+
+Object = Mapping[str, Any]
+"""An API object or a part of one, as decoded from YAML or JSON."""
 
 NO_SCHEDULE, PREFER_NO_SCHEDULE, NO_EXECUTE = "NoSchedule", "PreferNoSchedule", "NoExecute"
 HOSTNAME = "kubernetes.io/hostname"
@@ -89,7 +92,7 @@ class Toleration(NamedTuple):
         return comparisons and self._compares(taint.value)
 
     def _compares(self, found: str) -> bool:
-        left, right = canonical_integer(found), canonical_integer(self.value)
+        left, right = parse_canonical_int64(found), parse_canonical_int64(self.value)
         if left is None or right is None:
             return False
         return (self.operator == "Gt" and left > right) or (self.operator == "Lt" and left < right)
@@ -103,7 +106,7 @@ class NodeTerm(NamedTuple):
     valid: bool = True
 
 
-class PreferredNodes(NamedTuple):
+class WeightedNodeTerm(NamedTuple):
     """A weighted node selector term."""
 
     weight: int
@@ -119,7 +122,7 @@ class PodTerm(NamedTuple):
     namespace_selector: Selector
 
 
-class PreferredPods(NamedTuple):
+class WeightedPodTerm(NamedTuple):
     """A weighted pod (anti-)affinity term."""
 
     weight: int
@@ -146,14 +149,14 @@ class HostPort(NamedTuple):
     number: int
 
     @property
-    def anywhere(self) -> bool:
+    def is_wildcard(self) -> bool:
         """An empty address stands for 0.0.0.0; `::` is an address like any other (HostPortInfo)."""
         return self.address in ("", "0.0.0.0")  # noqa: S104
 
     @property
     def bound_address(self) -> str:
         """The address, empty where it is every one."""
-        return "" if self.anywhere else self.address
+        return "" if self.is_wildcard else self.address
 
 
 class Disk(NamedTuple):

@@ -134,7 +134,7 @@ class Quantity:
 ZERO = Quantity(0, text="0")
 
 
-def parse(value: object) -> Quantity:
+def parse_quantity(value: object) -> Quantity:
     """The quantity that the API server reads from a decoded YAML or JSON value; null is zero.
 
     Numbers are read through their JSON text, as the API server reads them.

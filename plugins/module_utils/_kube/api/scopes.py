@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-CLUSTER_WIDE = frozenset(
+CLUSTER_SCOPED = frozenset(
     [
         "APIService",
         "CSIDriver",

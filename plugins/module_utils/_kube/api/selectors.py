@@ -48,7 +48,7 @@ class Requirement(NamedTuple):
         """`Gt` and `Lt`: both sides are signed 64-bit decimals, anything else does not match."""
         if self.operator not in ("Gt", "Lt") or len(self.values) != 1:
             return False
-        left, right = go_integer(found), go_integer(self.values[0])
+        left, right = parse_int64(found), parse_int64(self.values[0])
         if left is None or right is None:
             return False
         return left > right if self.operator == "Gt" else left < right
@@ -86,7 +86,7 @@ def selector_text(selector: Selector) -> str:
     return ",".join(str(requirement) for requirement in sorted(selector, key=lambda entry: entry.key))
 
 
-def pairs(labels: Mapping[str, str]) -> tuple[Requirement, ...]:
+def selector_from_labels(labels: Mapping[str, str]) -> tuple[Requirement, ...]:
     """The requirements of `matchLabels` or a `nodeSelector`: every pair must be equal."""
     return tuple(Requirement(key, "=", (value,)) for key, value in labels.items())
 
@@ -99,10 +99,13 @@ def label_selector(value: object) -> Selector:
         raise SelectorError("a label selector must be a mapping")
     labels = {key: text or "" for key, text in (value.get("matchLabels") or {}).items()}
     expressions = value.get("matchExpressions") or ()
-    return (*pairs(labels), *(requirement(expression or {}, LABEL_OPERATORS) for expression in expressions))
+    return (
+        *selector_from_labels(labels),
+        *(parse_requirement(expression or {}, LABEL_OPERATORS) for expression in expressions),
+    )
 
 
-def requirement(expression: Mapping[str, object], operators: tuple[str, ...] = NODE_OPERATORS) -> Requirement:
+def parse_requirement(expression: Mapping[str, object], operators: tuple[str, ...] = NODE_OPERATORS) -> Requirement:
     """One requirement whose operator and number of values upstream can work with."""
     key, operator = expression.get("key") or "", expression.get("operator") or ""
     values = expression.get("values") or ()
@@ -117,12 +120,12 @@ def requirement(expression: Mapping[str, object], operators: tuple[str, ...] = N
     if operator in ("Gt", "Lt"):
         if len(values) != 1:
             raise SelectorError("for 'Gt', 'Lt' operators, exactly one value is required")
-        if go_integer(str(values[0])) is None:
+        if parse_int64(str(values[0])) is None:
             raise SelectorError("for 'Gt', 'Lt' operators, the value must be an integer")
     return Requirement(str(key), str(operator), tuple("" if entry is None else str(entry) for entry in values))
 
 
-def go_integer(value: str) -> Optional[int]:
+def parse_int64(value: str) -> Optional[int]:
     """What Go's ParseInt(value, 10, 64) reads: a sign and leading zeros are fine, spaces and underscores are not."""
     digits = value[1:] if value[:1] in ("+", "-") else value
     if not digits.isascii() or not digits.isdigit() or len(digits.lstrip("0")) > 19:
@@ -132,7 +135,7 @@ def go_integer(value: str) -> Optional[int]:
     return number if MIN_INT64 <= number <= MAX_INT64 else None
 
 
-def canonical_integer(value: str) -> Optional[int]:
+def parse_canonical_int64(value: str) -> Optional[int]:
     """A 64-bit decimal without sign `+` or leading zeros, as tolerations compare them (content IsDecimalInteger)."""
-    number = go_integer(value)
+    number = parse_int64(value)
     return number if number is not None and str(number) == value else None

@@ -53,19 +53,19 @@ _LEFT_OUT_OF_STATUS = frozenset(["conditions", "hostIP", "hostIPs", "message", "
 _KEPT_STATUS_OF_CONTAINERS = ("allocatedResources", "allocatedResourcesStatus", "name", "ready", "resources")
 
 
-def head(kinds: Sequence[str], release: str) -> dict[str, Any]:
+def snapshot_header(kinds: Sequence[str], release: str) -> dict[str, Any]:
     """The first document of a snapshot: the kinds that it holds whole, also those of which there is no object."""
     return {"apiVersion": API_VERSION, "kind": KIND, "kinds": list(kinds), "release": release}
 
 
-def kinds_of(document: Object) -> Iterator[str]:
+def header_kinds(document: Object) -> Iterator[str]:
     """The kinds that a snapshot's first document names."""
     if document.get("kind") == KIND:
         kinds = document.get("kinds")
         yield from (kind for kind in kinds if isinstance(kind, str)) if isinstance(kinds, list) else ()
 
 
-def pruned(document: Object) -> dict[str, Any]:
+def prune_object(document: Object) -> dict[str, Any]:
     """The object without what says nothing to the gate: commands, environments, probes, mounts, messages, addresses,
     annotations of anyone but Kubernetes itself, and what nodes tell all the time.
     """
@@ -120,6 +120,6 @@ def _pod_status(status: Object) -> dict[str, Any]:
     return kept
 
 
-def release_of(version: Object) -> str:
+def server_version(version: Object) -> str:
     """The release that a server's `/version` tells, without the leading letter."""
     return text(version.get("gitVersion")).lstrip("v")

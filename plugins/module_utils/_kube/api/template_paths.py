@@ -28,14 +28,14 @@ class _Every(NamedTuple):
     of_list: bool
 
 
-class Found(NamedTuple):
+class PathMatch(NamedTuple):
     """A value with the path of fields at which it stands."""
 
     path: str
     value: Any
 
 
-def parsed_paths(paths: object, place: str = "pod_template_paths") -> dict[str, tuple[Path, ...]]:
+def parse_template_paths(paths: object, place: str = "pod_template_paths") -> dict[str, tuple[Path, ...]]:
     """The user's paths by kind; those that aren't understood are all named in one `InputError`."""
     if paths is None:
         return {}
@@ -55,16 +55,16 @@ def parsed_paths(paths: object, place: str = "pod_template_paths") -> dict[str, 
     return result
 
 
-def found_at(document: Any, paths: tuple[Path, ...]) -> Iterator[Found]:
+def find_values(document: Any, paths: tuple[Path, ...]) -> Iterator[PathMatch]:
     """Every value that stands at one of the paths, in order of the paths and of the document."""
     for path in paths:
         yield from _walk(document, path, "")
 
 
-def _walk(value: Any, path: Path, place: str) -> Iterator[Found]:
+def _walk(value: Any, path: Path, place: str) -> Iterator[PathMatch]:
     if not path:
         if value is not None:
-            yield Found(place, value)
+            yield PathMatch(place, value)
         return
     for name, entry in _entries(value, path[0]):
         yield from _walk(entry, path[1:], place + name if name.startswith("[") or not place else f"{place}.{name}")

@@ -14,7 +14,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple, Optional
 
 from .objects import int_or_default, mapping
-from .template_paths import Found, Path, found_at
+from .template_paths import Path, PathMatch, find_values
 
 Object = Mapping[str, Any]
 TemplatePaths = Mapping[str, tuple[Path, ...]]
@@ -66,7 +66,7 @@ class PodTemplateRef(NamedTuple):
         return not self.path
 
 
-def objects_of(document: Object) -> Iterator[Object]:
+def flatten_list(document: Object) -> Iterator[Object]:
     """The objects of a document: itself, or the items of a List, a typed list such as PodList, and lists within.
 
     A list whose items are null is empty, as kubectl has it.
@@ -80,7 +80,7 @@ def objects_of(document: Object) -> Iterator[Object]:
     inherited = {} if kind == "List" else {"kind": kind[:-4], "apiVersion": document.get("apiVersion")}
     for item in items:
         if isinstance(item, Mapping):
-            yield from objects_of({**inherited, **item} if inherited else item)
+            yield from flatten_list({**inherited, **item} if inherited else item)
 
 
 def is_workload(document: Object, template_paths: TemplatePaths = _NO_PATHS) -> bool:
@@ -88,20 +88,20 @@ def is_workload(document: Object, template_paths: TemplatePaths = _NO_PATHS) -> 
     return _builtin(document) is not None or bool(_custom(document, template_paths))
 
 
-def pods_of(
+def pod_templates(
     document: Object, template_paths: TemplatePaths = _NO_PATHS, namespace: str = "default"
 ) -> list[PodTemplateRef]:
     """The pods or pod templates of a document in order, lists expanded; `namespace` is for objects that name none."""
-    return [ref for each in objects_of(document) for ref in _pods_of_object(each, namespace, template_paths)]
+    return [ref for each in flatten_list(document) for ref in _pods_of_object(each, namespace, template_paths)]
 
 
-def group_of(document: Object) -> str:
+def api_group(document: Object) -> str:
     """The API group of an object; empty for the core group."""
     group, slash, _version = str(document.get("apiVersion") or "").rpartition("/")
     return group if slash else ""
 
 
-def replicas_of(document: Object) -> Optional[int]:
+def replica_count(document: Object) -> Optional[int]:
     """How many pods of a built-in workload run at once; None for a DaemonSet, whose number is that of its nodes."""
     kind, spec = document.get("kind"), mapping(document.get("spec"))
     if kind == "Pod":
@@ -133,15 +133,15 @@ def _pods_of_object(document: Object, namespace: str, template_paths: TemplatePa
         template: Object = document
         for name in kind.path:
             template = mapping(template.get(name))
-        yield _ref(document, namespace, Found(path, template), replicas_of(document))
+        yield _ref(document, namespace, PathMatch(path, template), replica_count(document))
         return
     replicas = int_or_default(mapping(document.get("spec")).get("replicas"), 1)
-    for found in found_at(document, _custom(document, template_paths)):
+    for found in find_values(document, _custom(document, template_paths)):
         if isinstance(found.value, Mapping):
             yield _ref(document, namespace, found, replicas)
 
 
-def _ref(document: Object, namespace: str, found: Found, replicas: Optional[int]) -> PodTemplateRef:
+def _ref(document: Object, namespace: str, found: PathMatch, replicas: Optional[int]) -> PodTemplateRef:
     metadata = mapping(document.get("metadata"))
     template: Object = found.value
     is_template = not found.path or "spec" in template or "containers" not in template
@@ -162,7 +162,7 @@ def _ref(document: Object, namespace: str, found: Found, replicas: Optional[int]
 def _builtin(document: Object) -> Optional[Kind]:
     name = document.get("kind")
     kind = WORKLOADS.get(name) if isinstance(name, str) else None
-    return kind if kind is not None and (not document.get("apiVersion") or group_of(document) in kind.groups) else None
+    return kind if kind is not None and (not document.get("apiVersion") or api_group(document) in kind.groups) else None
 
 
 def _custom(document: Object, template_paths: TemplatePaths) -> tuple[Path, ...]:

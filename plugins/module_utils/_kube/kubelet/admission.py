@@ -20,7 +20,7 @@ CONDITIONS = ("DiskPressure", MEMORY_PRESSURE, "PIDPressure")
 _TAINT = Taint("node.kubernetes.io/memory-pressure", "", NO_SCHEDULE)
 
 
-def refusal_text(candidate: RunningPod, qos: str, conditions: Sequence[str], gates: FeatureGates) -> str:
+def rejection_message(candidate: RunningPod, qos: str, conditions: Sequence[str], gates: FeatureGates) -> str:
     """What the kubelet writes into the status of a pod that it turns away; empty for one that it lets in.
 
     Critical pods come in always. Where memory alone is short, so does whoever requests anything, and a BestEffort pod

@@ -13,11 +13,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional, Union
 
-from ..api.quantity import Quantity, QuantityError, parse
+from ..api.quantity import Quantity, QuantityError, parse_quantity
 from ..api.versions import FeatureGates
 from ..resources.qos import BEST_EFFORT, BURSTABLE, GUARANTEED
 from ..resources.requests import is_pod_level_set, pod_limits, pod_requests
-from ..resources.resource_lists import LIMITS, REQUESTS, every_container, quantities, resources_of
+from ..resources.resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of
 from ..resources.resource_names import CPU, HUGEPAGES, MEMORY, is_hugepages
 
 Object = Mapping[str, Any]
@@ -123,9 +123,9 @@ def _is_limited(spec: Object, qos: str, name: str, gates: FeatureGates) -> bool:
     """Whether the pod's group gets a limit: a Burstable pod's only where every container, or the pod level, has one."""
     if qos != BURSTABLE:
         return qos == GUARANTEED
-    if is_pod_level_set(spec, gates) and parse(resources_of(spec, LIMITS).get(name)):
+    if is_pod_level_set(spec, gates) and parse_quantity(resources_of(spec, LIMITS).get(name)):
         return True
-    return all(parse(resources_of(container, LIMITS).get(name)) for container in every_container(spec))
+    return all(parse_quantity(resources_of(container, LIMITS).get(name)) for container in all_containers(spec))
 
 
 def _add_hugepages(values: dict[str, Values], amounts: Mapping[str, Quantity]) -> None:
@@ -139,7 +139,7 @@ def _add_hugepages(values: dict[str, Values], amounts: Mapping[str, Quantity]) -
 def _page_size(name: str) -> Optional[str]:
     """The page size as the kernel names it: hugepages-2Mi are 2MB (HugePageUnitSizeFromByteSize)."""
     try:
-        size = parse(name[len(HUGEPAGES) :]).value()
+        size = parse_quantity(name[len(HUGEPAGES) :]).value()
     except QuantityError:
         return None
     unit = 0

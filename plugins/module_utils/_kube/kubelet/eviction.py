@@ -13,9 +13,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.quantity import BINARY_SI, DECIMAL_SI, Quantity, parse
+from ..api.quantity import BINARY_SI, DECIMAL_SI, Quantity, parse_quantity
 from ..api.versions import FeatureGates
-from ..resources.requests import aggregate, is_pod_level_set, pod_level
+from ..resources.requests import aggregate_containers, is_pod_level_set, pod_level_resources
 from ..resources.resource_lists import REQUESTS
 from ..resources.resource_names import EPHEMERAL_STORAGE, MEMORY
 from .usage import LOGS, ROOTFS, VOLUMES, Usage
@@ -34,7 +34,7 @@ _SYSTEM_PRIORITIES = {"system-cluster-critical": 2_000_000_000, "system-node-cri
 _EVERYWHERE = (ROOTFS, LOGS, VOLUMES)
 
 
-class Layout(NamedTuple):
+class DiskLayout(NamedTuple):
     """How a node's disks are divided: images and containers apart from the rest, or only the images."""
 
     dedicated_image_fs: bool = False
@@ -62,7 +62,7 @@ class RunningPod(NamedTuple):
     """The pod's entry in the kubelet's summary, where the usage comes from one."""
 
 
-class Place(NamedTuple):
+class RankedPod(NamedTuple):
     """A pod's place in the order with its reason."""
 
     candidate: RunningPod
@@ -74,11 +74,21 @@ class _Rank(NamedTuple):
     reason: str
 
 
-def ranked(candidates: Iterable[RunningPod], signal: str, layout: Layout, gates: FeatureGates) -> list[Place]:
+def eviction_order(
+    candidates: Iterable[RunningPod], signal: str, layout: DiskLayout, gates: FeatureGates
+) -> list[RankedPod]:
     """The pods that a met threshold of the signal may evict, first evicted first; critical ones never are."""
     ranks = [(_rank(each, signal, layout, gates), each) for each in candidates if not is_critical(each)]
     ranks.sort(key=lambda entry: entry[0].key)
-    return [Place(candidate, rank.reason) for rank, candidate in ranks]
+    return [RankedPod(candidate, rank.reason) for rank, candidate in ranks]
+
+
+def rank_key(usage: int, request: int, priority: int) -> tuple[int, int, int]:
+    """Return a pod's sort key under memory or disk pressure, from bytes. The lowest key is evicted first.
+
+    Pods that exceed their request come first, then lower priorities, then larger excesses.
+    """
+    return 1 if usage > request else 2, priority, request - usage
 
 
 def starved_resource(signal: str) -> str:
@@ -117,15 +127,15 @@ def priority(candidate: RunningPod) -> int:
 def request(spec: Object, name: str, gates: FeatureGates) -> int:
     """What the ranking takes as the pod's request: only the pod level where it is set (GetResourceRequestQuantity)."""
     if is_pod_level_set(spec, gates):
-        found = pod_level(spec, REQUESTS, gates).get(name)
+        found = pod_level_resources(spec, REQUESTS, gates).get(name)
     else:
-        found = aggregate(spec, REQUESTS).get(name)
+        found = aggregate_containers(spec, REQUESTS).get(name)
     if not found:
         return 0
-    return (found + parse((spec.get("overhead") or {}).get(name))).value()
+    return (found + parse_quantity((spec.get("overhead") or {}).get(name))).value()
 
 
-def _rank(candidate: RunningPod, signal: str, layout: Layout, gates: FeatureGates) -> _Rank:
+def _rank(candidate: RunningPod, signal: str, layout: DiskLayout, gates: FeatureGates) -> _Rank:
     rank = priority(candidate)
     if candidate.usage is None:
         unknown = (rank, 0, 0) if signal in PID_SIGNALS else (0, rank, 0)
@@ -142,7 +152,7 @@ def _rank(candidate: RunningPod, signal: str, layout: Layout, gates: FeatureGate
         asked = request(candidate.spec, EPHEMERAL_STORAGE, gates)
     over = used - asked
     told = f"uses {_bytes(used)} and requests {_bytes(asked)}, {_bytes(abs(over))} {'over' if over > 0 else 'within'}"
-    return _Rank((1 if over > 0 else 2, rank, -over), f"{told}; priority {rank}")
+    return _Rank(rank_key(used, asked, rank), f"{told}; priority {rank}")
 
 
 def _inode_rank(candidate: RunningPod, usage: Usage, measured: tuple[str, ...], gates: FeatureGates) -> _Rank:

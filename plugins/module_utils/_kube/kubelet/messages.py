@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Optional
 
 from ..api.objects import int_or_default, mapping, mappings
-from ..api.quantity import BINARY_SI, Quantity, parse
+from ..api.quantity import BINARY_SI, Quantity, parse_quantity
 from ..api.versions import FeatureGates
 from ..resources.requests import is_pod_level_set, pod_limits
 from ..resources.resource_lists import LIMITS, REQUESTS, containers, init_containers, is_sidecar, resources_of
@@ -22,7 +22,7 @@ from ..resources.resource_names import EPHEMERAL_STORAGE, MEMORY
 Object = Mapping[str, Any]
 
 
-def limit_text(spec: Object, summary: Object, dedicated_image_fs: bool, gates: FeatureGates) -> str:
+def local_storage_message(spec: Object, summary: Object, dedicated_image_fs: bool, gates: FeatureGates) -> str:
     """Why the pod is evicted for exceeding its own limits, before any pressure is looked at; empty if it doesn't."""
     return (
         _volume_text(spec, summary, gates)
@@ -31,7 +31,7 @@ def limit_text(spec: Object, summary: Object, dedicated_image_fs: bool, gates: F
     )
 
 
-def pressure_text(
+def eviction_message(
     name: str, spec: Object, summary: Optional[Object], resource: str, gates: FeatureGates, threshold: str = ""
 ) -> str:
     """The message of an eviction under pressure, with the sentence on the threshold where there is one."""
@@ -49,7 +49,7 @@ def _volume_text(spec: Object, summary: Object, gates: FeatureGates) -> str:
         empty_dir = volume.get("emptyDir")
         if empty_dir is None or (by_kernel and empty_dir.get("medium") == "Memory"):
             continue
-        limit, usage = parse(empty_dir.get("sizeLimit")), _size(used.get(volume.get("name")))
+        limit, usage = parse_quantity(empty_dir.get("sizeLimit")), _size(used.get(volume.get("name")))
         if limit.sign() > 0 and usage is not None and usage > limit:
             return f'Usage of EmptyDir volume "{volume.get("name")}" exceeds the limit "{limit.canonical()}". '
     return ""
@@ -67,7 +67,7 @@ def _container_text(spec: Object, summary: Object, dedicated_image_fs: bool, gat
     limited = list(containers(spec))
     if gates.has("init container ephemeral storage limits evict"):
         limited += [container for container in init_containers(spec) if is_sidecar(container)]
-    limits = {each.get("name"): parse(resources_of(each, LIMITS).get(EPHEMERAL_STORAGE)) for each in limited}
+    limits = {each.get("name"): parse_quantity(resources_of(each, LIMITS).get(EPHEMERAL_STORAGE)) for each in limited}
     for entry in mappings(summary.get("containers")):
         limit = limits.get(entry.get("name"))
         used = int_or_default(_used(entry, "logs", "usedBytes"))
@@ -82,7 +82,7 @@ def _pod_offence(name: str, spec: Object, summary: Object, resource: str, gates:
         requests = resources_of(spec, REQUESTS)
         if MEMORY in requests and summary.get("memory") is not None:
             usage = Quantity(int_or_default(_used(summary, "memory", "workingSetBytes")), format_=BINARY_SI)
-            yield _offence("Pod", name, usage, parse(requests[MEMORY]), resource)
+            yield _offence("Pod", name, usage, parse_quantity(requests[MEMORY]), resource)
 
 
 def _container_offences(spec: Object, summary: Object, resource: str) -> Iterator[str]:
@@ -90,7 +90,7 @@ def _container_offences(spec: Object, summary: Object, resource: str) -> Iterato
     for entry in mappings(summary.get("containers")):
         container, usage = known.get(entry.get("name")), _usage(entry, resource)
         if container is not None and usage is not None:
-            asked = parse(resources_of(container, REQUESTS).get(resource))
+            asked = parse_quantity(resources_of(container, REQUESTS).get(resource))
             if usage > asked:
                 yield _offence("Container", str(entry.get("name")), usage, asked, resource)
 

@@ -11,10 +11,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..api.quantity import parse
+from ..api.quantity import parse_quantity
 from ..api.versions import FeatureGates
 from ..resources.qos import BEST_EFFORT, GUARANTEED
-from ..resources.requests import aggregate, pod_level
+from ..resources.requests import aggregate_containers, pod_level_resources
 from ..resources.resource_lists import REQUESTS, containers, init_containers, resources_of
 from ..resources.resource_names import MEMORY
 
@@ -44,17 +44,17 @@ def oom_score_adj(
 
 def _pod_level_share(spec: Object, gates: FeatureGates) -> int:
     """Each container's part of the memory that the pod level requests beyond the containers' own requests."""
-    stated = pod_level(spec, REQUESTS, gates).get(MEMORY)
+    stated = pod_level_resources(spec, REQUESTS, gates).get(MEMORY)
     count = len(containers(spec)) + len(init_containers(spec))
     if not stated or not count:
         return 0
-    requested = aggregate(spec, REQUESTS).get(MEMORY)
+    requested = aggregate_containers(spec, REQUESTS).get(MEMORY)
     rest = stated.value() - (requested.value() if requested is not None else 0)
     return _quotient(max(rest, 0) if gates.has("oom score shares cannot be negative") else rest, count)
 
 
 def _memory_request(container: Object) -> int:
-    return parse(resources_of(container, REQUESTS).get(MEMORY)).value()
+    return parse_quantity(resources_of(container, REQUESTS).get(MEMORY)).value()
 
 
 def _quotient(dividend: int, divisor: int) -> int:

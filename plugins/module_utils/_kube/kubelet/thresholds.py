@@ -15,7 +15,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..api.errors import Problem
 from ..api.objects import integer, mapping, mappings
-from ..api.quantity import BINARY_SI, DECIMAL_SI, Quantity, QuantityError, parse
+from ..api.quantity import BINARY_SI, DECIMAL_SI, Quantity, QuantityError, parse_quantity
 
 Object = Mapping[str, Any]
 
@@ -24,16 +24,16 @@ _EXPECTED = "a quantity such as 100Mi, or a percentage such as 10%"
 _FILE_SYSTEMS = {"nodefs": ("fs",), "imagefs": ("runtime", "imageFs"), "containerfs": ("runtime", "containerFs")}
 
 
-class Observed(NamedTuple):
+class Observation(NamedTuple):
     """What the kubelet sees of a signal: how much is left, and of how much; the latter may be unknown."""
 
     available: Quantity
     capacity: Optional[Quantity]
 
-    def without(self, hugepages: int) -> Observed:
+    def without(self, hugepages: int) -> Observation:
         """The same memory when huge pages are not counted as available (gate HugepageAwareEviction)."""
         reserved = Quantity(hugepages, format_=BINARY_SI)
-        return Observed(
+        return Observation(
             _rest(self.available, reserved), None if self.capacity is None else _rest(self.capacity, reserved)
         )
 
@@ -57,7 +57,7 @@ class Threshold(NamedTuple):
         }
 
 
-def observed_in(summary: object, signal: str) -> Optional[Observed]:
+def observation_from_summary(summary: object, signal: str) -> Optional[Observation]:
     """What the kubelet's summary tells of the signal, or None."""
     node = mapping(mapping(summary).get("node"))
     place, dummy, kind = signal.partition(".")
@@ -78,7 +78,7 @@ def observed_in(summary: object, signal: str) -> Optional[Observed]:
     return None if left is None or whole is None else _observed(left, whole, DECIMAL_SI if inodes else BINARY_SI)
 
 
-def stated(value: object, problems: list[Problem]) -> Optional[Observed]:
+def parse_observation(value: object, problems: list[Problem]) -> Optional[Observation]:
     """The observation in the option `observed`; None where there is none, or where it has mistakes."""
     if value is None:
         return None
@@ -86,14 +86,14 @@ def stated(value: object, problems: list[Problem]) -> Optional[Observed]:
     for name in ("available", "capacity"):
         amount = mapping(value).get(name)
         try:
-            found[name] = None if amount is None else parse(amount)
+            found[name] = None if amount is None else parse_quantity(amount)
         except QuantityError as error:
             problems.append(Problem(f"observed.{name}", f'"{amount}": {error}', "a quantity such as 100Mi"))
     available = found.get("available")
-    return None if available is None else Observed(available, found.get("capacity"))
+    return None if available is None else Observation(available, found.get("capacity"))
 
 
-def threshold_of(text: str, observed: Optional[Observed], problems: list[Problem]) -> Optional[Threshold]:
+def parse_threshold(text: str, observed: Optional[Observation], problems: list[Problem]) -> Optional[Threshold]:
     """The kubelet's threshold, a quantity or a percentage of the capacity; None after a mistake."""
     if observed is None:
         problems.append(
@@ -102,7 +102,7 @@ def threshold_of(text: str, observed: Optional[Observed], problems: list[Problem
         return None
     if not text.endswith("%"):
         try:
-            return Threshold(parse(text), observed.available)
+            return Threshold(parse_quantity(text), observed.available)
         except QuantityError as error:
             problems.append(Problem("threshold", f'"{text}": {error}', _EXPECTED))
             return None
@@ -120,8 +120,8 @@ def threshold_of(text: str, observed: Optional[Observed], problems: list[Problem
     return Threshold(Quantity(amount, format_=BINARY_SI), observed.available)
 
 
-def _observed(available: int, capacity: int, format_: str) -> Observed:
-    return Observed(Quantity(available, format_=format_), Quantity(capacity, format_=format_))
+def _observed(available: int, capacity: int, format_: str) -> Observation:
+    return Observation(Quantity(available, format_=format_), Quantity(capacity, format_=format_))
 
 
 def _rest(amount: Quantity, taken: Quantity) -> Quantity:

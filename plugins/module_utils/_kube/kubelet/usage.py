@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..api.errors import Problem
 from ..api.objects import int_or_default, mapping, mappings
-from ..api.quantity import QuantityError, parse
+from ..api.quantity import QuantityError, parse_quantity
 
 Object = Mapping[str, Any]
 
@@ -32,7 +32,7 @@ class Usage(NamedTuple):
     inodes: Mapping[str, int] = {}
 
 
-def stated_usage(stated: object, spec: Object, place: str, problems: list[Problem]) -> Optional[Usage]:
+def parse_usage(stated: object, spec: Object, place: str, problems: list[Problem]) -> Optional[Usage]:
     """The usage that a user states; `volumes` is the sum of the local volumes, or a mapping where only they count."""
     if stated is None:
         return None
@@ -54,7 +54,7 @@ def stated_usage(stated: object, spec: Object, place: str, problems: list[Proble
     return Usage(amount("memory"), amount("processes"), disk, inodes)
 
 
-def summarized_usage(summary: Object, spec: Object) -> Usage:
+def usage_from_summary(summary: Object, spec: Object) -> Usage:
     """The usage that an entry of `pods` in the kubelet's summary tells."""
     containers = list(mappings(summary.get("containers")))
     local = set(local_volumes(spec))
@@ -83,7 +83,7 @@ def local_volumes(spec: Object) -> Iterator[str]:
 
 def _amount(value: object, place: str, problems: list[Problem]) -> int:
     try:
-        return parse(value).value()
+        return parse_quantity(value).value()
     except QuantityError as error:
         problems.append(Problem(place, f'"{value}": {error}', "a quantity"))
         return 0

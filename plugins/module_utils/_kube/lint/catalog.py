@@ -9,10 +9,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Optional
 
-from ..api.documents import Located
-from ..api.scopes import CLUSTER_WIDE
+from ..api.documents import SourceDocument
+from ..api.scopes import CLUSTER_SCOPED
 from ..api.versions import FeatureGates
-from ..api.workloads import TemplatePaths, is_workload, pods_of
+from ..api.workloads import TemplatePaths, is_workload, pod_templates
 from ..results.qos import mistakes_of
 from ..scheduling.cluster.snapshot import Snapshot, place_of
 from ..validation.schema.check import SchemaCache
@@ -26,7 +26,7 @@ class Catalogue:
 
     def __init__(
         self,
-        documents: Iterable[Located],
+        documents: Iterable[SourceDocument],
         snapshot: Optional[Snapshot],
         gates: FeatureGates,
         template_paths: TemplatePaths,
@@ -50,7 +50,7 @@ class Catalogue:
         self._by_kind.setdefault(entry.kind, []).append(entry)
         if not is_workload(entry.value, paths):
             return
-        for ref in pods_of(entry.value, paths, entry.namespace):
+        for ref in pod_templates(entry.value, paths, entry.namespace):
             members = self.refused if mistakes_of(ref, shapes) else self.members
             members.append(Workload(entry, ref, self.gates))
 
@@ -96,7 +96,7 @@ class Catalogue:
         known = self._places_by_kind.get(kind)
         if known is None:
             found = () if self.snapshot is None else self.snapshot.of(kind)
-            wide = kind in CLUSTER_WIDE
+            wide = kind in CLUSTER_SCOPED
             known = {("" if wide else place_of(value)[0], place_of(value)[1]): value for value in found}
             self._places_by_kind[kind] = known
         return known

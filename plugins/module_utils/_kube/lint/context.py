@@ -9,13 +9,13 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import Located
+from ..api.documents import SourceDocument
 from ..api.errors import InputError
 from ..api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ..api.selectors import EVERYTHING, Selector, selects
-from ..api.versions import FeatureGates, newest_gates
+from ..api.versions import FeatureGates, default_feature_gates
 from ..api.workloads import TemplatePaths
-from ..resources.limit_ranges import LimitRange, limit_range
+from ..resources.limit_ranges import LimitRange, parse_limit_range
 from ..scheduling.cluster.cache import Cluster
 from ..scheduling.cluster.node import node_of
 from ..scheduling.cluster.node_set import NodeSet
@@ -52,7 +52,7 @@ class CheckContext(Catalogue):
 
     def __init__(
         self,
-        documents: Iterable[Located],
+        documents: Iterable[SourceDocument],
         snapshot: Optional[Snapshot] = None,
         gates: Optional[FeatureGates] = None,
         template_paths: Optional[TemplatePaths] = None,
@@ -64,7 +64,7 @@ class CheckContext(Catalogue):
         super().__init__(
             documents,
             snapshot,
-            newest_gates() if gates is None else gates,
+            default_feature_gates() if gates is None else gates,
             {} if template_paths is None else template_paths,
             namespace,
             SchemaCache() if shapes is None else shapes,
@@ -194,7 +194,7 @@ class CheckContext(Catalogue):
         """The LimitRanges by namespace; those of wrong types are told elsewhere."""
         found: dict[str, tuple[LimitRange, ...]] = {}
         for (namespace, _name), value in self._readable_limit_ranges.items():
-            found[namespace] = (*found.get(namespace, ()), limit_range(value))
+            found[namespace] = (*found.get(namespace, ()), parse_limit_range(value))
         return found
 
     @cached_property

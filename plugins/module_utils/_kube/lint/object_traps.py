@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import Any
 
-from ..api.names import dns_label
+from ..api.names import dns1123_label_errors
 from ..validation.schema.check import fields_of, type_at, unknown_fields
 from .trap import DEAD_RULE, FRAGILE, IMPOSSIBLE, Object, Trap
 from .traps import DEPRECATED_LABELS
@@ -39,7 +39,7 @@ def unknown_field_traps(value: Any, type_name: str, path: str = "") -> Iterator[
 def name_traps(document: Object) -> Iterator[Trap]:
     """Names that are no host names, in the API server's own words."""
     kind, name = document.get("kind") or "", (document.get("metadata") or {}).get("name") or ""
-    reasons = dns_label(name) if name and kind in _HOST_NAMES else ()
+    reasons = dns1123_label_errors(name) if name and kind in _HOST_NAMES else ()
     if reasons:
         text = (
             f"this is used in {_HOST_NAMES[kind]}, which can result in surprising behavior; "

@@ -11,9 +11,9 @@ from typing import Any, NamedTuple, Optional
 
 from ..api.findings import Subject
 from ..api.objects import mapping, string_map, text
-from ..api.scopes import CLUSTER_WIDE
+from ..api.scopes import CLUSTER_SCOPED
 from ..api.versions import FeatureGates
-from ..api.workloads import PodTemplateRef, group_of
+from ..api.workloads import PodTemplateRef, api_group
 from ..scheduling.cluster.pod import PodInfo
 from ..scheduling.results.replicas import NEW_REVISION, REVISION_LABELS
 from .trap import Pod
@@ -55,8 +55,8 @@ class InputObject(NamedTuple):
 def entry_of(value: Object, source: Mapping[str, Any], namespace: str) -> InputObject:
     """The entry of an object; `namespace` is for one that names none."""
     kind, metadata = text(value.get("kind")), mapping(value.get("metadata"))
-    place = "" if kind in CLUSTER_WIDE else text(metadata.get("namespace")) or namespace
-    return InputObject(value, kind, group_of(value), place, text(metadata.get("name")), source)
+    place = "" if kind in CLUSTER_SCOPED else text(metadata.get("namespace")) or namespace
+    return InputObject(value, kind, api_group(value), place, text(metadata.get("name")), source)
 
 
 class Workload:

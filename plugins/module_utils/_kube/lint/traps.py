@@ -11,8 +11,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ..api.quantity import parse
-from ..api.selectors import SelectorError, go_integer, label_selector, selects
+from ..api.quantity import parse_quantity
+from ..api.selectors import SelectorError, label_selector, parse_int64, selects
 from ..validation.field import printed
 from ..validation.pod.node_affinity import REQUIRED
 from .support.contradictions import impossible_keys, impossible_names
@@ -50,7 +50,7 @@ def _number_of_gt_and_lt(pod: Pod) -> Iterator[Trap]:
     for path, term, _required in node_terms(pod):
         for index, item in enumerate(listed(term, "matchExpressions")):
             values: Any = item.get("values") or ()
-            if item.get("operator") in ("Gt", "Lt") and len(values) == 1 and go_integer(values[0] or "") is None:
+            if item.get("operator") in ("Gt", "Lt") and len(values) == 1 and parse_int64(values[0] or "") is None:
                 place = f"{path}.matchExpressions[{index}].values[0]"
                 text = f"{item['operator']} compares integers of 64 bits: the whole term is dropped and matches no node"
                 yield Trap(place, "number-of-gt-and-lt", DEAD_RULE, values[0], text)
@@ -203,7 +203,7 @@ def _fractions_of_a_byte(stated: Object, is_pod: bool, path: str) -> Iterator[Tr
 
 
 def _fraction(value: Any, path: str) -> Iterator[Trap]:
-    amount = parse(value).rounded_to_milli()
+    amount = parse_quantity(value).rounded_to_milli()
     if amount.milli_value() % 1000:
         text = f"fractional byte value {printed(amount.canonical())} is invalid, must be an integer"
         yield Trap(path, "fraction-of-a-byte", FRAGILE, value, text)

@@ -13,11 +13,11 @@ from __future__ import annotations
 from collections.abc import Callable, Container, Mapping, Sequence
 from typing import Any
 
-from ..api.quantity import parse
+from ..api.quantity import parse_quantity
 from ..api.versions import FeatureGates
 from .limit_ranges import LimitRange, with_defaults
-from .requests import aggregate
-from .resource_lists import LIMITS, REQUESTS, every_container, resources_of
+from .requests import aggregate_containers
+from .resource_lists import LIMITS, REQUESTS, all_containers, resources_of
 from .resource_names import is_hugepages, is_overcommit_allowed, is_pod_level
 
 Spec = Mapping[str, Any]
@@ -156,7 +156,7 @@ def _rounded(amounts: Spec) -> Spec:
     """The resource list rounded up to thousandths (SetDefaults_ResourceList)."""
     changes = {}
     for name, value in amounts.items():
-        quantity = parse(value)
+        quantity = parse_quantity(value)
         rounded = quantity.rounded_to_milli()
         if rounded is not quantity:
             changes[name] = rounded.canonical()
@@ -169,7 +169,7 @@ def _default_pod_level(spec: dict[str, Any], gates: FeatureGates) -> None:
     requests, limits = dict(stated.get(REQUESTS) or {}), dict(stated.get(LIMITS) or {})
     if not requests and not limits:
         return
-    for name, amount in aggregate(spec, LIMITS).items():
+    for name, amount in aggregate_containers(spec, LIMITS).items():
         if is_hugepages(name) and is_pod_level(name, gates) and name not in requests:
             limits.setdefault(name, amount.canonical())
     fixed = gates.enabled("PodLevelResourcesFixDefaulting")
@@ -184,7 +184,7 @@ def _default_pod_level(spec: dict[str, Any], gates: FeatureGates) -> None:
 def _default_pod_level_requests(
     spec: Spec, requests: dict[str, Any], limits: Mapping[str, Any], gates: FeatureGates
 ) -> None:
-    for name, amount in aggregate(spec, REQUESTS).items():
+    for name, amount in aggregate_containers(spec, REQUESTS).items():
         if is_pod_level(name, gates) and is_overcommit_allowed(name):
             requests.setdefault(name, amount.canonical())
     for name, value in limits.items():
@@ -197,11 +197,11 @@ def _default_pod_level_limits(
 ) -> None:
     """Only where every container has a limit, and then at least the request (1.37, defaultPodLevelLimits)."""
     wanted = [name for name in requests if name not in limits and is_pod_level(name, gates)]
-    wanted = [name for name in wanted if all(name in resources_of(each, LIMITS) for each in every_container(spec))]
+    wanted = [name for name in wanted if all(name in resources_of(each, LIMITS) for each in all_containers(spec))]
     if not wanted:
         return
-    aggregated = aggregate(spec, LIMITS)
+    aggregated = aggregate_containers(spec, LIMITS)
     for name in wanted:
         amount = aggregated.get(name)
         if amount is not None:
-            limits[name] = max(amount, parse(requests[name])).canonical()
+            limits[name] = max(amount, parse_quantity(requests[name])).canonical()

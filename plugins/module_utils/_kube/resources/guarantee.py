@@ -12,18 +12,18 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.quantity import ZERO, Quantity, parse
+from ..api.quantity import ZERO, Quantity, parse_quantity
 from ..api.versions import FeatureGates
 from .defaulting import default_pod_spec
 from .limit_ranges import LimitRange
 from .qos import COUNTED, GUARANTEED, Holder, decides_pod_level, holders, qos_class
-from .requests import aggregate
-from .resource_lists import LIMITS, REQUESTS, every_container, quantities, resources_of
+from .requests import aggregate_containers
+from .resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of
 from .resource_names import CPU
 
 Object = Mapping[str, Any]
 
-_ASSUMED = {CPU: parse("100m"), "memory": parse("200Mi")}
+_ASSUMED = {CPU: parse_quantity("100m"), "memory": parse_quantity("200Mi")}
 
 
 class FieldChange(NamedTuple):
@@ -74,7 +74,7 @@ def _applied(spec: Object, changes: list[FieldChange]) -> dict[str, Any]:
     for change in changes:
         path, _resources, rest = change.field.rpartition("resources.")
         kind, _dot, name = rest.partition(".")
-        _set(parts[path], kind, name, parse(change.after))
+        _set(parts[path], kind, name, parse_quantity(change.after))
     return result
 
 
@@ -93,8 +93,8 @@ def _limits(value: Object) -> dict[str, Quantity]:
 def _pod_level_limits(spec: Object) -> dict[str, Quantity]:
     """At the pod level a limit must also cover the containers' requests together and the limit of each of them."""
     lists = [resources_of(spec, REQUESTS), resources_of(spec, LIMITS)]
-    lists += [resources_of(container, LIMITS) for container in every_container(spec)]
-    amounts = [*map(quantities, lists), aggregate(spec, REQUESTS)]
+    lists += [resources_of(container, LIMITS) for container in all_containers(spec)]
+    amounts = [*map(quantities, lists), aggregate_containers(spec, REQUESTS)]
     largest = {name: max((each[name] for each in amounts if name in each), default=ZERO) for name in COUNTED}
     return {name: amount if amount > ZERO else _ASSUMED[name] for name, amount in largest.items()}
 
@@ -107,7 +107,8 @@ def _changes(written: Holder, effective: Holder, wanted: Mapping[str, Quantity])
             follows = kind == REQUESTS and name not in amounts
             if (
                 follows
-                or parse(resources_of(effective.value, kind).get(name) if kind == LIMITS else amounts[name]) == limit
+                or parse_quantity(resources_of(effective.value, kind).get(name) if kind == LIMITS else amounts[name])
+                == limit
             ):
                 continue
             yield _set(written, kind, name, limit)
@@ -120,8 +121,8 @@ def _pod_level_requests(
     stored = default_pod_spec(spec, gates, limit_ranges=limit_ranges)
     part = Holder("", "", spec)
     for name in COUNTED:
-        limit = parse(resources_of(stored, LIMITS).get(name))
-        if parse(resources_of(stored, REQUESTS).get(name)) != limit:
+        limit = parse_quantity(resources_of(stored, LIMITS).get(name))
+        if parse_quantity(resources_of(stored, REQUESTS).get(name)) != limit:
             yield _set(part, REQUESTS, name, limit)
 
 
@@ -130,7 +131,7 @@ def _set(part: Holder, kind: str, name: str, amount: Quantity) -> FieldChange:
     before = resources_of(value, kind).get(name)
     resources = value["resources"] = dict(value.get("resources") or {})
     resources[kind] = {**(resources.get(kind) or {}), name: amount.canonical()}
-    text = None if before is None else parse(before).canonical()
+    text = None if before is None else parse_quantity(before).canonical()
     return FieldChange(f"{part.path}resources.{kind}.{name}", text, amount.canonical())
 
 

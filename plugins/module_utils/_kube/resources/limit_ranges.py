@@ -15,8 +15,8 @@ from typing import Any, NamedTuple, Optional
 from ..api.amount import MAX_INT64
 from ..api.quantity import ZERO, Quantity
 from ..api.versions import FeatureGates
-from .requests import aggregate, pod_level
-from .resource_lists import LIMITS, REQUESTS, every_container, quantities, resources_of, rounded
+from .requests import aggregate_containers, pod_level_resources
+from .resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of, rounded_quantities
 
 Object = Mapping[str, Any]
 Amounts = Mapping[str, Quantity]
@@ -53,7 +53,7 @@ def is_limit_range(document: Object) -> bool:
     return document.get("kind") == "LimitRange" and document.get("apiVersion") in (None, "", "v1")
 
 
-def limit_range(document: Object) -> LimitRange:
+def parse_limit_range(document: Object) -> LimitRange:
     """The LimitRange of an object whose types are right; amounts are rounded up to thousandths."""
     requests: dict[str, str] = {}
     limits: dict[str, str] = {}
@@ -61,8 +61,10 @@ def limit_range(document: Object) -> LimitRange:
     for item in (document.get("spec") or {}).get("limits") or ():
         entry = item or {}
         kind = str(entry.get("type") or "")
-        bounds.append(Bounds(kind, *(rounded(entry.get(name)) for name in ("min", "max", "maxLimitRequestRatio"))))
-        default, request = defaults(entry)
+        bounds.append(
+            Bounds(kind, *(rounded_quantities(entry.get(name)) for name in ("min", "max", "maxLimitRequestRatio")))
+        )
+        default, request = item_defaults(entry)
         if kind == CONTAINER:
             limits.update({name: amount.canonical() for name, amount in default.items()})
             requests.update({name: amount.canonical() for name, amount in request.items()})
@@ -70,13 +72,13 @@ def limit_range(document: Object) -> LimitRange:
     return LimitRange(name, requests, limits, tuple(bounds))
 
 
-def defaults(entry: Object) -> tuple[dict[str, Quantity], dict[str, Quantity]]:
+def item_defaults(entry: Object) -> tuple[dict[str, Quantity], dict[str, Quantity]]:
     """The limits and the requests that an entry gives, after its own defaulting where it is about containers."""
-    limits, requests = rounded(entry.get("default")), rounded(entry.get("defaultRequest"))
+    limits, requests = rounded_quantities(entry.get("default")), rounded_quantities(entry.get("defaultRequest"))
     if entry.get("type") != CONTAINER:
         return limits, requests
-    limits = {**rounded(entry.get("max")), **limits}
-    return limits, {**rounded(entry.get("min")), **limits, **requests}
+    limits = {**rounded_quantities(entry.get("max")), **limits}
+    return limits, {**rounded_quantities(entry.get("min")), **limits, **requests}
 
 
 def with_defaults(container: Object, ranges: Sequence[LimitRange]) -> Object:
@@ -105,8 +107,11 @@ def _violations(spec: Object, bounds: Bounds, gates: FeatureGates) -> Iterator[s
             yield from _refusals(
                 bounds, quantities(resources_of(container, REQUESTS)), quantities(resources_of(container, LIMITS))
             )
-    elif bounds.type == POD and any(True for _each in every_container(spec)):
-        requests, limits = ({**aggregate(spec, kind), **pod_level(spec, kind, gates)} for kind in (REQUESTS, LIMITS))
+    elif bounds.type == POD and any(True for _each in all_containers(spec)):
+        requests, limits = (
+            {**aggregate_containers(spec, kind), **pod_level_resources(spec, kind, gates)}
+            for kind in (REQUESTS, LIMITS)
+        )
         yield from _refusals(bounds, requests, limits)
 
 
@@ -126,7 +131,7 @@ def _refusals(bounds: Bounds, requests: Amounts, limits: Amounts) -> Iterator[st
 def _below_minimum(
     name: str, kind: str, enforced: Quantity, request: Optional[Quantity], limit: Optional[Quantity]
 ) -> str:
-    asked, allowed, bound = comparable(request, limit, enforced)
+    asked, allowed, bound = comparable_values(request, limit, enforced)
     rule = f"minimum {name} usage per {kind} is {enforced.canonical()}"
     if request is None:
         return f"{rule}.  No request is specified"
@@ -140,7 +145,7 @@ def _below_minimum(
 def _above_maximum(
     name: str, kind: str, enforced: Quantity, request: Optional[Quantity], limit: Optional[Quantity]
 ) -> str:
-    asked, allowed, bound = comparable(request, limit, enforced)
+    asked, allowed, bound = comparable_values(request, limit, enforced)
     rule = f"maximum {name} usage per {kind} is {enforced.canonical()}"
     if limit is None:
         return f"{rule}.  No limit is specified"
@@ -154,7 +159,7 @@ def _above_maximum(
 def _above_ratio(
     name: str, kind: str, enforced: Quantity, request: Optional[Quantity], limit: Optional[Quantity]
 ) -> str:
-    asked, allowed, _bound = comparable(request, limit, enforced)
+    asked, allowed, _bound = comparable_values(request, limit, enforced)
     rule = f"{name} max limit to request ratio per {kind} is {enforced.canonical()}"
     if not asked:
         return f"{rule}, but no request is specified or request is 0"
@@ -166,7 +171,7 @@ def _above_ratio(
     return f"{rule}, but provided ratio is {ratio:.6f}" if ratio * (1000 if exact else 1) > bound else ""
 
 
-def comparable(*amounts: Optional[Quantity]) -> tuple[int, int, int]:
+def comparable_values(*amounts: Optional[Quantity]) -> tuple[int, int, int]:
     """The amounts in thousandths, or in whole units where one of them is too large for that."""
     known = [amount if amount is not None else ZERO for amount in amounts]
     if all(amount.value() <= _EXACT for amount in known):

@@ -17,14 +17,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ..api.quantity import parse
+from ..api.quantity import parse_quantity
 from ..api.versions import FeatureGates
 from .requests import is_pod_level_set
 from .resource_lists import (
     LIMITS,
     REQUESTS,
+    all_containers,
     containers,
-    every_container,
     in_millis,
     init_containers,
     is_sidecar,
@@ -35,7 +35,7 @@ from .resource_names import CPU, MEMORY
 Object = Mapping[str, Any]
 
 GUARANTEED, BURSTABLE, BEST_EFFORT = "Guaranteed", "Burstable", "BestEffort"
-CLASSES = (GUARANTEED, BURSTABLE, BEST_EFFORT)
+QOS_CLASSES = (GUARANTEED, BURSTABLE, BEST_EFFORT)
 COUNTED = (CPU, MEMORY)
 
 _SHOWN_REASONS = 4
@@ -51,7 +51,7 @@ class Holder(NamedTuple):
 
 def qos_class(spec: Object, gates: FeatureGates) -> str:
     """The class of a defaulted pod specification."""
-    parts = (spec,) if decides_pod_level(spec, gates) else tuple(every_container(spec))
+    parts = (spec,) if decides_pod_level(spec, gates) else tuple(all_containers(spec))
     blocks = [(resources_of(part, REQUESTS), resources_of(part, LIMITS)) for part in parts]
     if not gates.has("qos compares each container"):
         return _class_of_sums(blocks)
@@ -80,7 +80,7 @@ def holders(spec: Object, pod_level: bool) -> Iterator[Holder]:
         yield Holder(f'container "{container.get("name")}"', f"containers[{index}].", container)
 
 
-def reason(spec: Object, gates: FeatureGates, found: str) -> str:
+def qos_reason(spec: Object, gates: FeatureGates, found: str) -> str:
     """Why the defaulted specification is of the class found, in terms of its own containers or pod level."""
     pod_level = decides_pod_level(spec, gates)
     if found == GUARANTEED:
@@ -103,8 +103,8 @@ def _gaps(value: Object) -> Iterator[str]:
         if not limit:
             yield f"has no {name} limit" if request else f"neither requests nor limits {name}"
         elif request != limit:
-            asked = parse(requests[name]).canonical() if name in requests else "none"
-            yield f"has a {name} request ({asked}) that isn't its limit ({parse(limits[name]).canonical()})"
+            asked = parse_quantity(requests[name]).canonical() if name in requests else "none"
+            yield f"has a {name} request ({asked}) that isn't its limit ({parse_quantity(limits[name]).canonical()})"
 
 
 def _class_of(requests: Object, limits: Object) -> str:

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Optional
 
-from ..api.quantity import Quantity, parse
+from ..api.quantity import Quantity, parse_quantity
 from ..api.versions import FeatureGates
 from . import resize
 from .resource_lists import (
@@ -34,21 +34,21 @@ from .resource_names import CPU, is_pod_level
 
 def pod_requests(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """The total requests of a pod specification, overhead included."""
-    totals = aggregate(spec, REQUESTS)
-    totals.update(pod_level(spec, REQUESTS, gates))
+    totals = aggregate_containers(spec, REQUESTS)
+    totals.update(pod_level_resources(spec, REQUESTS, gates))
     add(totals, quantities(spec.get("overhead")))
     return totals
 
 
 def pod_limits(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """The total limits of a pod specification; overhead is added where there is a limit that is not zero."""
-    totals = aggregate(spec, LIMITS)
-    totals.update(pod_level(spec, LIMITS, gates))
+    totals = aggregate_containers(spec, LIMITS)
+    totals.update(pod_level_resources(spec, LIMITS, gates))
     add(totals, {name: amount for name, amount in quantities(spec.get("overhead")).items() if totals.get(name)})
     return totals
 
 
-def aggregate(spec: Object, kind: str) -> dict[str, Quantity]:
+def aggregate_containers(spec: Object, kind: str) -> dict[str, Quantity]:
     """The containers' requests or limits together: after the start, or at its highest moment where that is more."""
     return combined(
         (quantities(resources_of(container, kind)) for container in containers(spec)),
@@ -56,11 +56,13 @@ def aggregate(spec: Object, kind: str) -> dict[str, Quantity]:
     )
 
 
-def pod_level(spec: Object, kind: str, gates: FeatureGates) -> dict[str, Quantity]:
+def pod_level_resources(spec: Object, kind: str, gates: FeatureGates) -> dict[str, Quantity]:
     """What `spec.resources` says of the resources that it supports."""
     if not spec.get("resources") or not gates.enabled("PodLevelResources"):
         return {}
-    return {name: parse(value) for name, value in resources_of(spec, kind).items() if is_pod_level(name, gates)}
+    return {
+        name: parse_quantity(value) for name, value in resources_of(spec, kind).items() if is_pod_level(name, gates)
+    }
 
 
 def is_pod_level_set(spec: Object, gates: FeatureGates) -> bool:

@@ -44,7 +44,7 @@ def tells(status: Optional[Object]) -> bool:
     return any(name in entry for entry in _container_statuses(status) for name in _TELLING)
 
 
-def relevant(status: Object) -> dict[str, Any]:
+def resize_status(status: Object) -> dict[str, Any]:
     """What of a pod's status changes what the pod counts for; nothing where nothing does."""
     if not tells(status):
         return {}

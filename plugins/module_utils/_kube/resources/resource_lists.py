@@ -14,7 +14,7 @@ from functools import lru_cache
 from typing import Any, Optional, TypeVar
 
 from ..api.amount import MAX_INT64, ten_to
-from ..api.quantity import Quantity, parse
+from ..api.quantity import Quantity, parse_quantity
 from .resource_names import CPU
 
 Amount = TypeVar("Amount", int, Quantity)
@@ -66,10 +66,10 @@ def maximize(totals: dict[str, Amount], amounts: Mapping[str, Amount]) -> None:
 
 def quantities(resources: Optional[Object]) -> dict[str, Quantity]:
     """A resource list with its quantities parsed."""
-    return {name: parse(value) for name, value in resources.items()} if resources else {}
+    return {name: parse_quantity(value) for name, value in resources.items()} if resources else {}
 
 
-def rounded(resources: Optional[Object]) -> dict[str, Quantity]:
+def rounded_quantities(resources: Optional[Object]) -> dict[str, Quantity]:
     """A resource list as API defaulting leaves it: every quantity rounded up to thousandths."""
     return {name: amount.rounded_to_milli() for name, amount in quantities(resources).items()}
 
@@ -81,12 +81,12 @@ def millis(resources: Optional[Object]) -> dict[str, int]:
 
 def in_millis(value: object) -> int:
     """A quantity in thousandths, rounded away from zero as API defaulting does, and not cut to int64."""
-    return _text_in_millis(value) if isinstance(value, str) else _in_millis(parse(value))
+    return _text_in_millis(value) if isinstance(value, str) else _in_millis(parse_quantity(value))
 
 
 @lru_cache(maxsize=16384)
 def _text_in_millis(text: str) -> int:
-    return _in_millis(parse(text))
+    return _in_millis(parse_quantity(text))
 
 
 def _in_millis(quantity: Quantity) -> int:
@@ -114,7 +114,7 @@ def init_containers(spec: Object) -> Sequence[Object]:
     return _without_nulls(spec.get("initContainers") or ())
 
 
-def every_container(spec: Object) -> Iterator[Object]:
+def all_containers(spec: Object) -> Iterator[Object]:
     """Init containers, then regular ones: the order in which upstream visits them."""
     yield from init_containers(spec)
     yield from containers(spec)

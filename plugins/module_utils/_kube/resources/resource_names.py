@@ -8,7 +8,7 @@ Kubernetes `pkg/apis/core/helper/helpers.go` and component-helpers `resource/hel
 
 from __future__ import annotations
 
-from ..api.names import label_key
+from ..api.names import label_key_errors
 from ..api.versions import FeatureGates
 
 CPU, MEMORY, EPHEMERAL_STORAGE, PODS = "cpu", "memory", "ephemeral-storage", "pods"
@@ -29,7 +29,9 @@ def is_native(name: str) -> bool:
 
 def is_extended(name: str, gates: FeatureGates) -> bool:
     """Whether the resource is extended: foreign, no quota name, and a valid name with `requests.` before it."""
-    return not is_native(name) and not name.startswith(_QUOTA_PREFIX) and not label_key(_QUOTA_PREFIX + name, gates)
+    return (
+        not is_native(name) and not name.startswith(_QUOTA_PREFIX) and not label_key_errors(_QUOTA_PREFIX + name, gates)
+    )
 
 
 def is_overcommit_allowed(name: str) -> bool:

@@ -10,15 +10,23 @@ from typing import Any, Optional
 
 from ..api.errors import InputError, Problem
 from ..api.versions import FeatureGates
-from ..api.workloads import PodTemplateRef, pods_of
-from ..kubelet.admission import CONDITIONS, refusal_text
-from ..kubelet.eviction import SIGNALS, Layout, RunningPod, is_critical, ranked, starved_resource, threshold_order
-from ..kubelet.messages import limit_text, pressure_text
+from ..api.workloads import PodTemplateRef, pod_templates
+from ..kubelet.admission import CONDITIONS, rejection_message
+from ..kubelet.eviction import (
+    SIGNALS,
+    DiskLayout,
+    RunningPod,
+    eviction_order,
+    is_critical,
+    starved_resource,
+    threshold_order,
+)
+from ..kubelet.messages import eviction_message, local_storage_message
 from ..kubelet.oom import oom_score_adj
 from ..kubelet.thresholds import Threshold
-from ..kubelet.usage import stated_usage, summarized_usage
+from ..kubelet.usage import parse_usage, usage_from_summary
 from ..resources.defaulting import default_pod_spec
-from ..resources.qos import CLASSES, qos_class
+from ..resources.qos import QOS_CLASSES, qos_class
 from ..resources.resource_lists import containers, init_containers, is_sidecar
 from .qos import mistakes_of
 
@@ -47,11 +55,9 @@ class Running:
             usage = entry.get("usage")
             refs = list(self._pods(entry["pod"], f"{place}.pod"))
             if not refs:
-                stated_usage(usage, {}, f"{place}.usage", self.problems)
+                parse_usage(usage, {}, f"{place}.usage", self.problems)
             for ref in refs:
-                self._add(
-                    ref, lambda spec, at=place, told=usage: stated_usage(told, spec, f"{at}.usage", self.problems)
-                )
+                self._add(ref, lambda spec, at=place, told=usage: parse_usage(told, spec, f"{at}.usage", self.problems))
 
     def add_summarized(self, pods: Sequence[Object], summary: object) -> None:
         """Adds pods with what the kubelet's summary says of them, found by namespace and name."""
@@ -67,13 +73,13 @@ class Running:
         for index, pod in enumerate(pods):
             for ref in self._pods(pod, f"pod {index + 1}"):
                 told = found.get((ref.namespace, ref.name))
-                self._add(ref, lambda spec, told=told: None if told is None else summarized_usage(told, spec), told)
+                self._add(ref, lambda spec, told=told: None if told is None else usage_from_summary(told, spec), told)
 
     def told(
         self,
         signal: Optional[str],
         signals: Sequence[str],
-        layout: Layout,
+        layout: DiskLayout,
         memory: Optional[int],
         threshold: Optional[Threshold] = None,
         conditions: Sequence[str] = (),
@@ -88,7 +94,7 @@ class Running:
                 self.problems.append(Problem(f"conditions[{index}]", found, f"one of {', '.join(CONDITIONS)}"))
         if self.problems:
             raise InputError(self.problems)
-        order = ranked(self.candidates, signal, layout, self.gates) if signal else []
+        order = eviction_order(self.candidates, signal, layout, self.gates) if signal else []
         return {
             "over_limits": list(self._over_limits(layout)),
             "order": [
@@ -108,22 +114,22 @@ class Running:
 
     def _admission(self, conditions: Sequence[str]) -> Iterator[dict[str, Any]]:
         for candidate, qos in zip(self.candidates, self._classes):
-            text = refusal_text(candidate, qos, conditions, self.gates)
+            text = rejection_message(candidate, qos, conditions, self.gates)
             yield {**_named(candidate), "admitted": not text, "message": text}
 
-    def _over_limits(self, layout: Layout) -> Iterator[dict[str, Any]]:
+    def _over_limits(self, layout: DiskLayout) -> Iterator[dict[str, Any]]:
         for candidate in self.candidates:
             if candidate.summary is not None and not is_critical(candidate):
-                text = limit_text(candidate.spec, candidate.summary, layout.dedicated_image_fs, self.gates)
+                text = local_storage_message(candidate.spec, candidate.summary, layout.dedicated_image_fs, self.gates)
                 if text:
                     yield {**_named(candidate), "message": text}
 
     def _message(self, candidate: RunningPod, signal: str, threshold: Optional[Threshold]) -> str:
         resource, sentence = starved_resource(signal), threshold.text if threshold else ""
-        return pressure_text(candidate.name, candidate.spec, candidate.summary, resource, self.gates, sentence)
+        return eviction_message(candidate.name, candidate.spec, candidate.summary, resource, self.gates, sentence)
 
     def _pods(self, document: Object, place: str) -> Iterator[PodTemplateRef]:
-        refs = [ref for ref in pods_of({"kind": "Pod", **document}, namespace=self._namespace) if ref.is_pod]
+        refs = [ref for ref in pod_templates({"kind": "Pod", **document}, namespace=self._namespace) if ref.is_pod]
         if not refs:
             self.problems.append(Problem(place, f"{document.get('kind')} found", "a Pod"))
         for ref in refs:
@@ -136,7 +142,7 @@ class Running:
     def _add(self, ref: PodTemplateRef, usage: Any, summary: Optional[Object] = None) -> None:
         spec = default_pod_spec(ref.spec, self.gates)
         stored = (ref.owner.get("status") or {}).get("qosClass")
-        self._classes.append(stored if stored in CLASSES else qos_class(spec, self.gates))
+        self._classes.append(stored if stored in QOS_CLASSES else qos_class(spec, self.gates))
         self.candidates.append(RunningPod(ref.namespace, ref.name, spec, ref.metadata, usage(spec), summary))
 
     def _oom_scores(self, memory: int) -> Iterator[dict[str, Any]]:

@@ -9,17 +9,17 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Optional
 
-from ..api.documents import Loaded
+from ..api.documents import LoadedManifests
 from ..api.objects import integer
 from ..api.quantity import Quantity
 from ..api.versions import FeatureGates
-from ..api.workloads import WORKLOADS, PodTemplateRef, TemplatePaths, pods_of
+from ..api.workloads import WORKLOADS, PodTemplateRef, TemplatePaths, pod_templates
 from ..kubelet.cgroups import NodeMemory, container_cgroup, exclusive_cpus, pod_cgroup
 from ..kubelet.oom import NODE_CRITICAL, oom_score_adj
 from ..resources.defaulting import default_pod_spec
 from ..resources.guarantee import to_guaranteed
-from ..resources.limit_ranges import LimitRange, is_limit_range, limit_range, violations
-from ..resources.qos import CLASSES, qos_class, reason
+from ..resources.limit_ranges import LimitRange, is_limit_range, parse_limit_range, violations
+from ..resources.qos import QOS_CLASSES, qos_class, qos_reason
 from ..resources.requests import pod_limits, pod_requests
 from ..resources.resource_lists import (
     LIMITS,
@@ -40,7 +40,7 @@ _CRITICAL_CLASSES = (NODE_CRITICAL, "system-cluster-critical")
 
 
 def told_documents(
-    loaded: Loaded,
+    loaded: LoadedManifests,
     gates: FeatureGates,
     template_paths: TemplatePaths,
     namespace: str,
@@ -55,7 +55,7 @@ def told_documents(
     unreadable = list(loaded.unreadable)
     ranges = _limit_ranges(loaded, namespace, unreadable)
     for document in loaded.documents:
-        refs = pods_of(document.value, template_paths, namespace)
+        refs = pod_templates(document.value, template_paths, namespace)
         mistakes = [mistake for ref in refs for mistake in mistakes_of(ref, shapes)]
         if mistakes:
             unreadable.append({**document.source, "message": "; ".join(mistakes)})
@@ -67,7 +67,7 @@ def told_documents(
     counts = Counter(pod["qos_class"] for pod in pods)
     return {
         "pods": pods,
-        "summary": {name: counts[name] for name in CLASSES},
+        "summary": {name: counts[name] for name in QOS_CLASSES},
         "skipped_kinds": loaded.skipped,
         "unreadable": unreadable,
         "failed": bool(unreadable),
@@ -75,7 +75,7 @@ def told_documents(
 
 
 def _limit_ranges(
-    loaded: Loaded, namespace: str, unreadable: list[dict[str, Any]]
+    loaded: LoadedManifests, namespace: str, unreadable: list[dict[str, Any]]
 ) -> dict[str, tuple[LimitRange, ...]]:
     """The LimitRanges of an input by namespace; those of the wrong types are unreadable."""
     found: dict[str, tuple[LimitRange, ...]] = {}
@@ -87,7 +87,7 @@ def _limit_ranges(
                 unreadable.append({**document.source, "message": "; ".join(error.text for error in errors)})
                 continue
             place = str((document.value.get("metadata") or {}).get("namespace") or namespace)
-            found[place] = (*found.get(place, ()), limit_range(document.value))
+            found[place] = (*found.get(place, ()), parse_limit_range(document.value))
     return found
 
 
@@ -111,7 +111,7 @@ def told_pod(
         "namespace": ref.namespace,
         "template": ref.path,
         "qos_class": found,
-        "reason": reason(spec, gates, found),
+        "reason": qos_reason(spec, gates, found),
         "limit_ranges": [each.name for each in limit_ranges],
         "forbidden": violations(spec, limit_ranges, gates),
         "requests": _texts(pod_requests(spec, gates)),

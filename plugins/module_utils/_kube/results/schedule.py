@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import Loaded
+from ..api.documents import LoadedManifests
 from ..api.errors import InputError, Problem
 from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
-from ..api.workloads import PodTemplateRef, TemplatePaths, is_workload, pods_of
+from ..api.workloads import PodTemplateRef, TemplatePaths, is_workload, pod_templates
 from ..scheduling.cluster.node_set import numbers_of
 from ..scheduling.cluster.pod import PodInfo
 from ..scheduling.cluster.snapshot import Snapshot
@@ -51,7 +51,7 @@ MOST_PODS = 300_000
 class ScheduleRequest(NamedTuple):
     """What is asked: manifests, the cluster they are for, and how."""
 
-    manifests: Loaded
+    manifests: LoadedManifests
     snapshot: Snapshot
     gates: FeatureGates
     template_paths: TemplatePaths
@@ -151,7 +151,7 @@ def _refs(question: ScheduleRequest, unreadable: list[dict[str, Any]]) -> Refs:
     for document in question.manifests.documents:
         if not is_workload(document.value, question.template_paths):
             continue
-        refs = pods_of(document.value, question.template_paths, question.namespace)
+        refs = pod_templates(document.value, question.template_paths, question.namespace)
         mistakes = [mistake for ref in refs for mistake in mistakes_of(ref)]
         if mistakes:
             unreadable.append({**document.source, "message": "; ".join(mistakes)})

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Optional
 
-from ..api.documents import Located
-from ..api.scopes import CLUSTER_WIDE
+from ..api.documents import SourceDocument
+from ..api.scopes import CLUSTER_SCOPED
 from ..api.versions import FeatureGates
-from ..api.workloads import PodTemplateRef, TemplatePaths, group_of, pods_of
+from ..api.workloads import PodTemplateRef, TemplatePaths, api_group, pod_templates
 from ..lint.object_traps import name_traps, node_traps, unknown_field_traps
 from ..lint.trap import Pod, Trap
 from ..lint.traps import pod_traps
@@ -39,19 +39,19 @@ class Report:
         self._paths = template_paths
         self._namespace = namespace
 
-    def told(self, document: Located) -> dict[str, Any]:
+    def told(self, document: SourceDocument) -> dict[str, Any]:
         """One object: whether kube-apiserver accepts it, why not, and what is a trap all the same."""
         value = document.value
-        refs = pods_of(value, self._paths, self._namespace) if value.get("kind") != "Node" else []
+        refs = pod_templates(value, self._paths, self._namespace) if value.get("kind") != "Node" else []
         known = self._judge.knows(value)
-        custom = group_of(value) not in _OWN_GROUPS
+        custom = api_group(value) not in _OWN_GROUPS
         errors = self._custom_errors(value, refs) if custom else self._judge.errors(value)
         traps: list[Trap] = []
         if errors.readable:
             traps = list(self._traps(value, refs, known, errors.has_unknown_fields))
         return {**self._identity(value), "source": document.source, **_verdict(value, errors, traps)}
 
-    def told_other(self, document: Located, serves: Serves = lambda _version, _kind: False) -> dict[str, Any]:
+    def told_other(self, document: SourceDocument, serves: Serves = lambda _version, _kind: False) -> dict[str, Any]:
         """One object of a kind of which only what holds for every kind is known."""
         value = document.value
         errors = object_errors(self._judge.rules, self._shapes, value, serves)
@@ -99,7 +99,7 @@ class Report:
         return {
             "kind": kind,
             "api_version": str(value.get("apiVersion") or ""),
-            "namespace": "" if kind in CLUSTER_WIDE else str(meta.get("namespace") or self._namespace),
+            "namespace": "" if kind in CLUSTER_SCOPED else str(meta.get("namespace") or self._namespace),
             "name": str(meta.get("name") or meta.get("generateName") or ""),
         }
 
@@ -129,7 +129,7 @@ def sentence(value: Object, errors: Sequence[FieldError]) -> str:
     if not errors:
         return ""
     lines = list(dict.fromkeys(error.text for error in errors))
-    kind, group = str(value.get("kind") or "Labels"), group_of(value)
+    kind, group = str(value.get("kind") or "Labels"), api_group(value)
     meta = value.get("metadata")
     name = meta.get("name") if isinstance(meta, Mapping) else ""
     listed = lines[0] if len(lines) == 1 else f"[{', '.join(lines)}]"

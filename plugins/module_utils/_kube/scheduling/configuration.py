@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Optional
 
-from ..api.objects import NodeTerm, PreferredNodes, SpreadConstraint
+from ..api.objects import NodeTerm, SpreadConstraint, WeightedNodeTerm
 from ..resources.resource_names import CPU, MEMORY
 from .framework import FilterPlugin
 from .scorer import ScorePlugin
@@ -44,7 +44,7 @@ class Profile(NamedTuple):
     no_post_filter: frozenset[str] = frozenset()
     weights: Mapping[str, int] = {}
     added_affinity: Optional[tuple[NodeTerm, ...]] = None
-    added_preferences: tuple[PreferredNodes, ...] = ()
+    added_preferences: tuple[WeightedNodeTerm, ...] = ()
     ignored_resources: frozenset[str] = frozenset()
     ignored_groups: frozenset[str] = frozenset()
     strategy: Strategy = Strategy()

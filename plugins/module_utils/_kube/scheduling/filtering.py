@@ -135,7 +135,7 @@ def _open(ask: CycleState, nodes: NodeSet) -> FitResult:
 
 def _left_out_reason(ask: CycleState, plugins: list[str]) -> str:
     gates = ask.gates
-    if gates.has("absent values are named by the prefilter"):
+    if gates.has("excluded nodes name the prefilter plugins"):
         return LEFT_OUT.format(plugins=" ".join(sorted(plugins)))
-    mentioned = gates.has("nodes left out are mentioned") and not gates.has("nodes left out go unmentioned")
+    mentioned = gates.has("excluded nodes have a reason") and not gates.has("excluded nodes have no reason")
     return LEFT_OUT_1_30 if mentioned else ""

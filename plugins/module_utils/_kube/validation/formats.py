@@ -14,7 +14,7 @@ from functools import lru_cache
 from ipaddress import AddressValueError, IPv4Address, IPv6Address
 from typing import Optional, Union
 
-from ..api.names import byte_length, length_reason, regex_reason
+from ..api.names import byte_length, max_len_error, regex_error
 from .rules import Reasons
 
 PORTS = "must be between 1 and 65535, inclusive"
@@ -41,7 +41,7 @@ def port_name(name: str) -> Reasons:
     """IANA service names: at most 15 characters with a letter among them."""
     reasons: list[str] = []
     if byte_length(name) > 15:
-        reasons.append(length_reason(15))
+        reasons.append(max_len_error(15))
     if not _PORT_NAME.fullmatch(name):
         reasons.append("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)")
     if not re.search("[a-z]", name):
@@ -69,16 +69,16 @@ def variable(name: str, relaxed: bool) -> Reasons:
         "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', "
         "and must not start with a digit"
     )
-    return (regex_reason(text, _VARIABLE, "my.env-name", "MY_ENV.NAME", "MyEnvName1"), *reasons)
+    return (regex_error(text, _VARIABLE, "my.env-name", "MY_ENV.NAME", "MyEnvName1"), *reasons)
 
 
 @lru_cache(maxsize=4096)
 def config_key(key: str) -> Reasons:
     """A key of a ConfigMap or Secret."""
-    reasons = (length_reason(253),) if byte_length(key) > 253 else ()
+    reasons = (max_len_error(253),) if byte_length(key) > 253 else ()
     if not _MATCHES[_KEY](key):
         text = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'"
-        reasons = (*reasons, regex_reason(text, _KEY, "key.name", "KEY_NAME", "key-name"))
+        reasons = (*reasons, regex_error(text, _KEY, "key.name", "KEY_NAME", "key-name"))
     return (*reasons, *_dotted(key))
 
 
@@ -86,7 +86,7 @@ def header_name(name: str) -> Reasons:
     if _MATCHES[_HEADER](name):
         return ()
     return (
-        regex_reason("a valid HTTP header must consist of alphanumeric characters or '-'", _HEADER, "X-Header-Name"),
+        regex_error("a valid HTTP header must consist of alphanumeric characters or '-'", _HEADER, "X-Header-Name"),
     )
 
 
@@ -94,22 +94,20 @@ def percent(text: str) -> Reasons:
     if _MATCHES[_PERCENT](text):
         return ()
     return (
-        regex_reason(
-            "a valid percent string must be a numeric string followed by an ending '%'", _PERCENT, "1%", "93%"
-        ),
+        regex_error("a valid percent string must be a numeric string followed by an ending '%'", _PERCENT, "1%", "93%"),
     )
 
 
 def underscored_domain(text: str) -> Reasons:
     """A DNS search domain, which may hold underscores since 1.32 (RelaxedDNSSearchValidation)."""
-    reasons = (length_reason(253),) if byte_length(text) > 253 else ()
+    reasons = (max_len_error(253),) if byte_length(text) > 253 else ()
     if _MATCHES[_UNDERSCORED_DOMAIN](text):
         return reasons
     about = (
         "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', "
         "and must start and end with an alphanumeric character"
     )
-    return (*reasons, regex_reason(about, _UNDERSCORED_DOMAIN, "example.com"))
+    return (*reasons, regex_error(about, _UNDERSCORED_DOMAIN, "example.com"))
 
 
 def user_id(number: int) -> Reasons:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from typing import Union
 
-from ..api.selectors import go_integer
+from ..api.selectors import parse_int64
 from .context import ValidationContext
 from .field import FormattedValue, go_json
 from .formats import percent
@@ -37,7 +37,7 @@ def number(amount: Amount) -> int:
     if not isinstance(amount, str):
         return int(amount)
     digits = amount if percent(amount) else amount[:-1]
-    found = go_integer(digits)
+    found = parse_int64(digits)
     return 0 if found is None else found
 
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any, Optional
 
-from ..api.names import byte_length, masked_prefix
+from ..api.names import byte_length, mask_trailing_dash
 from .context import ValidationContext
 from .field import ErrorList, FormattedValue, go_json
 from .rules import Reasons
@@ -34,7 +34,7 @@ def check_object_meta(
     errors = review.errors
     name, base = meta.get("name") or "", meta.get("generateName") or ""
     if base:
-        errors.invalid_each("metadata.generateName", base, name_reasons(masked_prefix(base)))
+        errors.invalid_each("metadata.generateName", base, name_reasons(mask_trailing_dash(base)))
         name = name or generated_name(meta)
     if not name:
         name_required(errors)

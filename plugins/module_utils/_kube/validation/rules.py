@@ -22,12 +22,16 @@ class Rules:
     def __init__(self, gates: FeatureGates) -> None:
         on, has = gates.enabled, gates.has
         self.gates = gates
-        self.label_key: Callable[[str], Reasons] = lru_cache(_CACHED)(lambda text: names.label_key(text, gates))
-        self.label_value: Callable[[str], Reasons] = lru_cache(_CACHED)(lambda text: names.label_value(text, gates))
+        self.label_key: Callable[[str], Reasons] = lru_cache(_CACHED)(lambda text: names.label_key_errors(text, gates))
+        self.label_value: Callable[[str], Reasons] = lru_cache(_CACHED)(
+            lambda text: names.label_value_errors(text, gates)
+        )
         self.is_extended: Callable[[str], bool] = lru_cache(_CACHED)(lambda name: is_extended(name, gates))
-        self.dns_label: Callable[[str], Reasons] = names.dns_label
-        self.dns_subdomain: Callable[[str], Reasons] = names.dns_subdomain
-        self.service_name = names.dns_label if on("RelaxedServiceNameValidation") else names.old_dns_label
+        self.dns_label: Callable[[str], Reasons] = names.dns1123_label_errors
+        self.dns_subdomain: Callable[[str], Reasons] = names.dns1123_subdomain_errors
+        self.service_name = (
+            names.dns1123_label_errors if on("RelaxedServiceNameValidation") else names.dns1035_label_errors
+        )
         self.node_affinity_values = has("values of required node affinity are checked")
         self.match_label_keys_in_affinity = on("MatchLabelKeysInPodAffinity")
         self.spread_keys = on("MatchLabelKeysInPodTopologySpread")
@@ -62,7 +66,7 @@ class Rules:
         self.volume_users = on("AtomicWriteVolumeUserFields")
         self.trust_bundles = on("ClusterTrustBundleProjection")
         self.pod_certificates = on("PodCertificateRequest")
-        self.app_armor_fields = has("app armor has fields")
+        self.app_armor_fields = has("apparmor has fields")
         self.proc_mount = on("ProcMountType")
         self.supplemental_groups_policy = on("SupplementalGroupsPolicy")
         self.selinux_change_policy = on("SELinuxChangePolicy")
@@ -73,7 +77,7 @@ class Rules:
         self.foreign_sources = on("CrossNamespaceVolumeDataSource")
         self.attributes_classes = on("VolumeAttributesClass")
         unit = "bytes" if has("names of replication controllers in bytes") else "characters"
-        self.long_name: Callable[[str], Reasons] = lambda name: names.dns_subdomain(name, unit)
+        self.long_name: Callable[[str], Reasons] = lambda name: names.dns1123_subdomain_errors(name, unit)
         self.declared_features = on("NodeDeclaredFeatures")
         self.stateful_templates_checked = has("templates of stateful sets are checked")
         self.resize_names_pod = has("resize policies name the pod")
@@ -81,15 +85,15 @@ class Rules:
         self.restart_rules_counted = has("restart rules are counted")
         self.restart_all_listed = has("restarts of all containers are listed")
         self.init_rules_need_policy = has("rules of init containers need a policy")
-        self.drivers_named_once = has("drivers without a name are told once")
-        self.sleep_names_gate = has("sleeping for no time names its gate")
+        self.drivers_named_once = has("unnamed drivers are reported once")
+        self.sleep_names_gate = has("zero sleep errors name the feature gate")
         self.service_names_checked = has("service names of stateful sets are checked")
         self.claim_templates_checked = has("claim templates of stateful sets are checked")
         self.quotas_by_attributes = has("quotas count by volume attributes class")
-        self.scopes_say_exists = has("scope selectors say Exists")
+        self.scopes_say_exists = has("scope selector errors name Exists")
         self.handler_required = has("runtime classes need a handler")
         handler_unit = "bytes" if has("handlers of runtime classes in bytes") else "characters"
-        self.handler: Callable[[str], Reasons] = lambda name: names.dns_label(name, handler_unit)
+        self.handler: Callable[[str], Reasons] = lambda name: names.dns1123_label_errors(name, handler_unit)
         self.class_tolerations_once = has("tolerations of runtime classes are at their path")
         self.deletion_cost = on("PodDeletionCost")
         self.max_unavailable_of_sets = on("MaxUnavailableStatefulSet")
@@ -98,8 +102,8 @@ class Rules:
         self.job_per_index = on("JobBackoffLimitPerIndex")
         self.job_replacement = on("JobPodReplacementPolicy")
         self.job_success = on("JobSuccessPolicy")
-        self.generated_last = has("generated validation speaks last")
-        self.repeated_once = has("repeated errors are told once")
+        self.generated_last = has("declarative validation runs last")
+        self.repeated_once = has("repeated errors are reported once")
         self.owners_are_indexed = has("owner references are indexed")
-        self.share_process_path = has("shared processes stand in the specification")
+        self.share_process_path = has("shareProcessNamespace errors are under spec")
         self.image_volume_templates = has("image volumes of templates need a reference")

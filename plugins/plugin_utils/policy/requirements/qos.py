@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ....module_utils._kube.resources.qos import CLASSES
+from ....module_utils._kube.resources.qos import QOS_CLASSES
 from ..reader import Reader
 from .requirement import Violation, WorkloadReport
 
@@ -37,5 +37,5 @@ def _fix(pod: Any, classes: tuple[str, ...]) -> str:
 
 def read(reader: Reader, value: Any, place: str) -> Qos | None:
     """A class or a list of classes."""
-    classes = reader.choices(value, place, CLASSES)
+    classes = reader.choices(value, place, QOS_CLASSES)
     return Qos(classes) if classes else None

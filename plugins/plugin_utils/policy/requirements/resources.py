@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ....module_utils._kube.api.quantity import Quantity, parse
+from ....module_utils._kube.api.quantity import Quantity, parse_quantity
 from ..reader import Reader, shown, within
 from .requirement import Violation, WorkloadReport
 
@@ -61,10 +61,10 @@ class Most(NamedTuple):
             found = pod[self.what].get(name)
             if found is None and self.what == "limits":
                 yield Violation(f"{name} has no limit, at most {most.canonical()} is allowed", f"limit {name}")
-            elif found is not None and parse(found) > most:
+            elif found is not None and parse_quantity(found) > most:
                 yield Violation(
                     f"the {self.what[:-1]} for {name} is {found}, at most {most.canonical()} is allowed",
-                    f"lower the {self.what} of its containers by {(parse(found) - most).canonical()} together",
+                    f"lower the {self.what} of its containers by {(parse_quantity(found) - most).canonical()} together",
                 )
 
 
@@ -83,7 +83,7 @@ class Ratio(NamedTuple):
                 if (
                     request is None
                     or limit is None
-                    or parse(limit).milli_value() <= ratio * parse(request).milli_value()
+                    or parse_quantity(limit).milli_value() <= ratio * parse_quantity(request).milli_value()
                 ):
                     continue
                 yield Violation(

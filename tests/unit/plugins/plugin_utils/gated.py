@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings imp
     Subject,
     worst_first,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
@@ -48,7 +48,7 @@ def gated(
     in_turn: bool = False,
 ) -> Gated:
     """The manifests judged against the objects of a cluster; without any, against the five hosts of the guides."""
-    gates = gates_of(None, None)
+    gates = parse_feature_gates(None, None)
     found = load(src, definition)
     judged = found._replace(documents=[each for each in found.documents if is_workload(each.value)])
     nodes = cluster if cluster is not None else [each.value for each in load([str(NODES)]).documents]

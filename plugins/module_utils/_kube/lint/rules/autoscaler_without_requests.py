@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.objects import mapping, mappings, text
-from ...resources.requests import pod_level
+from ...resources.requests import pod_level_resources
 from ...resources.resource_lists import REQUESTS, containers, init_containers, is_sidecar, resources_of
 from ..context import CheckContext
 from ..objects import Object, Workload
@@ -79,7 +79,7 @@ def _shares(autoscaler: Autoscaler) -> Iterator[tuple[str, str, str]]:
 def _without(view: CheckContext, member: Workload, resource: str, container: str) -> list[str]:
     """The containers that have no such request when they are created."""
     spec = view.admitted(member)
-    if not container and resource in pod_level(spec, REQUESTS, view.gates):
+    if not container and resource in pod_level_resources(spec, REQUESTS, view.gates):
         return []
     return [
         text(each.get("name"))

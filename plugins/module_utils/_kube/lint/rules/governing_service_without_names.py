@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, STYLE, Finding
 from ...api.objects import string_map, text
-from ...api.selectors import pairs, selector_text
+from ...api.selectors import selector_from_labels, selector_text
 from ..context import CheckContext
 from ..objects import InputObject, Workload
 from ..rule import Check
@@ -37,7 +37,7 @@ def _said(service: InputObject, member: Workload) -> Iterator[tuple[str, str]]:
     if service.spec.get("type") == "ExternalName":
         yield DEAD, f"the Service {service.name} is the name of another host: its pods have no names in DNS"
     elif any(member.labels.get(key, value) != value for key, value in labels.items()):
-        selected = selector_text(pairs(labels))
+        selected = selector_text(selector_from_labels(labels))
         yield DEAD, f"the Service {service.name} selects {selected} and none of its pods, which have no names in DNS"
     elif text(service.spec.get("clusterIP")) != HEADLESS and (member.replicas or 0) > 1:
         yield STYLE, f"the Service {service.name} has an address: names of pods are promised below one without only"

@@ -58,7 +58,7 @@ def _is_daemon(member: Workload) -> bool:
 
 def _meet(view: CheckContext, member: Workload, daemon: Workload, port: HostPort, held: HostPort) -> bool:
     """Whether two DaemonSets share a node, or another workload finds none without the DaemonSet."""
-    if member is daemon or not (port.anywhere or held.anywhere or port.address == held.address):
+    if member is daemon or not (port.is_wildcard or held.is_wildcard or port.address == held.address):
         return False
     if view.cluster is None:
         return all(_is_unselective(each) for each in (member, daemon)) and _tolerates_no_more(member, daemon)

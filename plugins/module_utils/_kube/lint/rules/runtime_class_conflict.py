@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from ...api.findings import IMPOSSIBLE, Finding
 from ...api.objects import mapping, string_map, text
-from ...api.quantity import QuantityError, parse
+from ...api.quantity import QuantityError, parse_quantity
 from ..context import CheckContext
 from ..objects import Object, Workload
 from ..rule import Check
@@ -42,7 +42,7 @@ def _conflicts(member: Workload, runtime: Object) -> Iterator[tuple[str, str]]:
 
 def _thousandths(amounts: Object) -> dict[str, int]:
     try:
-        return {name: parse(amount).milli_value() for name, amount in amounts.items()}
+        return {name: parse_quantity(amount).milli_value() for name, amount in amounts.items()}
     except QuantityError:
         return {}
 

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.objects import mappings, string_map, text
-from ...api.selectors import pairs
+from ...api.selectors import selector_from_labels
 from ..context import CheckContext
 from ..objects import Workload
 from ..rule import Check
@@ -28,8 +28,8 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         labels = string_map(entry.spec.get("selector"))
         if entry.group or not labels or entry.spec.get("type") == "ExternalName":
             continue
-        members = view.selected(entry.namespace, pairs(labels))
-        if not members or view.residents.selected(entry.namespace, pairs(labels)):
+        members = view.selected(entry.namespace, selector_from_labels(labels))
+        if not members or view.residents.selected(entry.namespace, selector_from_labels(labels)):
             continue
         for index, port in enumerate(mappings(entry.spec.get("ports"))):
             wanted, protocol = port.get("targetPort"), text(port.get("protocol")) or "TCP"

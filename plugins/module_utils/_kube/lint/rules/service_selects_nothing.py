@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD, Finding
 from ...api.objects import string_map
-from ...api.selectors import pairs, selector_text
+from ...api.selectors import selector_from_labels, selector_text
 from ..context import CheckContext
 from ..rule import Check
 from ..support.near_matches import near_miss
@@ -23,7 +23,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         labels = string_map(entry.spec.get("selector"))
         if entry.group or not labels or entry.spec.get("type") == "ExternalName":
             continue
-        selector = pairs(labels)
+        selector = selector_from_labels(labels)
         if not view.is_selected(entry.namespace, selector):
             near = near_miss(view, entry.namespace, selector)
             message = f"no pod has {selector_text(selector)}, so that the Service has no endpoint{near}"

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Optional
 
-from ...api.selectors import go_integer
+from ...api.selectors import parse_int64
 
 _LOWEST, _HIGHEST = -(1 << 63), (1 << 63) - 1
 
@@ -41,7 +41,7 @@ class _Wanted:
             self._compare(operator, values)
 
     def _compare(self, operator: str, values: Sequence[str]) -> None:
-        number = go_integer(values[0]) if len(values) == 1 else None
+        number = parse_int64(values[0]) if len(values) == 1 else None
         self.compared = True
         if number is None:
             self.above = _HIGHEST
@@ -62,7 +62,7 @@ class _Wanted:
     def _fits(self, value: str) -> bool:
         if not self.compared:
             return True
-        number = go_integer(value)
+        number = parse_int64(value)
         return number is not None and self.above < number < self.below
 
 

@@ -13,14 +13,14 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple, Optional
 
 from ...api.objects import int_or_default, mapping, mappings, string_map, text
-from ...api.quantity import Quantity, QuantityError, parse
+from ...api.quantity import Quantity, QuantityError, parse_quantity
 from ..context import CheckContext
 from ..objects import InputObject, Object, Workload
 from .quota_shares import Shares
 from .quotas import times
 from .references import CLAIM
 
-ONE = parse("1")
+ONE = parse_quantity("1")
 CLASS_OF_CLAIM = "volume.beta.kubernetes.io/storage-class"
 MOST_CLAIMS = 10_000
 _COUNTED_BY_NAME = frozenset(
@@ -97,7 +97,7 @@ def _of_claim(claim: Object) -> Iterator[tuple[str, Quantity]]:
 def _storage(spec: Object) -> Optional[Quantity]:
     stated = mapping(mapping(spec.get("resources")).get("requests")).get("storage")
     try:
-        return None if stated is None else parse(stated)
+        return None if stated is None else parse_quantity(stated)
     except QuantityError:
         return None
 

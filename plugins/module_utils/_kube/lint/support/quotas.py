@@ -12,11 +12,11 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from ...api.objects import items, mapping, mappings, text
-from ...api.quantity import ZERO, Quantity, QuantityError, parse
+from ...api.quantity import ZERO, Quantity, QuantityError, parse_quantity
 from ...api.versions import FeatureGates
 from ...resources.qos import BEST_EFFORT, qos_class
 from ...resources.requests import is_pod_level_set, pod_limits, pod_requests
-from ...resources.resource_lists import LIMITS, REQUESTS, every_container, quantities, resources_of
+from ...resources.resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of
 from ..context import CheckContext
 from ..objects import Object
 
@@ -55,7 +55,7 @@ def counts(quota: Quota, spec: Object, gates: FeatureGates) -> bool:
 
 def usage(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
     """What one pod counts for, under every name that a quota may use."""
-    found = {"pods": parse("1"), "count/pods": parse("1")}
+    found = {"pods": parse_quantity("1"), "count/pods": parse_quantity("1")}
     for name, amount in pod_requests(spec, gates).items():
         found[f"requests.{name}"] = amount
         if name.startswith(_PLAIN):
@@ -72,7 +72,7 @@ def unstated(quota: Quota, spec: Object, gates: FeatureGates) -> Iterator[tuple[
     for name in sorted(COMPUTE.intersection(quota.hard)):
         kind, dot, resource = name.partition(".")
         stated = (LIMITS if kind == LIMITS else REQUESTS, resource if dot else kind)
-        for container in every_container(spec):
+        for container in all_containers(spec):
             if stated[1] not in resources_of(container, stated[0]):
                 yield name, text(container.get("name"))
 

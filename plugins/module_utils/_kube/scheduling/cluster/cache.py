@@ -201,7 +201,7 @@ class Cluster(NodeIndex):
         """The nodes on which the port is taken: same protocol and number, and an address in common."""
         nodes = 0
         for address, users in self._ports.get((port.protocol, port.number), {}).items():
-            if port.anywhere or not address or address == port.address:
+            if port.is_wildcard or not address or address == port.address:
                 for number in users:
                     nodes |= 1 << number
         return nodes
@@ -267,7 +267,7 @@ class Cluster(NodeIndex):
     def _ignores_exclusions(self) -> bool:
         """1.34 to 1.36 read a selector of exclusions alone as one of all namespaces (kubernetes/kubernetes#141526)."""
         has = self.gates.has
-        return has("exclusions of namespaces match all") and not has("exclusions of namespaces hold again")
+        return has("namespace exclusions match all") and not has("namespace exclusions apply again")
 
     def tally(self, terms: Sequence[PodTerm], key: str) -> DomainCounts:
         """Where pods are that every one of the incoming pod's terms selects, by the values of a node label."""

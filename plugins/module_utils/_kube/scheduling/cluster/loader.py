@@ -72,7 +72,7 @@ class _Shapes:
     def of(self, document: Document) -> PodInfo:
         metadata, status = mapping(document.get("metadata")), mapping(document.get("status"))
         spec = {name: value for name, value in mapping(document.get("spec")).items() if name != "nodeName"}
-        told = resize.relevant(status) if self._gates.enabled("InPlacePodVerticalScaling") else {}
+        told = resize.resize_status(status) if self._gates.enabled("InPlacePodVerticalScaling") else {}
         namespace, labels = place_of(document)[0], string_map(metadata.get("labels"))
         key = repr((namespace, labels, spec, told))
         shape = self._known.get(key)

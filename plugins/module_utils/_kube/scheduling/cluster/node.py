@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
 from ...api.objects import Taint, int_or_default, items, mapping, mappings, string_map, text
-from ...api.quantity import QuantityError, parse
+from ...api.quantity import QuantityError, parse_quantity
 
 
 class NodeInfo(NamedTuple):
@@ -29,7 +29,7 @@ def amounts(resources: object) -> dict[str, int]:
     found = {}
     for name, value in mapping(resources).items():
         try:
-            quantity = parse(value)
+            quantity = parse_quantity(value)
         except QuantityError:
             continue
         found[name] = quantity.milli_value() if name == "cpu" else quantity.value()

@@ -14,11 +14,11 @@ from ...api.objects import (
     HostPort,
     NodeTerm,
     PodTerm,
-    PreferredNodes,
-    PreferredPods,
     SpreadConstraint,
     Toleration,
     Volume,
+    WeightedNodeTerm,
+    WeightedPodTerm,
     int_or_default,
     items,
     mapping,
@@ -94,7 +94,7 @@ class PodInfo:
         return terms.required_node_terms(self.spec)
 
     @cached_property
-    def preferred_nodes(self) -> tuple[PreferredNodes, ...]:
+    def preferred_nodes(self) -> tuple[WeightedNodeTerm, ...]:
         return terms.preferred_nodes(self.spec)
 
     @cached_property
@@ -110,11 +110,11 @@ class PodInfo:
         return self._pod_terms(ANTI_AFFINITY)
 
     @cached_property
-    def preferred_affinity(self) -> tuple[PreferredPods, ...]:
+    def preferred_affinity(self) -> tuple[WeightedPodTerm, ...]:
         return self._preferred_pods(AFFINITY)
 
     @cached_property
-    def preferred_anti_affinity(self) -> tuple[PreferredPods, ...]:
+    def preferred_anti_affinity(self) -> tuple[WeightedPodTerm, ...]:
         return self._preferred_pods(ANTI_AFFINITY)
 
     def _pod_terms(self, side: str) -> tuple[PodTerm, ...]:
@@ -122,7 +122,7 @@ class PodInfo:
             return ()
         return terms.pod_terms(self.spec, side, self.namespace, self.labels, self._merges)
 
-    def _preferred_pods(self, side: str) -> tuple[PreferredPods, ...]:
+    def _preferred_pods(self, side: str) -> tuple[WeightedPodTerm, ...]:
         if not self.spec.get("affinity"):
             return ()
         return terms.preferred_pods(self.spec, side, self.namespace, self.labels, self._merges)

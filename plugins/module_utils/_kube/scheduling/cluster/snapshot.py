@@ -10,7 +10,7 @@ from typing import Any
 
 from ...api.objects import items, mapping, text
 from ...api.snapshot_fields import KIND as SAVED
-from ...api.snapshot_fields import kinds_of
+from ...api.snapshot_fields import header_kinds
 
 Document = Mapping[str, Any]
 
@@ -39,7 +39,7 @@ class Snapshot:
     def _take(self, document: Document) -> None:
         kind = text(document.get("kind"))
         if kind == SAVED:
-            self._given.update(kinds_of(document))
+            self._given.update(header_kinds(document))
             self.release = text(document.get("release"))
             return
         if kind.endswith("List") and isinstance(document.get("items"), list):

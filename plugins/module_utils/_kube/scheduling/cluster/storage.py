@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
 from ...api.objects import NodeTerm, int_or_default, items, mapping, mappings, string_map, text
-from ...api.quantity import QuantityError, parse
+from ...api.quantity import QuantityError, parse_quantity
 from ...api.selectors import Requirement, Selector
 from .snapshot import Document, Snapshot, place_of
 from .terms import node_terms, pod_selector
@@ -251,6 +251,6 @@ def _modes(spec: Mapping[str, Any]) -> frozenset[str]:
 
 def _bytes(value: object) -> int:
     try:
-        return parse(value).value()
+        return parse_quantity(value).value()
     except QuantityError:
         return 0

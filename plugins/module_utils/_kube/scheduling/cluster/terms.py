@@ -11,17 +11,25 @@ from typing import Any, Optional
 from ...api.objects import (
     NodeTerm,
     PodTerm,
-    PreferredNodes,
-    PreferredPods,
     SpreadConstraint,
     Toleration,
+    WeightedNodeTerm,
+    WeightedPodTerm,
     int_or_default,
     items,
     mapping,
     mappings,
     text,
 )
-from ...api.selectors import NODE_OPERATORS, NOTHING, Requirement, Selector, SelectorError, label_selector, requirement
+from ...api.selectors import (
+    NODE_OPERATORS,
+    NOTHING,
+    Requirement,
+    Selector,
+    SelectorError,
+    label_selector,
+    parse_requirement,
+)
 
 _UNREADABLE = (SelectorError, AttributeError, TypeError)
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
@@ -42,8 +50,10 @@ def node_term(value: object) -> NodeTerm:
     """A NodeSelectorTerm; one that upstream cannot parse is marked (CH nodeaffinity.go newNodeSelectorTerm)."""
     term = mapping(value)
     try:
-        expressions = tuple(requirement(entry, NODE_OPERATORS) for entry in mappings(term.get("matchExpressions")))
-        fields = tuple(requirement(entry, ("In", "NotIn")) for entry in mappings(term.get("matchFields")))
+        expressions = tuple(
+            parse_requirement(entry, NODE_OPERATORS) for entry in mappings(term.get("matchExpressions"))
+        )
+        fields = tuple(parse_requirement(entry, ("In", "NotIn")) for entry in mappings(term.get("matchFields")))
     except _UNREADABLE:
         return NodeTerm((), (), valid=False)
     valid = all(field.key == "metadata.name" and len(field.values) == 1 for field in fields)
@@ -61,15 +71,15 @@ def required_node_terms(spec: Mapping[str, Any]) -> Optional[tuple[NodeTerm, ...
     return None if selector is None else node_terms(selector)
 
 
-def preferred_nodes(spec: Mapping[str, Any]) -> tuple[PreferredNodes, ...]:
+def preferred_nodes(spec: Mapping[str, Any]) -> tuple[WeightedNodeTerm, ...]:
     """The pod's preferred node affinity without what never scores: weight 0 and empty preferences."""
     affinity = mapping(mapping(spec.get("affinity")).get("nodeAffinity"))
     return preferred_node_terms(affinity.get(PREFERRED))
 
 
-def preferred_node_terms(value: object) -> tuple[PreferredNodes, ...]:
+def preferred_node_terms(value: object) -> tuple[WeightedNodeTerm, ...]:
     found = (
-        PreferredNodes(int_or_default(entry.get("weight")), node_term(entry.get("preference")))
+        WeightedNodeTerm(int_or_default(entry.get("weight")), node_term(entry.get("preference")))
         for entry in mappings(value)
     )
     return tuple(entry for entry in found if entry.weight and (entry.term.expressions or entry.term.fields))
@@ -85,11 +95,11 @@ def pod_terms(
 
 def preferred_pods(
     spec: Mapping[str, Any], side: str, namespace: str, labels: Mapping[str, str], merge_keys: bool
-) -> tuple[PreferredPods, ...]:
+) -> tuple[WeightedPodTerm, ...]:
     """The preferred terms of `podAffinity` or `podAntiAffinity`."""
     affinity = mapping(mapping(spec.get("affinity")).get(side))
     return tuple(
-        PreferredPods(
+        WeightedPodTerm(
             int_or_default(entry.get("weight")),
             _pod_term(mapping(entry.get("podAffinityTerm")), namespace, labels, merge_keys),
         )

@@ -14,10 +14,10 @@ from typing import Any
 
 from ...api.errors import InputError, Problem
 from ...api.objects import int_or_default, mapping, mappings, string_map, text
-from ...api.quantity import QuantityError, parse
+from ...api.quantity import QuantityError, parse_quantity
 from ...api.versions import FeatureGates
 from ...resources.defaulting import default_pod_spec
-from ...resources.limit_ranges import LimitRange, is_limit_range, limit_range
+from ...resources.limit_ranges import LimitRange, is_limit_range, parse_limit_range
 from ...validation.field import ErrorList
 from ...validation.schema.check import schema_errors
 from ..cluster.snapshot import Document, Snapshot, place_of
@@ -104,7 +104,7 @@ def _mistake(resource: object, amount: object) -> str:
     if not isinstance(resource, str):
         return "the name is no text"
     try:
-        parse(amount)
+        parse_quantity(amount)
     except QuantityError as error:
         return str(error)
     return ""
@@ -120,7 +120,7 @@ def _limit_ranges(snapshot: Snapshot, problems: list[Problem]) -> dict[str, list
         place = f"LimitRange {namespace}/{name}"
         problems += [Problem(place, error.text, "a limit range that the API server takes") for error in errors]
         if not errors:
-            found.setdefault(namespace, []).append(limit_range(document))
+            found.setdefault(namespace, []).append(parse_limit_range(document))
     return found
 
 

@@ -54,7 +54,7 @@ def scheduling_failure_messages(ask: CycleState, answer: FitResult, budgets: Seq
         told += f" {answer.rejected}."
     if not (answer.rejected and gates.has("prefilter failures hide node reasons")):
         told += _listed(_histogram(ask, answer))
-    end = "" if gates.has("sentence ends once") else "."
+    end = "" if gates.has("fit errors end with one period") else "."
     return [f"{told} {after}{end}" if after else told for after in _post_filter(ask, answer, budgets)]
 
 
@@ -68,7 +68,7 @@ def _post_filter(ask: CycleState, answer: FitResult, budgets: Sequence[Disruptio
     if "DefaultPreemption" not in ask.profile.no_post_filter:
         preemption = preempt(ask, answer, budgets)
         if preemption.candidate:
-            return _preemption_sentences(ask, preemption) if gates.has("preemption tells its node") else [""]
+            return _preemption_sentences(ask, preemption) if gates.has("preemption message names the node") else [""]
         reasons += _preemption_sentences(ask, preemption)
     return [", ".join(reasons)]
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
 from ...api.objects import NO_EXECUTE, NO_SCHEDULE, int_or_default, items, mapping, mappings, string_map, text
-from ...api.selectors import EVERYTHING, Selector, pairs
+from ...api.selectors import EVERYTHING, Selector, selector_from_labels
 from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
 from ..ask import CycleState
@@ -165,7 +165,7 @@ class ReplicaSource:
         found = pod_selector({"matchLabels": selector} if self.ref.kind == "ReplicationController" else selector)
         if found is None:
             return EVERYTHING
-        return (*found, *pairs(self._added_labels())) if self.ref.kind == "Deployment" else found
+        return (*found, *selector_from_labels(self._added_labels())) if self.ref.kind == "Deployment" else found
 
 
 def _name(document: Mapping[str, Any]) -> str:

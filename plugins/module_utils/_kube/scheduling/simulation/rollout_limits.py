@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
 from ...api.objects import int_or_default, integer, mapping, text
-from ...api.selectors import go_integer
+from ...api.selectors import parse_int64
 from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
 
@@ -70,7 +70,7 @@ def share_of(wanted: int, value: object, *, up: bool) -> int:
     number = integer(value)
     if number is not None:
         return number
-    hundredths = wanted * (go_integer(text(value).rstrip("%")) or 0)
+    hundredths = wanted * (parse_int64(text(value).rstrip("%")) or 0)
     return -(-hundredths // 100) if up else hundredths // 100
 
 

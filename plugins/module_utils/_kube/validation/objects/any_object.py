@@ -13,9 +13,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Callable, NamedTuple, Optional
 
-from ...api.names import dns_label, dns_subdomain
+from ...api.names import dns1123_label_errors, dns1123_subdomain_errors
 from ...api.objects import mapping, text
-from ...api.workloads import group_of
+from ...api.workloads import api_group
 from ..context import ValidationContext
 from ..field import ErrorList
 from ..metadata import check_annotations, check_labels, has_name, name_required
@@ -42,19 +42,19 @@ class _Kind(NamedTuple):
 
 
 _KINDS: Mapping[tuple[str, str], _Kind] = {
-    ("", "ConfigMap"): _Kind(dns_subdomain),
-    ("", "Endpoints"): _Kind(dns_subdomain),
-    ("", "LimitRange"): _Kind(dns_subdomain, check_limit_range),
-    ("", "Namespace"): _Kind(dns_label),
-    ("", "PersistentVolume"): _Kind(dns_subdomain),
-    ("", "PersistentVolumeClaim"): _Kind(dns_subdomain, check_claim),
-    ("", "ResourceQuota"): _Kind(dns_subdomain, check_quota),
-    ("", "Secret"): _Kind(dns_subdomain),
+    ("", "ConfigMap"): _Kind(dns1123_subdomain_errors),
+    ("", "Endpoints"): _Kind(dns1123_subdomain_errors),
+    ("", "LimitRange"): _Kind(dns1123_subdomain_errors, check_limit_range),
+    ("", "Namespace"): _Kind(dns1123_label_errors),
+    ("", "PersistentVolume"): _Kind(dns1123_subdomain_errors),
+    ("", "PersistentVolumeClaim"): _Kind(dns1123_subdomain_errors, check_claim),
+    ("", "ResourceQuota"): _Kind(dns1123_subdomain_errors, check_quota),
+    ("", "Secret"): _Kind(dns1123_subdomain_errors),
     ("", "Service"): _Kind(None, check_service),
-    ("", "ServiceAccount"): _Kind(dns_subdomain),
-    ("node.k8s.io", "RuntimeClass"): _Kind(dns_subdomain, check_runtime_class),
+    ("", "ServiceAccount"): _Kind(dns1123_subdomain_errors),
+    ("node.k8s.io", "RuntimeClass"): _Kind(dns1123_subdomain_errors, check_runtime_class),
     ("policy", "PodDisruptionBudget"): _Kind(None, check_budget),
-    ("scheduling.k8s.io", "PriorityClass"): _Kind(dns_subdomain, check_priority_class),
+    ("scheduling.k8s.io", "PriorityClass"): _Kind(dns1123_subdomain_errors, check_priority_class),
 }
 _QUESTIONS = frozenset(["authentication.k8s.io", "authorization.k8s.io"])
 """Groups of kinds that are answered and not kept, and whose metadata does not count."""
@@ -66,13 +66,13 @@ def is_checked(value: Object) -> bool:
 
 
 def _known(value: Object) -> _Kind:
-    return _KINDS.get((group_of(value), text(value.get("kind"))), _Kind())
+    return _KINDS.get((api_group(value), text(value.get("kind"))), _Kind())
 
 
 def object_errors(rules: Rules, shapes: SchemaCache, value: Object, serves: Serves) -> ErrorList:
     """Why kube-apiserver refuses the object whatever its kind; nothing more is looked at where a type is wrong."""
     errors = ErrorList()
-    kind, version, group = text(value.get("kind")), text(value.get("apiVersion")), group_of(value)
+    kind, version, group = text(value.get("kind")), text(value.get("apiVersion")), api_group(value)
     gone = retirement(version, kind, rules.gates)
     if gone is not None and not serves(version, kind):
         refuse_version(errors, version, kind, gone)

@@ -12,9 +12,9 @@ import math
 from collections.abc import Mapping
 from typing import Any
 
-from ...api.quantity import Quantity, parse
-from ...resources.limit_ranges import CONTAINER, POD, comparable, defaults
-from ...resources.resource_lists import rounded
+from ...api.quantity import Quantity, parse_quantity
+from ...resources.limit_ranges import CONTAINER, POD, comparable_values, item_defaults
+from ...resources.resource_lists import rounded_quantities
 from ...resources.resource_names import is_overcommit_allowed
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, named
@@ -23,7 +23,7 @@ from ..pod.resources import Amounts, container_resource_name, resource_name
 _CLAIM = "PersistentVolumeClaim"
 _TYPES = (POD, CONTAINER, _CLAIM)
 _LIMIT, _REQUEST, _RATIO = "default", "defaultRequest", "maxLimitRequestRatio"
-_ONE = parse("1")
+_ONE = parse_quantity("1")
 _ORDER = (
     ("min", "max", "min", "min", "min value {} is greater than max value {}"),
     ("min", _REQUEST, _REQUEST, _REQUEST, "min value {} is greater than default request value {}"),
@@ -61,9 +61,9 @@ def _check_type(review: ValidationContext, kind: str, path: str) -> None:
 
 def _lists(review: ValidationContext, entry: Mapping[str, Any], path: str) -> dict[str, Amounts]:
     """The entry's resource lists after its defaulting, by their names; a pod as a whole gets no defaults."""
-    limits, requests = defaults(entry)
-    lists = {name: rounded(entry.get(name)) for name in ("max", "min")}
-    lists.update({_LIMIT: limits, _REQUEST: requests, _RATIO: rounded(entry.get(_RATIO))})
+    limits, requests = item_defaults(entry)
+    lists = {name: rounded_quantities(entry.get(name)) for name in ("max", "min")}
+    lists.update({_LIMIT: limits, _REQUEST: requests, _RATIO: rounded_quantities(entry.get(_RATIO))})
     if entry.get("type") == POD:
         for name in (_LIMIT, _REQUEST):
             if lists.pop(name):
@@ -101,7 +101,7 @@ def _check_ratio(review: ValidationContext, amounts: Amounts, path: str) -> None
     if ratio.compare(_ONE) < 0:
         review.errors.invalid(path, _shown(ratio), f"ratio {ratio.canonical()} is less than 1")
     if "min" in amounts and "max" in amounts:
-        low, high, _none = comparable(amounts["min"], amounts["max"], None)
+        low, high, _none = comparable_values(amounts["min"], amounts["max"], None)
         room = high / low if low else math.inf
         if ratio.milli_value() / 1000 > room:
             detail = f"ratio {ratio.canonical()} is greater than max/min = {room:.6f}"

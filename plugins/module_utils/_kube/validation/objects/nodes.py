@@ -12,7 +12,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ...resources.resource_lists import rounded
+from ...resources.resource_lists import rounded_quantities
 from ..context import ValidationContext
 from ..field import INTERNAL, ErrorList
 from ..formats import network
@@ -38,7 +38,7 @@ def check_node(rules: Rules, errors: ErrorList, node: Mapping[str, Any]) -> None
     allocatable = status.get("allocatable")
     allocatable = capacity if allocatable is None else allocatable
     for name, listed in (("capacity", capacity), ("allocatable", allocatable)):
-        for resource, amount in rounded(listed).items():
+        for resource, amount in rounded_quantities(listed).items():
             check_quantity(review, resource, amount, f"status.{name}.{resource}")
     swap = (status.get("nodeInfo") or {}).get("swap") or {}
     if swap.get("capacity") is not None:

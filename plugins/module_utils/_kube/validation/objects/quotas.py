@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from ...resources.resource_lists import rounded
+from ...resources.resource_lists import rounded_quantities
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, named
 from ..pod.resources import check_quantity, is_quota_resource, name_shown, resource_name
@@ -39,7 +39,7 @@ _ONLY_EXISTS = (
 def check_quota(review: ValidationContext, quota: Mapping[str, Any]) -> None:
     """What is counted, and that it can be counted within the scopes."""
     spec = quota.get("spec") or {}
-    hard = rounded(spec.get("hard"))
+    hard = rounded_quantities(spec.get("hard"))
     for name, amount in hard.items():
         path = f"spec.hard[{name}]"
         resource_name(review, name, path)

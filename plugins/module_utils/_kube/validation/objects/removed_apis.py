@@ -93,4 +93,4 @@ RETIREMENTS = _parsed()
 def retirement(version: str, kind: str, gates: FeatureGates) -> Optional[Retirement]:
     """Since when the release has not had this version of the kind; None where it has it, or never had."""
     found = RETIREMENTS.get((version, kind))
-    return None if found is None or gates.release.minor < found.minor else found
+    return None if found is None or gates.version.minor < found.minor else found

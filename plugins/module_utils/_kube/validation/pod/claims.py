@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ...api.quantity import parse
+from ...api.quantity import parse_quantity
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, named
 from ..label_selectors import check_label_selector
@@ -102,7 +102,7 @@ def _storage(review: ValidationContext, requests: Mapping[str, Any], path: str) 
     if "storage" not in requests:
         review.errors.required(path)
         return
-    amount = parse(requests["storage"]).rounded_to_milli()
+    amount = parse_quantity(requests["storage"]).rounded_to_milli()
     if amount.sign() <= 0:
         review.errors.invalid(path, amount.canonical(), "must be greater than zero")
     else:

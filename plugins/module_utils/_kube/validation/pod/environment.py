@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable, Optional
 
-from ...api.names import masked_prefix
-from ...api.quantity import parse
+from ...api.names import mask_trailing_dash
+from ...api.quantity import parse_quantity
 from ..context import ValidationContext
 from ..formats import config_key, variable, without_backsteps
 
@@ -144,7 +144,7 @@ def check_resource_reference(
         errors.required(f"{path}.resource")
     elif resource not in RESOURCES and not resource.startswith(_HUGE_PAGES):
         errors.unsupported(f"{path}.resource", resource, RESOURCES)
-    divisor = parse(reference.get("divisor"))
+    divisor = parse_quantity(reference.get("divisor"))
     if not divisor:
         return
     kind = (
@@ -213,7 +213,7 @@ def _whole_object(review: ValidationContext, reference: Mapping[str, Any], path:
     if not name:
         review.errors.required(f"{path}.name")
     else:
-        review.errors.invalid_each(f"{path}.name", name, review.rules.dns_subdomain(masked_prefix(name)))
+        review.errors.invalid_each(f"{path}.name", name, review.rules.dns_subdomain(mask_trailing_dash(name)))
 
 
 def check_file_references(review: ValidationContext, path: str) -> None:

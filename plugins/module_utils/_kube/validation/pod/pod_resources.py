@@ -13,8 +13,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...resources.defaulting import default_pod_spec
-from ...resources.requests import aggregate
-from ...resources.resource_lists import rounded
+from ...resources.requests import aggregate_containers
+from ...resources.resource_lists import rounded_quantities
 from ...resources.resource_names import is_hugepages, is_pod_level
 from ..context import ValidationContext
 from .resources import Amounts, check_claims, check_requirements, name_shown, resource_name
@@ -31,7 +31,7 @@ def check_pod_resources(review: ValidationContext, path: str) -> None:
         review.errors.forbidden(f"{place}.claims", "claims may not be set for Resources at pod-level")
     spec = default_pod_spec(review.spec, review.rules.gates, template=not review.is_pod)
     stated = spec.get("resources") or {}
-    requests, limits = rounded(stated.get("requests")), rounded(stated.get("limits"))
+    requests, limits = rounded_quantities(stated.get("requests")), rounded_quantities(stated.get("limits"))
     check_requirements(review, requests, limits, place, _pod_resource_name)
     check_claims(review, review.spec["resources"].get("claims") or (), f"{place}.claims")
     _consistency(review, spec, requests, limits, place)
@@ -47,14 +47,14 @@ def _consistency(
     review: ValidationContext, spec: Mapping[str, Any], requests: Amounts, limits: Amounts, path: str
 ) -> None:
     """The pod asks for at least what its containers ask for, and no container may take more than the pod."""
-    for name, amount in aggregate(spec, "requests").items():
+    for name, amount in aggregate_containers(spec, "requests").items():
         if name in requests and amount > requests[name]:
             review.errors.invalid(
                 f"{path}.requests[{name}]",
                 requests[name].canonical(),
                 f"must be greater than or equal to aggregate container requests of {amount.canonical()}",
             )
-    for name, amount in aggregate(spec, "limits").items():
+    for name, amount in aggregate_containers(spec, "limits").items():
         if is_hugepages(name) and name in limits and amount > limits[name]:
             review.errors.invalid(
                 f"{path}.limits[{name}]",
@@ -62,7 +62,7 @@ def _consistency(
                 f"must be greater than or equal to aggregate container limits of {amount.canonical()}",
             )
     for index, container in enumerate(spec.get("containers") or ()):
-        for name, amount in rounded((container.get("resources") or {}).get("limits")).items():
+        for name, amount in rounded_quantities((container.get("resources") or {}).get("limits")).items():
             if name in limits and amount > limits[name]:
                 review.errors.invalid(
                     f"{path}.containers[{index}][{name}].limits",

@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
-from ...api.quantity import Quantity, QuantityError, parse
-from ...resources.resource_lists import rounded
+from ...api.quantity import Quantity, QuantityError, parse_quantity
+from ...resources.resource_lists import rounded_quantities
 from ...resources.resource_names import HUGEPAGES, is_hugepages, is_native, is_overcommit_allowed
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, named
@@ -48,8 +48,8 @@ def check_container_resources(
     review: ValidationContext, resources: Mapping[str, Any], path: str, ephemeral: bool
 ) -> None:
     """Of a container; in pods (not in templates) limits without requests have become requests before."""
-    limits = rounded(resources.get("limits"))
-    requests = rounded(resources.get("requests"))
+    limits = rounded_quantities(resources.get("limits"))
+    requests = rounded_quantities(resources.get("requests"))
     if review.is_pod and not ephemeral:
         for name, amount in limits.items():
             requests.setdefault(name, amount)
@@ -59,7 +59,7 @@ def check_container_resources(
 
 
 def check_overhead(review: ValidationContext, overhead: Any, path: str) -> None:
-    check_requirements(review, {}, rounded(overhead), path, container_resource_name)
+    check_requirements(review, {}, rounded_quantities(overhead), path, container_resource_name)
 
 
 def check_requirements(
@@ -121,7 +121,7 @@ def check_quantity(review: ValidationContext, name: str, amount: Quantity, path:
 
 def _divisible(name: str, amount: Quantity) -> bool:
     try:
-        size = parse(name[len(HUGEPAGES) :])
+        size = parse_quantity(name[len(HUGEPAGES) :])
     except QuantityError:
         return False
     if size.sign() <= 0 or size.milli_value() % 1000:

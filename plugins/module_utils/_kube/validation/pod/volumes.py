@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Callable
 
-from ...api.quantity import parse
+from ...api.quantity import parse_quantity
 from ..context import ValidationContext
 from ..field import ErrorList, named
 from ..formats import without_backsteps
@@ -114,7 +114,7 @@ def _iscsi_length(review: ValidationContext, source: Mapping[str, Any], name: st
 
 
 def _empty_dir(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    if source.get("sizeLimit") is not None and parse(source["sizeLimit"]).sign() < 0:
+    if source.get("sizeLimit") is not None and parse_quantity(source["sizeLimit"]).sign() < 0:
         review.errors.forbidden(f"{path}.sizeLimit", "SizeLimit field must be a valid resource quantity")
     mode = source.get("mode")
     if mode is not None and review.rules.empty_dir_mode and not 0 <= mode <= 0o1777:

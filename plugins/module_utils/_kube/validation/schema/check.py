@@ -17,8 +17,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ...api.quantity import QuantityError
-from ...api.quantity import parse as parse_quantity
+from ...api.quantity import QuantityError, parse_quantity
 from ..field import OMITTED, ErrorList, FormattedValue, printed
 from . import object_fields, pod_fields, volume_fields
 from .scalar_types import CHECKS, EXPECTED, Check, is_string

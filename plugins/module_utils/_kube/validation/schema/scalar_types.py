@@ -15,8 +15,7 @@ from collections.abc import Mapping
 from typing import Any, Callable
 
 from ...api.objects import integer
-from ...api.quantity import QuantityError
-from ...api.quantity import parse as parse_quantity
+from ...api.quantity import QuantityError, parse_quantity
 
 Check = Callable[[Any, "list[bool]"], bool]
 """Whether a value fits; names that the API does not know are noted in the list."""

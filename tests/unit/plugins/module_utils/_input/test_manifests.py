@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._input import yaml_text
-from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load, load_many
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load, load_interned
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from hypothesis import given
 from hypothesis import strategies as st
@@ -233,7 +233,7 @@ def test_mappings_have_no_lines():
 
 def test_kinds_that_are_not_understood_are_counted():
     found = load(
-        definition="kind: Pod\n---\nkind: Service\n---\nkind: Service\n", understood=lambda each: each["kind"] == "Pod"
+        definition="kind: Pod\n---\nkind: Service\n---\nkind: Service\n", include=lambda each: each["kind"] == "Pod"
     )
 
     assert (1, {"Service": 2}) == (len(found.documents), found.skipped)
@@ -291,7 +291,7 @@ def test_a_file_of_json_lines_is_read_line_by_line(tmp_path, text, places, messa
     path = tmp_path / "cluster.json"
     path.write_text(text)
 
-    for found in (load(src=[str(path)]), load_many([str(path)])):
+    for found in (load(src=[str(path)]), load_interned([str(path)])):
         assert places == [(each.document, each.line) for each in found.documents]
         assert messages == [(each["document"], each["line"]) for each in found.unreadable]
 

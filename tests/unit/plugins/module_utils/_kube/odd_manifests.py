@@ -10,15 +10,15 @@ import random
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, Layout
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, DiskLayout
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import ODD, paths, replaced
 
-GATES = [gates_of(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]
+GATES = [parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]
 
 SPEC = {
     "priority": 5,
@@ -67,7 +67,7 @@ def ask_for_classes(seed):
     document, gates = drawn(randomly), randomly.choice(GATES)
 
     found = told_documents(
-        load(definition=document, understood=is_workload), gates, {}, "default", NodeMemory(2**34, 2**30)
+        load(definition=document, include=is_workload), gates, {}, "default", NodeMemory(2**34, 2**30)
     )
 
     assert all(entry["message"] for entry in found["unreadable"])
@@ -83,7 +83,7 @@ def ask_for_eviction(seed):
     running.add_stated([{"pod": pod, "usage": randomly.choice([None, odd, {"memory": odd}, {"volumes": odd}])}])
     running.add_summarized([POD], randomly.choice([odd, {"pods": odd}, {"pods": [{"podRef": odd, "volume": odd}]}]))
     try:
-        found = running.told(randomly.choice(SIGNALS), [], Layout(), 2**30)
+        found = running.told(randomly.choice(SIGNALS), [], DiskLayout(), 2**30)
     except InputError as refused:
         assert refused.problems
         return True

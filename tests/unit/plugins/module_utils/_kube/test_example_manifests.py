@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
@@ -18,7 +18,7 @@ EXAMPLES = Path(__file__).resolve().parents[5] / "examples" / "manifests"
 
 def test_the_examples_are_judged():
     found = told_documents(
-        load([str(EXAMPLES)], understood=is_workload), gates_of("1.37", None), {}, "default", NodeMemory()
+        load([str(EXAMPLES)], include=is_workload), parse_feature_gates("1.37", None), {}, "default", NodeMemory()
     )
 
     assert {

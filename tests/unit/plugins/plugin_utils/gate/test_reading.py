@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input import snapshot as _snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import head
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import snapshot_header
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate import target
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import read_request
 
@@ -113,7 +113,7 @@ def test_gates_of_the_release_that_only_the_cluster_tells(monkeypatch, wanted, t
     if wanted:
         assert wanted == [problem.place for problem in problems_of(**given)]
     else:
-        assert told == str(read_request(options(**given)).manifests.gates.release)
+        assert told == str(read_request(options(**given)).manifests.gates.version)
 
 
 def test_a_chart_and_a_kustomization_are_told_what_renders_them(tmp_path):
@@ -155,11 +155,11 @@ def test_a_kustomization_that_the_cluster_knows_is_an_object_like_others(tmp_pat
     ],
 )
 def test_the_cluster_tells_the_release_unless_the_options_do(wanted, told, version):
-    objects = [NODE, head(["Node"], told)]
+    objects = [NODE, snapshot_header(["Node"], told)]
 
     request = read_request(options(definition=POD, cluster_objects=objects, kubernetes_version=version))
 
-    assert wanted == str(request.manifests.gates.release)
+    assert wanted == str(request.manifests.gates.version)
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ KK plugins/podtopologyspread/common.go and plugins/helper/spread.go.
 from __future__ import annotations
 
 from ....api.objects import HOSTNAME, SpreadConstraint, mapping, string_map
-from ....api.selectors import Selector, pairs, selects
+from ....api.selectors import Selector, selector_from_labels, selects
 from ...ask import CycleState
 from ...cluster.node_set import NodeSet
 from ...cluster.snapshot import place_of
@@ -54,6 +54,10 @@ def _default_selector(ask: CycleState) -> Selector:
     labels: dict[str, str] = {}
     for document in ask.cluster.snapshot.of("Service"):
         selector = string_map(mapping(document.get("spec")).get("selector"))
-        if selector and place_of(document)[0] == shape.namespace and selects(pairs(selector), shape.labels):
+        if (
+            selector
+            and place_of(document)[0] == shape.namespace
+            and selects(selector_from_labels(selector), shape.labels)
+        ):
             labels.update(selector)
-    return (*pairs(labels), *(shape.owner or ()))
+    return (*selector_from_labels(labels), *(shape.owner or ()))

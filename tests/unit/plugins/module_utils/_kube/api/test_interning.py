@@ -8,7 +8,7 @@ from __future__ import annotations
 import copy
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.interning import Sharing
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.interning import Interner
 
 
 def pod(name: str, request: Any = "1") -> dict[str, Any]:
@@ -23,9 +23,9 @@ def pod(name: str, request: Any = "1") -> dict[str, Any]:
 def test_objects_stay_equal_and_their_parts_become_one():
     first, second = pod("a"), pod("b")
     before = copy.deepcopy((first, second))
-    sharing = Sharing()
+    sharing = Interner()
 
-    found = sharing.of(first), sharing.of(second)
+    found = sharing.intern(first), sharing.intern(second)
 
     assert before == found == (first, second)
     assert found[0]["spec"]["containers"] is found[1]["spec"]["containers"]
@@ -33,8 +33,10 @@ def test_objects_stay_equal_and_their_parts_become_one():
 
 
 def test_parts_that_only_compare_as_equal_stay_apart():
-    values, sharing = (1, True, 1.0, "1", None), Sharing()
+    values, sharing = (1, True, 1.0, "1", None), Interner()
 
-    found = [sharing.of(pod("a", value))["spec"]["containers"][0]["resources"]["requests"]["cpu"] for value in values]
+    found = [
+        sharing.intern(pod("a", value))["spec"]["containers"][0]["resources"]["requests"]["cpu"] for value in values
+    ]
 
     assert [repr(value) for value in values] == [repr(value) for value in found]

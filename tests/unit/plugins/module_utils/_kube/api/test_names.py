@@ -6,9 +6,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api import names
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 
-NEWEST = gates_of(None, None)
+NEWEST = parse_feature_gates(None, None)
 
 CHARACTERS = (
     "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character "
@@ -80,31 +80,31 @@ SUBDOMAINS = [
 
 @pytest.mark.parametrize("text, reasons", KEYS)
 def test_label_keys(text, reasons):
-    assert reasons == names.label_key(text, NEWEST)
+    assert reasons == names.label_key_errors(text, NEWEST)
 
 
 @pytest.mark.parametrize("text, reasons", VALUES)
 def test_label_values(text, reasons):
-    assert reasons == names.label_value(text, NEWEST)
+    assert reasons == names.label_value_errors(text, NEWEST)
 
 
 @pytest.mark.parametrize("text, reasons", LABELS)
 def test_dns_labels(text, reasons):
-    assert reasons == names.dns_label(text)
+    assert reasons == names.dns1123_label_errors(text)
 
 
 @pytest.mark.parametrize("text, reasons", SUBDOMAINS)
 def test_dns_subdomains(text, reasons):
-    assert reasons == names.dns_subdomain(text)
+    assert reasons == names.dns1123_subdomain_errors(text)
 
 
 def test_texts_until_1_34_count_characters_and_speak_of_qualified_names():
-    older = gates_of("1.34", None)
+    older = parse_feature_gates("1.34", None)
 
-    assert ("name part must be no more than 63 characters",) == names.label_key("a" * 64, older)
-    assert ("must be no more than 63 characters",) == names.label_value("a" * 64, older)
-    assert (f"a qualified name {CHARACTERS}{PREFIXED}",) == names.label_key("a/b/c", older)
+    assert ("name part must be no more than 63 characters",) == names.label_key_errors("a" * 64, older)
+    assert ("must be no more than 63 characters",) == names.label_value_errors("a" * 64, older)
+    assert (f"a qualified name {CHARACTERS}{PREFIXED}",) == names.label_key_errors("a/b/c", older)
 
 
 def test_a_generated_name_may_end_in_a_dash():
-    assert ["wea", "w", "-", "web"] == [names.masked_prefix(name) for name in ("web-", "w", "-", "web")]
+    assert ["wea", "w", "-", "web"] == [names.mask_trailing_dash(name) for name in ("web-", "w", "-", "web")]

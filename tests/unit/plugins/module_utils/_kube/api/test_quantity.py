@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.quantity imp
     MAX_INT64,
     ZERO,
     QuantityError,
-    parse,
+    parse_quantity,
     total,
 )
 from hypothesis import given
@@ -191,7 +191,7 @@ written = st.builds(
 
 @pytest.mark.parametrize("text, canonical, value, milli, format_", PARSED, ids=[row[0] for row in PARSED])
 def test_a_quantity_reads_as_the_api_reads_it(text, canonical, value, milli, format_):
-    found = parse(text)
+    found = parse_quantity(text)
 
     assert (canonical, value, milli, format_) == (found.canonical(), found.value(), found.milli_value(), found.format)
 
@@ -199,31 +199,34 @@ def test_a_quantity_reads_as_the_api_reads_it(text, canonical, value, milli, for
 @pytest.mark.parametrize("value, text", REFUSED, ids=lambda value: repr(value)[:30])
 def test_what_is_no_quantity_is_refused_with_the_api_text(value, text):
     with pytest.raises(QuantityError) as refused:
-        parse(value)
+        parse_quantity(value)
 
     assert text == str(refused.value)
 
 
 @pytest.mark.parametrize("value, canonical", NUMBERS, ids=repr)
 def test_numbers_of_yaml_read_as_their_json_text(value, canonical):
-    assert canonical == parse(value).canonical()
+    assert canonical == parse_quantity(value).canonical()
 
 
 @pytest.mark.parametrize("left, right, added, subtracted", SUMS)
 def test_sums_are_exact_and_keep_the_format_of_the_left_one(left, right, added, subtracted):
-    assert (added, subtracted) == ((parse(left) + parse(right)).canonical(), (parse(left) - parse(right)).canonical())
+    assert (added, subtracted) == (
+        (parse_quantity(left) + parse_quantity(right)).canonical(),
+        (parse_quantity(left) - parse_quantity(right)).canonical(),
+    )
 
 
 @pytest.mark.parametrize("left, right, order", COMPARED)
 def test_comparison_is_by_exact_value(left, right, order):
-    mine, theirs = parse(left), parse(right)
+    mine, theirs = parse_quantity(left), parse_quantity(right)
 
     assert (order, -order, order == 0) == (mine.compare(theirs), theirs.compare(mine), mine == theirs)
 
 
 def test_rounding_to_milli_goes_up_and_keeps_what_needs_none():
     assert ["1m", "1m", "1.500", "1001m"] == [
-        parse(text).rounded_to_milli().canonical() for text in ("100u", "0.1m", "1.500", "1.0000000001")
+        parse_quantity(text).rounded_to_milli().canonical() for text in ("100u", "0.1m", "1.500", "1.0000000001")
     ]
 
 
@@ -233,36 +236,36 @@ def test_nothing_adds_up_to_zero():
 
 @given(written)
 def test_the_canonical_text_reads_back_as_the_same_quantity(text):
-    found = parse(text)
+    found = parse_quantity(text)
 
-    assert found == parse(found.canonical())
-    assert parse(found.canonical()).canonical() == found.canonical()
+    assert found == parse_quantity(found.canonical())
+    assert parse_quantity(found.canonical()).canonical() == found.canonical()
 
 
 @given(written, written)
 def test_adding_and_subtracting_the_same_changes_nothing(left, right):
-    assert parse(left) == parse(left) + parse(right) - parse(right)
+    assert parse_quantity(left) == parse_quantity(left) + parse_quantity(right) - parse_quantity(right)
 
 
 @given(st.lists(written, max_size=6), st.randoms())
 def test_the_order_of_a_sum_does_not_matter(texts, randomly):
     shuffled = randomly.sample(texts, len(texts))
 
-    assert total(map(parse, texts)) == total(map(parse, shuffled))
+    assert total(map(parse_quantity, texts)) == total(map(parse_quantity, shuffled))
 
 
 @given(written, written)
 def test_equal_quantities_hash_alike(left, right):
-    mine, theirs = parse(left), parse(right)
+    mine, theirs = parse_quantity(left), parse_quantity(right)
 
     assert mine != theirs or hash(mine) == hash(theirs)
-    assert hash(parse("1000m")) == hash(parse("1"))
+    assert hash(parse_quantity("1000m")) == hash(parse_quantity("1"))
 
 
 @given(st.one_of(st.text(), st.text("0123456789.+-eEinumkKMGTP", max_size=12)))
 def test_any_text_is_a_quantity_or_an_error_of_the_api(text):
     try:
-        found = parse(text)
+        found = parse_quantity(text)
     except QuantityError as error:
         assert str(error) in (BAD_FORM, BAD_NUMBER, BAD_SUFFIX)
     else:

@@ -10,11 +10,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.selectors im
     NOTHING,
     Requirement,
     SelectorError,
-    canonical_integer,
-    go_integer,
     label_selector,
-    pairs,
-    requirement,
+    parse_canonical_int64,
+    parse_int64,
+    parse_requirement,
+    selector_from_labels,
     selector_text,
     selects,
 )
@@ -74,7 +74,7 @@ def test_labels_and_expressions_must_all_hold():
 
 
 def test_a_pair_with_an_empty_value_needs_the_key():
-    assert [True, False] == [selects(pairs({"gpu": ""}), labels) for labels in ({"gpu": ""}, {})]
+    assert [True, False] == [selects(selector_from_labels({"gpu": ""}), labels) for labels in ({"gpu": ""}, {})]
 
 
 @pytest.mark.parametrize("expression, text", REFUSED)
@@ -94,7 +94,7 @@ def test_what_upstream_cannot_parse_is_refused(expression, text):
 )
 def test_node_requirements_compare_one_integer(values, text):
     with pytest.raises(SelectorError) as refused:
-        requirement({"key": "gen", "operator": "Gt", "values": values})
+        parse_requirement({"key": "gen", "operator": "Gt", "values": values})
 
     assert text == str(refused.value)
 
@@ -124,7 +124,7 @@ def test_requirements_print_as_upstream_prints_them():
     ],
 )
 def test_integers_read_as_go_reads_them(text, number, canonical):
-    assert (number, canonical) == (go_integer(text), canonical_integer(text))
+    assert (number, canonical) == (parse_int64(text), parse_canonical_int64(text))
 
 
 labels = st.dictionaries(st.sampled_from("abc"), st.sampled_from(["", "1", "2"]), max_size=3)

@@ -5,7 +5,11 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import head, kinds_of, pruned
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import (
+    header_kinds,
+    prune_object,
+    snapshot_header,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 POD = {
@@ -86,7 +90,7 @@ def test_a_pod_keeps_what_the_gate_looks_at_and_no_secret():
             "conditions": [{"type": "Ready", "status": "False", "reason": "r"}],
             "containerStatuses": [{"name": "c", "ready": True, "resources": {}}],
         },
-    } == pruned(POD)
+    } == prune_object(POD)
 
 
 def test_a_node_keeps_what_it_offers_and_not_what_it_tells_all_the_time():
@@ -103,23 +107,25 @@ def test_a_node_keeps_what_it_offers_and_not_what_it_tells_all_the_time():
         "metadata": {"name": "n"},
         "spec": {"taints": []},
         "status": {"allocatable": amounts, "images": []},
-    } == pruned(node)
+    } == prune_object(node)
 
 
 def test_other_objects_lose_only_what_servers_manage():
     service = {"kind": "Service", "metadata": {"name": "s", "uid": "u", "resourceVersion": "1"}, "spec": {"ports": []}}
 
-    assert {**service, "metadata": {"name": "s", "uid": "u"}} == pruned(service)
+    assert {**service, "metadata": {"name": "s", "uid": "u"}} == prune_object(service)
 
 
 def test_the_kinds_of_a_snapshot_are_known_even_where_there_is_no_object():
-    snapshot = Snapshot([{"kind": "Node", "metadata": {"name": "n"}}, head(["Node", "PersistentVolume"], "1.37.2")])
+    snapshot = Snapshot(
+        [{"kind": "Node", "metadata": {"name": "n"}}, snapshot_header(["Node", "PersistentVolume"], "1.37.2")]
+    )
 
     assert [True, True, False] == [snapshot.is_complete(kind) for kind in ("Node", "PersistentVolume", "StorageClass")]
     assert [] == snapshot.of("ClusterSnapshot")
 
 
 def test_a_head_that_somebody_has_bent_names_nothing():
-    assert ["Node"] == list(kinds_of({**head([], ""), "kinds": ["Node", 7]}))
-    assert [] == list(kinds_of({**head([], ""), "kinds": "Node"}))
-    assert [] == list(kinds_of({"kind": "List", "kinds": ["Node"]}))
+    assert ["Node"] == list(header_kinds({**snapshot_header([], ""), "kinds": ["Node", 7]}))
+    assert [] == list(header_kinds({**snapshot_header([], ""), "kinds": "Node"}))
+    assert [] == list(header_kinds({"kind": "List", "kinds": ["Node"]}))

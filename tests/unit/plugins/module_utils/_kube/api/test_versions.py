@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST, Release, gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST, Version, parse_feature_gates
 
 STATES = [
     ("1.28", "SidecarContainers", False),
@@ -45,27 +45,27 @@ STATES = [
 
 @pytest.mark.parametrize("version, gate, on", STATES)
 def test_a_gate_has_the_state_of_its_release(version, gate, on):
-    assert on is gates_of(version, None).enabled(gate)
+    assert on is parse_feature_gates(version, None).enabled(gate)
 
 
 @pytest.mark.parametrize(
     "version, release",
     [
         (None, NEWEST),
-        ("1.37", Release(37)),
-        ("1.37.2", Release(37, 2)),
-        ("v1.30.14", Release(30, 14)),
-        (1.34, Release(34)),
+        ("1.37", Version(37)),
+        ("1.37.2", Version(37, 2)),
+        ("v1.30.14", Version(30, 14)),
+        (1.34, Version(34)),
     ],
 )
 def test_versions_name_a_release(version, release):
-    assert release == gates_of(version, None).release
+    assert release == parse_feature_gates(version, None).version
 
 
 @pytest.mark.parametrize("version", ["1.27", "1.38", "2.0", "latest", "", "1.37.x", "1.3"])
 def test_other_versions_are_refused_with_what_is_known(version):
     with pytest.raises(InputError) as refused:
-        gates_of(version, None)
+        parse_feature_gates(version, None)
 
     assert f'kubernetes_version: "{version}" is no release that the gate knows' in str(refused.value)
     assert "a release from 1.28 to 1.37" in str(refused.value)
@@ -73,7 +73,7 @@ def test_other_versions_are_refused_with_what_is_known(version):
 
 def test_the_number_that_yaml_makes_of_a_release_is_explained():
     with pytest.raises(InputError, match=r"1\.30 needs quotes in YAML"):
-        gates_of("1.3", None)
+        parse_feature_gates("1.3", None)
 
 
 def test_all_mistakes_are_told_at_once_with_near_names():
@@ -85,7 +85,7 @@ def test_all_mistakes_are_told_at_once_with_near_names():
     }
 
     with pytest.raises(InputError) as refused:
-        gates_of("1.36", settings)
+        parse_feature_gates("1.36", settings)
 
     near = "one of its feature gates; near ones are PodLevelResources, PodLevelResourceManagers"
     assert (
@@ -96,13 +96,13 @@ def test_all_mistakes_are_told_at_once_with_near_names():
 
 
 def test_a_removed_gate_cannot_be_set_but_keeps_its_state():
-    assert gates_of("1.37", None).enabled("SidecarContainers")
+    assert parse_feature_gates("1.37", None).enabled("SidecarContainers")
     with pytest.raises(InputError, match=r"Kubernetes 1\.37 has no such feature gate"):
-        gates_of("1.37", {"SidecarContainers": True})
+        parse_feature_gates("1.37", {"SidecarContainers": True})
 
 
 def test_a_gate_is_off_while_one_that_it_needs_is_off():
-    gates = gates_of("1.37", {"PodLevelResources": False})
+    gates = parse_feature_gates("1.37", {"PodLevelResources": False})
 
     assert [False, False, False] == [
         gates.enabled(name)
@@ -111,11 +111,15 @@ def test_a_gate_is_off_while_one_that_it_needs_is_off():
 
 
 def test_changes_without_a_gate_begin_with_their_release():
-    assert [False, True] == [gates_of(version, None).has("lengths of labels in bytes") for version in ("1.34", "1.35")]
+    assert [False, True] == [
+        parse_feature_gates(version, None).has("lengths of labels in bytes") for version in ("1.34", "1.35")
+    ]
 
 
 def test_a_change_that_a_patch_release_brought_begins_with_it():
     asked = ("1.33.13", "1.34.0", "1.34.1", "1.34.2", "1.34", "1.35.0")
-    found = [gates_of(version, None).has("taint failures are counted without the taint") for version in asked]
+    found = [
+        parse_feature_gates(version, None).has("taint failures are counted without the taint") for version in asked
+    ]
 
     assert [False, False, False, True, True, True] == found

@@ -6,12 +6,15 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import found_at, parsed_paths
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import (
+    find_values,
+    parse_template_paths,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import (
+    flatten_list,
     is_workload,
-    objects_of,
-    pods_of,
-    replicas_of,
+    pod_templates,
+    replica_count,
 )
 
 SPEC = {"containers": [{"name": "a"}]}
@@ -96,7 +99,7 @@ CUSTOM = {
 def test_each_kind_holds_its_pods(api_version, kind, fields, path, spec_path, replicas):
     document = {"apiVersion": api_version, "kind": kind, "metadata": {"name": "x"}, **fields}
 
-    (found,) = pods_of(document, namespace="shop")
+    (found,) = pod_templates(document, namespace="shop")
 
     assert (api_version, kind, "x", "shop", path, spec_path, SPEC, replicas) == (
         found.api_version,
@@ -113,17 +116,18 @@ def test_each_kind_holds_its_pods(api_version, kind, fields, path, spec_path, re
 
 @pytest.mark.parametrize("spec, expected", JOBS)
 def test_a_job_runs_no_more_pods_than_it_needs(spec, expected):
-    assert expected == replicas_of({"kind": "Job", "spec": spec})
-    assert expected == replicas_of({"kind": "CronJob", "spec": {"jobTemplate": {"spec": spec}}})
+    assert expected == replica_count({"kind": "Job", "spec": spec})
+    assert expected == replica_count({"kind": "CronJob", "spec": {"jobTemplate": {"spec": spec}}})
 
 
 def test_a_suspended_cron_job_runs_none():
-    assert 0 == replicas_of({"kind": "CronJob", "spec": {"suspend": True}})
+    assert 0 == replica_count({"kind": "CronJob", "spec": {"suspend": True}})
 
 
 def test_the_namespace_of_the_object_goes_before_the_default():
     assert (
-        "own" == pods_of({"kind": "Pod", "metadata": {"namespace": "own"}, "spec": SPEC}, namespace="shop")[0].namespace
+        "own"
+        == pod_templates({"kind": "Pod", "metadata": {"namespace": "own"}, "spec": SPEC}, namespace="shop")[0].namespace
     )
 
 
@@ -138,12 +142,12 @@ def test_the_namespace_of_the_object_goes_before_the_default():
     ],
 )
 def test_other_kinds_hold_none(document):
-    assert ([], False) == (pods_of(document), is_workload(document))
+    assert ([], False) == (pod_templates(document), is_workload(document))
 
 
 def test_odd_workloads_hold_an_empty_pod():
     for spec in (None, [], "text", {"template": 5}, {"template": {"spec": []}}):
-        assert [{}] == [found.spec for found in pods_of({"kind": "Deployment", "spec": spec})]
+        assert [{}] == [found.spec for found in pod_templates({"kind": "Deployment", "spec": spec})]
 
 
 def test_lists_are_expanded_in_order():
@@ -151,30 +155,30 @@ def test_lists_are_expanded_in_order():
     typed = {"apiVersion": "v1", "kind": "PodList", "items": [{"metadata": {"name": "q"}, "spec": SPEC}]}
     document = {"apiVersion": "v1", "kind": "List", "items": [pod, {"kind": "List", "items": [typed]}, 5]}
 
-    assert [("Pod", "p"), ("Pod", "q")] == [(found.kind, found.name) for found in pods_of(document)]
-    assert [{"kind": "List"}] == list(objects_of({"kind": "List"}))
-    assert [] == list(objects_of({"kind": "List", "items": None}))
+    assert [("Pod", "p"), ("Pod", "q")] == [(found.kind, found.name) for found in pod_templates(document)]
+    assert [{"kind": "List"}] == list(flatten_list({"kind": "List"}))
+    assert [] == list(flatten_list({"kind": "List", "items": None}))
 
 
 @pytest.mark.parametrize("path, places", PATHS)
 def test_templates_of_custom_resources_are_found_by_path(path, places):
-    paths = parsed_paths({"Training": path})
+    paths = parse_template_paths({"Training": path})
 
-    assert places == [found.path for found in pods_of(CUSTOM, paths)]
-    assert places == [found.path for found in found_at(CUSTOM, paths["Training"])]
-    assert all(found.spec == SPEC and found.replicas == 5 for found in pods_of(CUSTOM, paths))
+    assert places == [found.path for found in pod_templates(CUSTOM, paths)]
+    assert places == [found.path for found in find_values(CUSTOM, paths["Training"])]
+    assert all(found.spec == SPEC and found.replicas == 5 for found in pod_templates(CUSTOM, paths))
 
 
 def test_a_path_may_lead_to_a_pod_specification():
-    (found,) = pods_of(CUSTOM, parsed_paths({"example.com/v1/Training": "spec.pod"}))
+    (found,) = pod_templates(CUSTOM, parse_template_paths({"example.com/v1/Training": "spec.pod"}))
 
     assert ("spec.pod", "spec.pod", SPEC) == (found.path, found.spec_path, found.spec)
 
 
 def test_paths_that_are_not_understood_are_all_named():
     with pytest.raises(InputError) as refused:
-        parsed_paths({"A": "spec..template", "B": "spec.template", "C": "spec[?a]", "D": "", "E": "a.b["})
+        parse_template_paths({"A": "spec..template", "B": "spec.template", "C": "spec[?a]", "D": "", "E": "a.b["})
 
     assert ["A", "C", "D", "E"] == [problem.place.rpartition(".")[2] for problem in refused.value.problems]
     with pytest.raises(InputError, match="list found"):
-        parsed_paths(["spec.template"])
+        parse_template_paths(["spec.template"])

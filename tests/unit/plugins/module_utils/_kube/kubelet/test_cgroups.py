@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import (
     NodeMemory,
     container_cgroup,
@@ -19,7 +19,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaul
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container, sidecar
 
-NEWEST = gates_of("1.37", None)
+NEWEST = parse_feature_gates("1.37", None)
 GIB = 2**30
 
 
@@ -127,12 +127,12 @@ def test_limited_swap_is_shared_by_memory_requests_of_burstable_pods(requests, l
 def test_without_the_gate_swap_is_not_written():
     spec = {"containers": [container()]}
 
-    found = container_cgroup(spec["containers"][0], spec, "BestEffort", gates_of("1.29", None), NodeMemory())
+    found = container_cgroup(spec["containers"][0], spec, "BestEffort", parse_feature_gates("1.29", None), NodeMemory())
     assert "memory.swap.max" not in found["v2"]
 
 
 def test_memory_qos_with_its_gate_until_1_36():
-    gates = gates_of("1.36", {"MemoryQoS": True})
+    gates = parse_feature_gates("1.36", {"MemoryQoS": True})
     spec = {"containers": [container(requests="-/1Gi", limits="-/2Gi")]}
 
     unified = container_cgroup(spec["containers"][0], spec, "Burstable", gates, NodeMemory())["v2"]
@@ -154,7 +154,7 @@ def test_memory_qos_with_its_gate_until_1_36():
     ],
 )
 def test_whole_cpus_of_guaranteed_pods_are_exclusive(written, stated, gates, expected):
-    on = gates_of("1.37", gates)
+    on = parse_feature_gates("1.37", gates)
     spec = {
         "containers": [written],
         **({"resources": {"limits": amounts(stated), "requests": amounts(stated)}} if stated else {}),

@@ -6,22 +6,22 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import (
     SIGNALS,
-    Layout,
+    DiskLayout,
     RunningPod,
-    ranked,
+    eviction_order,
     request,
     threshold_order,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.usage import Usage, summarized_usage
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.usage import Usage, usage_from_summary
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container
 from hypothesis import given
 from hypothesis import strategies as st
 
-NEWEST = gates_of("1.37", None)
+NEWEST = parse_feature_gates("1.37", None)
 MIB, GIB = 2**20, 2**30
 
 
@@ -44,7 +44,7 @@ def disk(rootfs=0, logs=0, volumes=0):
 
 
 def order(candidates, signal):
-    return [place.candidate.name for place in ranked(candidates, signal, Layout(), NEWEST)]
+    return [place.candidate.name for place in eviction_order(candidates, signal, DiskLayout(), NEWEST)]
 
 
 STORAGE = {"ephemeral-storage": "1k"}
@@ -118,14 +118,14 @@ ORDERS = [
 ]
 
 MEASURED = [
-    (Layout(), "nodefs.available", ("rootfs", "logs", "volumes")),
-    (Layout(), "imagefs.available", ("rootfs", "logs", "volumes")),
-    (Layout(True), "nodefs.available", ("logs", "volumes")),
-    (Layout(True), "imagefs.inodesFree", ("rootfs",)),
-    (Layout(True), "containerfs.available", ("rootfs",)),
-    (Layout(True, True), "nodefs.inodesFree", ("rootfs", "logs", "volumes")),
-    (Layout(True, True), "containerfs.available", ("rootfs", "logs", "volumes")),
-    (Layout(True, True), "imagefs.available", ()),
+    (DiskLayout(), "nodefs.available", ("rootfs", "logs", "volumes")),
+    (DiskLayout(), "imagefs.available", ("rootfs", "logs", "volumes")),
+    (DiskLayout(True), "nodefs.available", ("logs", "volumes")),
+    (DiskLayout(True), "imagefs.inodesFree", ("rootfs",)),
+    (DiskLayout(True), "containerfs.available", ("rootfs",)),
+    (DiskLayout(True, True), "nodefs.inodesFree", ("rootfs", "logs", "volumes")),
+    (DiskLayout(True, True), "containerfs.available", ("rootfs", "logs", "volumes")),
+    (DiskLayout(True, True), "imagefs.available", ()),
 ]
 
 
@@ -140,7 +140,9 @@ def test_what_a_disk_signal_measures(layout, signal, expected):
 
 
 def test_the_reason_tells_the_values_that_decided():
-    place = ranked([candidate("web", "-/512Mi", 1000, memory(700 * MIB))], "memory.available", Layout(), NEWEST)[0]
+    place = eviction_order(
+        [candidate("web", "-/512Mi", 1000, memory(700 * MIB))], "memory.available", DiskLayout(), NEWEST
+    )[0]
 
     assert "uses 700Mi and requests 512Mi, 188Mi over; priority 1000" == place.reason
 
@@ -153,7 +155,7 @@ def test_from_1_34_on_only_the_pod_level_counts_where_it_is_set(version, expecte
         "overhead": {"memory": "5"},
     }
 
-    assert expected == request(spec, "memory", gates_of(version, None))
+    assert expected == request(spec, "memory", parse_feature_gates(version, None))
 
 
 def test_overhead_counts_only_beside_a_request():
@@ -191,7 +193,7 @@ def test_the_summary_counts_local_volumes_only():
 
     assert Usage(
         7, 3, {"rootfs": 1, "logs": 30, "volumes": 300}, {"rootfs": 2, "logs": 0, "volumes": 0}
-    ) == summarized_usage(summary, spec)
+    ) == usage_from_summary(summary, spec)
 
 
 def pod(name, **fields):
@@ -224,7 +226,7 @@ def test_stated_pods_are_told_whole():
         ],
         "threshold": {},
         "admission": [],
-    } == running.told("memory.available", ["pid.available"], Layout(), GIB)
+    } == running.told("memory.available", ["pid.available"], DiskLayout(), GIB)
 
 
 def test_all_mistakes_are_told_at_once():
@@ -234,7 +236,7 @@ def test_all_mistakes_are_told_at_once():
     running.add_summarized([pod("a")], {"pods": 5})
 
     with pytest.raises(InputError) as refused:
-        running.told("memory", ["disk"], Layout(), None)
+        running.told("memory", ["disk"], DiskLayout(), None)
 
     assert [
         "pods[0].pod",
@@ -268,7 +270,7 @@ def test_every_pod_has_one_place(found, signal):
 
 @given(candidates, st.randoms())
 def test_pods_over_their_request_go_before_all_others(found, randomly):
-    placed = ranked(randomly.sample(found, len(found)), "memory.available", Layout(), NEWEST)
+    placed = eviction_order(randomly.sample(found, len(found)), "memory.available", DiskLayout(), NEWEST)
     known = [place.candidate for place in placed if place.candidate.usage is not None]
     over = [each.usage.memory > request(each.spec, "memory", NEWEST) for each in known]
 

@@ -5,11 +5,14 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.messages import limit_text, pressure_text
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.messages import (
+    eviction_message,
+    local_storage_message,
+)
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container, sidecar
 
-NEWEST = gates_of("1.37", None)
+NEWEST = parse_feature_gates("1.37", None)
 STORAGE = {"ephemeral-storage": "1Ki"}
 
 
@@ -44,24 +47,26 @@ LIMITS = [
 
 @pytest.mark.parametrize("spec, summary, expected", [row[1:] for row in LIMITS], ids=[row[0] for row in LIMITS])
 def test_limits_of_local_storage(spec, summary, expected):
-    assert expected == limit_text(spec, summary, False, NEWEST)
+    assert expected == local_storage_message(spec, summary, False, NEWEST)
 
 
 def test_the_writable_layer_does_not_count_on_a_disk_of_its_own():
-    assert "" == limit_text({"containers": [container(limits=STORAGE)]}, used(9999, 24), True, NEWEST)
+    assert "" == local_storage_message({"containers": [container(limits=STORAGE)]}, used(9999, 24), True, NEWEST)
 
 
 @pytest.mark.parametrize("version, expected", [("1.36", ""), ("1.37", OWN.replace("Container a", "Container s"))])
 def test_sidecars_have_limits_from_1_37_on(version, expected):
     spec = {"containers": [container()], "initContainers": [sidecar("s", limits=STORAGE)]}
 
-    assert expected == limit_text(spec, used(2000, name="s"), False, gates_of(version, None))
+    assert expected == local_storage_message(spec, used(2000, name="s"), False, parse_feature_gates(version, None))
 
 
 def test_with_its_gate_the_kernel_watches_volumes_in_memory():
-    gates = gates_of("1.37", {"InPlacePodVerticalScalingMemoryBackedVolumes": True})
+    gates = parse_feature_gates("1.37", {"InPlacePodVerticalScalingMemoryBackedVolumes": True})
 
-    assert "" == limit_text(cache("1Ki", "Memory"), {"volume": [{"name": "cache", "usedBytes": 1025}]}, False, gates)
+    assert "" == local_storage_message(
+        cache("1Ki", "Memory"), {"volume": [{"name": "cache", "usedBytes": 1025}]}, False, gates
+    )
 
 
 PRESSURE = [
@@ -100,7 +105,7 @@ PRESSURE = [
     "spec, summary, resource, expected", [row[1:] for row in PRESSURE], ids=[row[0] for row in PRESSURE]
 )
 def test_the_message_names_who_uses_more_than_it_requests(spec, summary, resource, expected):
-    assert f"The node was low on resource: {resource}. {expected}" == pressure_text(
+    assert f"The node was low on resource: {resource}. {expected}" == eviction_message(
         "web", spec, summary, resource, NEWEST
     )
 
@@ -109,6 +114,6 @@ def test_the_message_names_who_uses_more_than_it_requests(spec, summary, resourc
 def test_the_pod_is_blamed_from_1_34_on(version, blamed):
     dummy, spec, summary, resource, dummy = PRESSURE[-1]
 
-    assert f"The node was low on resource: memory. {blamed}" == pressure_text(
-        "web", spec, summary, resource, gates_of(version, {"PodLevelResources": True})
+    assert f"The node was low on resource: memory. {blamed}" == eviction_message(
+        "web", spec, summary, resource, parse_feature_gates(version, {"PodLevelResources": True})
     )

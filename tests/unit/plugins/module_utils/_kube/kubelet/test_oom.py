@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.oom import oom_score_adj
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaulting import default_pod_spec
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods 
 from hypothesis import given
 from hypothesis import strategies as st
 
-GATES = {version: gates_of(version, None) for version in ("1.31", "1.32", "1.36", "1.37")}
+GATES = {version: parse_feature_gates(version, None) for version in ("1.31", "1.32", "1.36", "1.37")}
 GIB = 2**30
 
 SCORES = [

@@ -7,17 +7,20 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of, newest_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.admission import refusal_text
-from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, Layout, RunningPod
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    default_feature_gates,
+    parse_feature_gates,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.admission import rejection_message
+from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, DiskLayout, RunningPod
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.thresholds import (
-    observed_in,
-    stated,
-    threshold_of,
+    observation_from_summary,
+    parse_observation,
+    parse_threshold,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
 
-NEWEST = newest_gates()
+NEWEST = default_feature_gates()
 GIB, MIB = 2**30, 2**20
 
 SUMMARY = {
@@ -49,7 +52,7 @@ SUMMARY = {
     ],
 )
 def test_what_the_summary_tells_of_a_signal(signal, expected):
-    found = observed_in(SUMMARY, signal)
+    found = observation_from_summary(SUMMARY, signal)
 
     assert expected == (found and tuple(amount.canonical() for amount in found))
     assert signal in SIGNALS
@@ -57,7 +60,7 @@ def test_what_the_summary_tells_of_a_signal(signal, expected):
 
 @pytest.mark.parametrize("summary", [None, {}, {"node": []}, {"node": {"memory": {"availableBytes": "3Gi"}}}])
 def test_a_summary_that_tells_nothing_is_no_observation(summary):
-    assert [None] * len(SIGNALS) == [observed_in(summary, signal) for signal in SIGNALS]
+    assert [None] * len(SIGNALS) == [observation_from_summary(summary, signal) for signal in SIGNALS]
 
 
 @pytest.mark.parametrize(
@@ -76,7 +79,7 @@ def test_a_summary_that_tells_nothing_is_no_observation(summary):
 )
 def test_a_threshold_is_a_quantity_or_a_percentage_of_32_bits(text, observed, expected):
     problems = []
-    found = threshold_of(text, stated(observed, problems), problems)
+    found = parse_threshold(text, parse_observation(observed, problems), problems)
 
     assert [] == problems
     assert expected == found.told()
@@ -98,13 +101,13 @@ def test_a_threshold_is_a_quantity_or_a_percentage_of_32_bits(text, observed, ex
 def test_mistakes_are_named(text, observed, places):
     problems = []
 
-    assert None is threshold_of(text, stated(observed, problems), problems)
+    assert None is parse_threshold(text, parse_observation(observed, problems), problems)
     assert places == [problem.place for problem in problems]
 
 
 def test_huge_pages_are_not_available_memory():
-    without = observed_in(SUMMARY, "memory.available").without(2 * GIB)
-    with_none_left = observed_in(SUMMARY, "memory.available").without(4 * GIB)
+    without = observation_from_summary(SUMMARY, "memory.available").without(2 * GIB)
+    with_none_left = observation_from_summary(SUMMARY, "memory.available").without(4 * GIB)
 
     assert ("1Gi", "6Gi") == tuple(amount.canonical() for amount in without)
     assert "0" == with_none_left.available.canonical()
@@ -113,9 +116,9 @@ def test_huge_pages_are_not_available_memory():
 def test_the_sentence_on_the_threshold_stands_in_the_message():
     running = Running(NEWEST)
     running.add_stated([{"pod": {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "a"}]}}}])
-    threshold = threshold_of("100Mi", stated({"available": "90Mi"}, []), [])
+    threshold = parse_threshold("100Mi", parse_observation({"available": "90Mi"}, []), [])
 
-    told = running.told("memory.available", [], Layout(), None, threshold)
+    told = running.told("memory.available", [], DiskLayout(), None, threshold)
 
     assert ["The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. "] == [
         entry["message"] for entry in told["order"]
@@ -176,11 +179,11 @@ REFUSED = "The node had condition: [MemoryPressure]. "
     ],
 )
 def test_who_is_let_in_under_pressure(pod, qos, conditions, expected):
-    assert expected == refusal_text(pod, qos, conditions, NEWEST)
+    assert expected == rejection_message(pod, qos, conditions, NEWEST)
 
 
 def test_admission_is_told_of_every_pod():
-    running = Running(gates_of("1.30", None))
+    running = Running(parse_feature_gates("1.30", None))
     pods = [
         {"metadata": {"name": "a"}, "spec": {"containers": [{"name": "c"}]}},
         {
@@ -193,7 +196,7 @@ def test_admission_is_told_of_every_pod():
     assert [
         {"namespace": "default", "name": "a", "admitted": False, "message": REFUSED},
         {"namespace": "default", "name": "b", "admitted": True, "message": ""},
-    ] == running.told(None, [], Layout(), None, conditions=["MemoryPressure"])["admission"]
+    ] == running.told(None, [], DiskLayout(), None, conditions=["MemoryPressure"])["admission"]
     with pytest.raises(InputError) as refused:
-        running.told(None, [], Layout(), None, conditions=["Ready"])
+        running.told(None, [], DiskLayout(), None, conditions=["Ready"])
     assert ["conditions[0]"] == [problem.place for problem in refused.value.problems]

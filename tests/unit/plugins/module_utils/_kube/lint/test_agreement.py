@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import judge
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
@@ -89,7 +89,7 @@ def test_room_and_rollouts_are_estimated_as_they_are_simulated(
     question = ScheduleRequest(
         manifests=Documents(documents, [], {}),
         snapshot=Snapshot(cluster),
-        gates=newest_gates(),
+        gates=default_feature_gates(),
         template_paths={},
         namespace="default",
         profiles=None,

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import CHECKS, judge
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
@@ -56,7 +56,7 @@ def told(documents: list[Document], snapshot: Snapshot) -> dict[str, Any]:
     question = ScheduleRequest(
         manifests=Documents(documents, [], {}),
         snapshot=snapshot,
-        gates=newest_gates(),
+        gates=default_feature_gates(),
         template_paths={},
         namespace="default",
         profiles=None,

@@ -9,10 +9,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 
-REPORT = Report(gates_of("1.37", None), {}, "default")
+REPORT = Report(parse_feature_gates("1.37", None), {}, "default")
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 TERMS = f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms"
 IMPOSSIBLE, DEAD, FRAGILE = "impossible", "dead rule", "fragile"
@@ -197,7 +197,7 @@ def test_the_field_that_was_meant_is_named() -> None:
 
 
 def test_empty_resources_of_the_pod_silenced_its_containers_once() -> None:
-    older = Report(gates_of("1.36", None), {}, "default")
+    older = Report(parse_feature_gates("1.36", None), {}, "default")
 
     assert [] == traps(pod(resources={}))
     assert [("empty-pod-resources", FRAGILE, "spec.resources")] == traps(pod(resources={}), older)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.objects import Taint
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import (
     NOTHING,
     AbsentTaint,
@@ -16,7 +16,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declaratio
 
 
 def read(entry, place=""):
-    declarations = Declarations(newest_gates())
+    declarations = Declarations(default_feature_gates())
     found = declarations.read(entry, place)
     return found, [f"{problem.place}: {problem.found}" for problem in declarations.problems]
 
@@ -110,7 +110,7 @@ def test_every_mistake_has_its_place(entry, expected):
 
 @pytest.mark.parametrize(("owner", "count"), [("inventory", 0), ("a b", 1), ("a/b", 1), ("", 2)])
 def test_an_owner_is_part_of_a_key(owner, count):
-    declarations = Declarations(newest_gates())
+    declarations = Declarations(default_feature_gates())
 
     assert f"node-labels.quorum.kube/{owner}" == declarations.record_key(owner)
     assert count == len(declarations.problems)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import (
     NOTHING,
     RECORD_PREFIX,
@@ -39,7 +39,7 @@ def node(labels=None, annotations=None, taints=()):
 
 
 def declared(**entry):
-    declarations = Declarations(newest_gates())
+    declarations = Declarations(default_feature_gates())
     found = declarations.read(entry)
     assert [] == declarations.problems
     return found

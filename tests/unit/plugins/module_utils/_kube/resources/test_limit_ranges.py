@@ -5,17 +5,20 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaulting import default_pod_spec
-from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.limit_ranges import limit_range, violations
+from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.limit_ranges import (
+    parse_limit_range,
+    violations,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container, sidecar
 
-NEWEST = gates_of("1.37", None)
+NEWEST = parse_feature_gates("1.37", None)
 
 
 def ranged(*entries, name="limits"):
-    return limit_range({"kind": "LimitRange", "metadata": {"name": name}, "spec": {"limits": list(entries)}})
+    return parse_limit_range({"kind": "LimitRange", "metadata": {"name": name}, "spec": {"limits": list(entries)}})
 
 
 def entry(kind="Container", **fields):
@@ -118,7 +121,9 @@ def test_templates_get_nothing():
 def test_the_pod_level_sees_what_the_containers_got_from_1_37_on(version, expected):
     written = {"containers": [container()], "resources": {"requests": amounts("1/1Gi")}}
 
-    spec = default_pod_spec(written, gates_of(version, None), limit_ranges=[ranged(entry(default="500m/512Mi"))])
+    spec = default_pod_spec(
+        written, parse_feature_gates(version, None), limit_ranges=[ranged(entry(default="500m/512Mi"))]
+    )
     assert expected == spec["resources"].get("limits")
 
 

@@ -5,10 +5,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.quantity import parse
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.quantity import parse_quantity
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaulting import default_pod_spec
-from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class, reason
+from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.qos import qos_class, qos_reason
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import (
     amounts,
     container,
@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods 
 from hypothesis import given
 from hypothesis import strategies as st
 
-GATES = {version: gates_of(version, None) for version in ("1.28", "1.33", "1.34", "1.36", "1.37")}
+GATES = {version: parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.34", "1.36", "1.37")}
 
 CONTAINERS = [
     ("limits alone are requests too", [container(limits="500m/64Mi")], [], "Guaranteed"),
@@ -154,7 +154,7 @@ def test_sums_are_compared_until_1_36(version, expected):
 
 
 def test_without_the_gate_the_pod_level_is_dropped():
-    gates = gates_of("1.37", {"PodLevelResources": False})
+    gates = parse_feature_gates("1.37", {"PodLevelResources": False})
     spec = {"containers": [container()], "resources": {"limits": amounts("1/1Gi")}}
 
     assert "BestEffort" == qos_class(default_pod_spec(spec, gates), gates)
@@ -165,7 +165,7 @@ def test_the_reason_names_what_decided(spec, expected):
     gates = GATES["1.37"]
     stored = default_pod_spec(spec, gates)
 
-    assert expected == reason(stored, gates, qos_class(stored, gates))
+    assert expected == qos_reason(stored, gates, qos_class(stored, gates))
 
 
 def brute_force(spec):
@@ -174,7 +174,7 @@ def brute_force(spec):
 
     def positive(holder, kind, name):
         value = holder.get("resources", {}).get(kind, {}).get(name)
-        return parse(value) if value is not None and parse(value).sign() > 0 else None
+        return parse_quantity(value) if value is not None and parse_quantity(value).sign() > 0 else None
 
     pairs = [
         (positive(holder, "requests", name), positive(holder, "limits", name))
@@ -208,7 +208,7 @@ def test_releases_agree_on_pods_that_pass_validation(spec):
     stored = default_pod_spec({name: value for name, value in spec.items() if name != "resources"}, GATES["1.33"])
     holders = [each.get("resources", {}) for each in (*stored.get("initContainers", ()), *stored["containers"])]
     valid = all(
-        parse(each.get("requests", {}).get(name)) <= parse(limit)
+        parse_quantity(each.get("requests", {}).get(name)) <= parse_quantity(limit)
         for each in holders
         for name, limit in each.get("limits", {}).items()
     )

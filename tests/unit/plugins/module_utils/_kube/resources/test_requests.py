@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.defaulting import default_pod_spec
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.requests import (
     effective_requests,
@@ -21,7 +21,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods 
 )
 from hypothesis import given
 
-GATES = {version: gates_of(version, None) for version in ("1.28", "1.32", "1.33", "1.36", "1.37")}
+GATES = {version: parse_feature_gates(version, None) for version in ("1.28", "1.32", "1.33", "1.36", "1.37")}
 NEWEST = GATES["1.37"]
 
 TOTALS = [

@@ -5,22 +5,22 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import parsed_paths
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import parse_template_paths
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.limit_ranges import is_limit_range
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import is_critical, told_documents
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import container, sidecar
 
-NEWEST = gates_of(None, None)
+NEWEST = parse_feature_gates(None, None)
 
 
 def told(definition, paths=None, node=NodeMemory(16 * 2**30)):  # noqa: B008 - a constant
-    template_paths = parsed_paths(paths)
+    template_paths = parse_template_paths(paths)
     loaded = load(
         definition=definition,
-        understood=lambda document: is_workload(document, template_paths) or is_limit_range(document),
+        include=lambda document: is_workload(document, template_paths) or is_limit_range(document),
     )
     return told_documents(loaded, NEWEST, template_paths, "shop", node)
 

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
@@ -58,7 +58,13 @@ def deployment(replicas, strategy=None, **spec):
 def report(manifests, objects, **options):
     documents = [Located(manifest, {"file": "f", "document": 1, "line": 1}) for manifest in manifests]
     question = ScheduleRequest(
-        Loaded(documents, [], {}), Snapshot(objects, complete=True), newest_gates(), {}, "default", None, **options
+        Loaded(documents, [], {}),
+        Snapshot(objects, complete=True),
+        default_feature_gates(),
+        {},
+        "default",
+        None,
+        **options,
     )
     return schedule_report(question)
 

@@ -8,16 +8,16 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import parsed_paths
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import parse_template_paths
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 
-GATES = gates_of("1.37", None)
+GATES = parse_feature_gates("1.37", None)
 WORKERS = {"spec": {"containers": [{"name": "A", "image": "b"}]}}
 
 
 def told(value: dict[str, Any], paths: dict[str, str] | None = None) -> dict[str, Any]:
-    return Report(GATES, parsed_paths(paths), "other").told(Document(value, "m.yml", 2, 17))
+    return Report(GATES, parse_template_paths(paths), "other").told(Document(value, "m.yml", 2, 17))
 
 
 def test_an_object_with_one_error() -> None:

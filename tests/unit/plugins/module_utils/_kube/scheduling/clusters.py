@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import numbers_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
@@ -63,7 +63,7 @@ def pod(
 
 
 def judging(objects: list[Manifest], *, version: str | None = None, complete: bool = True, **options: Any) -> Scheduler:
-    gates = gates_of(version, options.get("feature_gates"))
+    gates = parse_feature_gates(version, options.get("feature_gates"))
     profiles = options.get("profiles")
     return Scheduler(Snapshot(objects, complete=complete), options.get("manifests", ()), gates, profiles)
 
@@ -71,7 +71,7 @@ def judging(objects: list[Manifest], *, version: str | None = None, complete: bo
 def verdicts(asked: Manifest, objects: list[Manifest], **options: Any) -> list[Manifest]:
     """What the module tells of every pod of a workload that differs."""
     judge = judging(objects, **options)
-    return [judge.told(found) for ref in pods_of(asked) for found in judge.each(ref)]
+    return [judge.told(found) for ref in pod_templates(asked) for found in judge.each(ref)]
 
 
 def verdict(asked: Manifest, objects: list[Manifest], **options: Any) -> Manifest:
@@ -93,5 +93,5 @@ def refusals(asked: Manifest, objects: list[Manifest], **options: Any) -> dict[s
 def scores(asked: Manifest, objects: list[Manifest], **options: Any) -> dict[str, dict[str, int]]:
     """What each plugin gives every feasible node, normalised and weighted."""
     judge = judging(objects, **options)
-    (found,) = (found for ref in pods_of(asked) for found in judge.each(ref))
+    (found,) = (found for ref in pod_templates(asked) for found in judge.each(ref))
     return scores_by_node(found.ask, list(numbers_of(found.answer.feasible)))

@@ -10,7 +10,7 @@ import random
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
     ScheduleRequest,
@@ -27,7 +27,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
     pod,
 )
 
-GATES = [gates_of(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]
+GATES = [parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]
 COUNTED = frozenset(["yes", "no", "unknown", "waiting"])
 LABELS = {"app": "web"}
 SELECTOR = {"matchLabels": LABELS, "matchExpressions": [{"key": "app", "operator": "In", "values": ["web"]}]}
@@ -215,9 +215,7 @@ def question(randomly):
     else:
         profiles = profiles_of(spoilt(CONFIGURATION, randomly))
     return ScheduleRequest(
-        manifests=load(
-            definition=[workload, *around], understood=lambda each: is_workload(each) or is_around_pods(each)
-        ),
+        manifests=load(definition=[workload, *around], include=lambda each: is_workload(each) or is_around_pods(each)),
         snapshot=Snapshot([each for each in cluster if isinstance(each, dict)], complete=randomly.random() < 0.5),
         gates=randomly.choice(GATES),
         template_paths={},

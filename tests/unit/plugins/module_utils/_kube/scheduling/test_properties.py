@@ -9,7 +9,7 @@ import copy
 import random
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Simulation
 from ansible_collections.quorum.kube.tests.kubernetes.worlds import NAMESPACES, World
@@ -27,7 +27,7 @@ def world(seed):
 
 
 def told(judge, asked):
-    return [judge.told(found) for pod in asked for ref in pods_of(pod) for found in judge.each(ref)]
+    return [judge.told(found) for pod in asked for ref in pod_templates(pod) for found in judge.each(ref)]
 
 
 @pytest.mark.parametrize("seed", SEEDS)
@@ -53,7 +53,7 @@ def test_pods_that_came_and_went_leave_nothing_behind(seed):
             for pod in list(pods):
                 if chosen.random() < 0.5:
                     cluster.remove(pod, number)
-        list(Simulation(before).all(ref for pod in asked for ref in pods_of(pod)))
+        list(Simulation(before).all(ref for pod in asked for ref in pod_templates(pod)))
 
     assert told(before, asked) == expected
 
@@ -65,7 +65,7 @@ def test_a_run_places_pods_on_feasible_nodes_and_counts_as_a_new_cluster_does(se
     placed = copy.deepcopy(objects)
 
     for pod in asked[:4]:
-        for ref in pods_of(pod):
+        for ref in pod_templates(pod):
             for each in Simulation(judge).all([ref]):
                 names = judge.cluster.names
                 if each.number is not None:

@@ -11,12 +11,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 
-GATES = gates_of(None, None)
+GATES = parse_feature_gates(None, None)
 JUDGE = Judge(GATES)
 OBJECTS = 200
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation import tables_of_texts
 
 KEY = (
@@ -24,7 +24,7 @@ def pod(**spec: Any) -> dict[str, Any]:
 
 
 def lines(value: dict[str, Any], version: str, gates: dict[str, bool] | None = None) -> list[str]:
-    return tables_of_texts.lines(value, gates_of(version, gates))
+    return tables_of_texts.lines(value, parse_feature_gates(version, gates))
 
 
 def terms(*expressions: Any) -> dict[str, Any]:
@@ -238,7 +238,7 @@ FROM = [
         ["spec.template.spec.volumes[0].image.reference: Required value"],
     ),
     (
-        "shared processes stand in the specification",
+        "shareProcessNamespace errors are under spec",
         37,
         pod(hostPID=True, shareProcessNamespace=True),
         [f"spec.securityContext.shareProcessNamespace: {SHARED}"],
@@ -271,7 +271,7 @@ FROM = [
         [f"{RULES}Too many: 21: must have at most 20 items"],
     ),
     (
-        "sleeping for no time names its gate",
+        "zero sleep errors name the feature gate",
         32,
         pod(containers=[{**PLAIN, "lifecycle": {"preStop": {"sleep": {"seconds": 0}}}}]),
         [SLEEP],

@@ -6,7 +6,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of, newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    default_feature_gates,
+    parse_feature_gates,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.tables_of_texts import (
     Case,
@@ -14,12 +17,12 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.valid
     lines,
 )
 
-JUDGE = Judge(gates_of("1.37", None))
+JUDGE = Judge(parse_feature_gates("1.37", None))
 
 
 @pytest.mark.parametrize("case", cases(), ids=lambda case: case.name)
 def test_the_texts_of_the_api_server(case: Case) -> None:
-    assert case.errors == lines(case.value, newest_gates())
+    assert case.errors == lines(case.value, default_feature_gates())
 
 
 def test_a_line_is_made_of_its_parts() -> None:

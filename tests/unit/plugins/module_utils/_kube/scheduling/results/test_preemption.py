@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.preemption import preempt
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     judging,
@@ -257,7 +257,7 @@ def test_how_a_pod_under_several_budgets_is_charged(version, taken):
         running("dear", "n2", "2", 500, labels={"first": ""}),
     ]
     judge = judging([node("n1", cpu="2"), node("n2", cpu="2"), *victims, *budgets], version=version)
-    ((found,),) = (judge.each(ref) for ref in pods_of(pod(requests={"cpu": "2"}, priority=HIGH)))
+    ((found,),) = (judge.each(ref) for ref in pod_templates(pod(requests={"cpu": "2"}, priority=HIGH)))
 
     candidates = preempt(found.ask, found.answer, judge.budgets).candidate
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pods_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollouts import rollouts_of
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
@@ -44,7 +44,7 @@ def rolling(**fields):
 
 def rollouts(manifest, objects, **options):
     judge = judging(objects, **options)
-    return list(rollouts_of(judge, pods_of(manifest)))
+    return list(rollouts_of(judge, pod_templates(manifest)))
 
 
 def course(manifest, objects, **options):
@@ -182,6 +182,6 @@ def test_the_cluster_is_as_before(kind):
     judge = judging([*NODES, pod("web-0", on="a1", labels=WEB)])
     before = [dict(pods) for pods in judge.cluster.population.by_node]
 
-    list(rollouts_of(judge, pods_of(workload(kind, None, None if kind == "DaemonSet" else 3))))
+    list(rollouts_of(judge, pod_templates(workload(kind, None, None if kind == "DaemonSet" else 3))))
 
     assert before == [dict(pods) for pods in judge.cluster.population.by_node]

@@ -8,19 +8,28 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.names import dns_subdomain, label_key, label_value
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of, newest_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.names import (
+    dns1123_subdomain_errors,
+    label_key_errors,
+    label_value_errors,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    default_feature_gates,
+    parse_feature_gates,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.removed_apis import RETIREMENTS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.rules import Rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 
-NEWEST = newest_gates()
+NEWEST = default_feature_gates()
 NAMELESS = "metadata.name: Required value: name or generateName is required"
 
 
 def texts(value: dict[str, Any], release: str = "1.37", served: bool = False) -> list[str]:
-    errors = object_errors(Rules(gates_of(release, None)), SchemaCache(), value, lambda _version, _kind: served)
+    errors = object_errors(
+        Rules(parse_feature_gates(release, None)), SchemaCache(), value, lambda _version, _kind: served
+    )
     return [error.text for error in errors]
 
 
@@ -59,7 +68,7 @@ CASES = {
         of("v1", "ConfigMap", metadata={"name": "a", "labels": {"a": True}}),
     ),
     "a name with capitals": (
-        [f'metadata.name: Invalid value: "UPPER": {reason}' for reason in dns_subdomain("UPPER")],
+        [f'metadata.name: Invalid value: "UPPER": {reason}' for reason in dns1123_subdomain_errors("UPPER")],
         of("v1", "ConfigMap", metadata={"name": "UPPER"}),
     ),
     "a namespace with a dot": (
@@ -70,9 +79,9 @@ CASES = {
     "a role with a colon": ([], of("rbac.authorization.k8s.io/v1", "Role", metadata={"name": "system:Node"})),
     "keys and values that are none": (
         [
-            f'metadata.labels: Invalid value: "bad key!": {label_key("bad key!", NEWEST)[0]}',
-            f'metadata.labels: Invalid value: "b c": {label_value("b c", NEWEST)[0]}',
-            f'metadata.annotations: Invalid value: "a/b/c": {label_key("a/b/c", NEWEST)[0]}',
+            f'metadata.labels: Invalid value: "bad key!": {label_key_errors("bad key!", NEWEST)[0]}',
+            f'metadata.labels: Invalid value: "b c": {label_value_errors("b c", NEWEST)[0]}',
+            f'metadata.annotations: Invalid value: "a/b/c": {label_key_errors("a/b/c", NEWEST)[0]}',
         ],
         of(
             "example.org/v1",

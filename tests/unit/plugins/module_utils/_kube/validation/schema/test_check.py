@@ -10,15 +10,15 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import gates_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS, Judge
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of, unknown_fields
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 
-JUDGE = Judge(gates_of(None, None))
-REPORT = Report(gates_of(None, None), {}, "default")
+JUDGE = Judge(parse_feature_gates(None, None))
+REPORT = Report(parse_feature_gates(None, None), {}, "default")
 ROUNDS = 2000
 QUANTITY = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 
