@@ -114,7 +114,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, secrets_of
+from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._clients.kubelet import KubeletStats, read_kubelet_stats
 from ..module_utils._kube.api.quantity import parse_quantity
 from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
@@ -135,7 +135,7 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 
 def work(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
-    module.no_log_values |= secrets_of(params)
+    module.no_log_values |= ClusterAccess.from_params(params).secrets()
     layout = DiskLayout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
     kubelets = read_kubelet_stats(params, params["nodes"])
     gates = parse_feature_gates(params["kubernetes_version"] or kubelets.release or None, params["feature_gates"])

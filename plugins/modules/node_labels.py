@@ -193,13 +193,13 @@ unjoined:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._clients.kube_api import secrets_of
+from ..module_utils._clients.kube_api import ClusterAccess
 from ..module_utils._clients.node_labels import ARGUMENT_SPEC, MUTUALLY_EXCLUSIVE, REQUIRED_BY, label
 from ..module_utils._module import Result, run
 
 
 def work(module: AnsibleModule) -> Result:
-    module.no_log_values |= secrets_of(module.params)
+    module.no_log_values |= ClusterAccess.from_params(module.params).secrets()
     told = label(module.params, module.check_mode)
     for warning in told.warnings:
         module.warn(warning)

@@ -274,14 +274,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._clients.kube_api import secrets_of
+from ..module_utils._clients.kube_api import ClusterAccess
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC
 from ..module_utils._input.schedule_options import REQUIRED_ONE_OF, SCHEDULE_ARGUMENT_SPEC, schedule
 from ..module_utils._module import run
 
 
 def work(module: AnsibleModule) -> dict[str, Any]:
-    module.no_log_values |= secrets_of(module.params)
+    module.no_log_values |= ClusterAccess.from_params(module.params).secrets()
     return schedule(module.params)
 
 

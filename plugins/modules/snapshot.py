@@ -80,14 +80,14 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, secrets_of
+from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._clients.snapshot_writer import save
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import run
 
 
 def work(module: AnsibleModule) -> dict[str, Any]:
-    module.no_log_values |= secrets_of(module.params)
+    module.no_log_values |= ClusterAccess.from_params(module.params).secrets()
     path = module.params["path"]
     folder = os.path.dirname(path) or "."
     if not os.path.isdir(folder) or os.path.isdir(path):

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._kube.api.versions import default_feature_gates
-from ..module_utils._kube.nodes.declarations import NOTHING, AbsentTaint, Declarations, Declared
+from ..module_utils._kube.nodes.declarations import EMPTY_DECLARATION, AbsentTaint, DeclarationParser, NodeDeclaration
 from .addresses import parse_address
 from .findings import VAULTED
 from .inventory import Host, Inventory, Unreadable, read
@@ -47,7 +47,7 @@ class InventoryNode(NamedTuple):
     addresses: tuple[str, ...]
     is_control_plane: bool
     is_schedulable: bool
-    declared: Declared
+    declared: NodeDeclaration
     settings: Mapping[str, Any]
 
 
@@ -57,7 +57,7 @@ def nodes_of(inventory: Inventory) -> tuple[list[InventoryNode], list[Mistake]]:
     Workloads may run on a host of the control plane when `kube_control_plane_schedulable` says so and, where nothing
     does, when it is in kube_node as well.
     """
-    declarations = Declarations(default_feature_gates())
+    declarations = DeclarationParser(default_feature_gates())
     nodes: list[InventoryNode] = []
     mistakes: list[Mistake] = []
     for host in inventory.hosts:
@@ -85,8 +85,8 @@ def nodes_of(inventory: Inventory) -> tuple[list[InventoryNode], list[Mistake]]:
 
 
 def declared_of(
-    declarations: Declarations, host: str, settings: Mapping[str, Any], mistakes: list[Mistake]
-) -> Declared:
+    declarations: DeclarationParser, host: str, settings: Mapping[str, Any], mistakes: list[Mistake]
+) -> NodeDeclaration:
     """What a host's variables declare; what Kubernetes would refuse of them is added to the mistakes."""
     readers = {"labels": declarations.labels, "annotations": declarations.annotations, "taints": declarations.taints}
     values: dict[str, Any] = {}
@@ -96,7 +96,7 @@ def declared_of(
         mistakes += [
             Mistake(host, variable, _found(problem, variable), problem.expected) for problem in declarations.problems
         ]
-    return NOTHING._replace(**values)
+    return EMPTY_DECLARATION._replace(**values)
 
 
 def declared_nodes(

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 from ansible_collections.quorum.kube.tests.kubernetes.client import Answer, Client
 
 _UID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -32,13 +32,13 @@ def server_lines(answer: Answer) -> list[str]:
     return [_UID.sub("uid-of-the-job", line) for line in lines if not _SERVER_ALONE.search(line)]
 
 
-def validity_difference(client: Client, judge: Judge, manifest: dict[str, Any]) -> str:
+def validity_difference(client: Client, judge: Validator, manifest: dict[str, Any]) -> str:
     """How the gate's verdict differs from the server's; empty where it doesn't, or where admission alone refused."""
     return compare(client.create(manifest, dry_run=True), judge, manifest)
 
 
-def compare(answer: Answer, judge: Judge, manifest: dict[str, Any]) -> str:
-    own = [error.text for error in judge.errors(manifest)]
+def compare(answer: Answer, judge: Validator, manifest: dict[str, Any]) -> str:
+    own = [error.text for error in judge.validate(manifest)]
     if answer.accepted:
         return _listed("the server accepts it, the gate says", own) if own else ""
     if answer.status in (403, 404) or answer.status >= 500:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import KINDS
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 
 SPECIAL = {"Quantity": "q", "IntOrString": "x", "Time": "t", "MicroTime": "t", "FieldsV1": "j"}

@@ -11,10 +11,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.rules import Rules
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import validate_any_object
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.options import ValidationOptions
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import KINDS
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import server_lines
@@ -31,8 +31,8 @@ METADATA: dict[str, dict[str, Any]] = {
 
 
 def own_lines(release: str, value: dict[str, Any]) -> list[str]:
-    rules = Rules(parse_feature_gates(release, None))
-    return [error.text for error in object_errors(rules, SchemaCache(), value, lambda _version, _kind: True)]
+    rules = ValidationOptions(parse_feature_gates(release, None))
+    return [error.text for error in validate_any_object(rules, SchemaCache(), value, lambda _version, _kind: True)]
 
 
 @pytest.mark.parametrize("fault", METADATA)

@@ -119,7 +119,10 @@ def test_lists_of_many_pages_are_whole(plane: ControlPlane, monkeypatch: pytest.
     monkeypatch.setattr(kube_api, "PAGE", 2)
     params = {**dict.fromkeys(kube_api.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
 
-    found = {each["kind"]: len(each["items"]) for each in kube_api.live_objects(params).lists}
+    found = {
+        each["kind"]: len(each["items"])
+        for each in kube_api.live_objects(kube_api.ClusterAccess.from_params(params)).lists
+    }
 
     assert len(NODES) == found["NodeList"]
     assert len(plane.client.list("Pod")) == found["PodList"]

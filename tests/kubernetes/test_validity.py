@@ -12,7 +12,7 @@ from typing import Any, Optional
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS, Judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import KINDS, Validator
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import compare, validity_difference
@@ -29,11 +29,11 @@ def gates(release: str) -> FeatureGates:
 
 
 @pytest.fixture(scope="module")
-def judge(gates: FeatureGates) -> Judge:
-    return Judge(gates)
+def judge(gates: FeatureGates) -> Validator:
+    return Validator(gates)
 
 
-def report(client: Client, judge: Judge, differing: list[tuple[str, dict[str, Any]]]) -> str:
+def report(client: Client, judge: Validator, differing: list[tuple[str, dict[str, Any]]]) -> str:
     """The first differences, each with the smallest manifest that still shows it."""
     lines = []
     for origin, manifest in differing[:SHOWN]:
@@ -42,7 +42,7 @@ def report(client: Client, judge: Judge, differing: list[tuple[str, dict[str, An
     return "\n".join(lines)
 
 
-def asked(client: Client, judge: Judge, make: Callable[[int], dict[str, Any]], first: int, count: int) -> None:
+def asked(client: Client, judge: Validator, make: Callable[[int], dict[str, Any]], first: int, count: int) -> None:
     """Asks both about `count` objects, each of a seed of its own, and fails with the differences."""
     answers: Counter[int] = Counter()
     differing = []
@@ -69,25 +69,25 @@ def generated(kind: str, strange: int = 0, served: Optional[Fields] = None) -> C
     return make
 
 
-def test_generated_pods(client: Client, judge: Judge, seed: int, count: int) -> None:
+def test_generated_pods(client: Client, judge: Validator, seed: int, count: int) -> None:
     asked(client, judge, generated("pod"), seed, count)
 
 
-def test_generated_workloads(client: Client, judge: Judge, seed: int, count: int) -> None:
+def test_generated_workloads(client: Client, judge: Validator, seed: int, count: int) -> None:
     asked(client, judge, generated("workload"), seed, count // 3)
 
 
-def test_generated_nodes(client: Client, judge: Judge, seed: int, count: int) -> None:
+def test_generated_nodes(client: Client, judge: Validator, seed: int, count: int) -> None:
     asked(client, judge, generated("node"), seed, count // 6)
 
 
 @pytest.mark.parametrize("kind", ["pod", "workload", "node"])
-def test_any_field_of_the_api(client: Client, judge: Judge, seed: int, count: int, kind: str) -> None:
+def test_any_field_of_the_api(client: Client, judge: Validator, seed: int, count: int, kind: str) -> None:
     """Fields that the release does not have yet are left out: it ignores them."""
     asked(client, judge, generated(kind, strange=6, served=published(client)), seed, count // 4)
 
 
-def test_real_manifests(client: Client, judge: Judge) -> None:
+def test_real_manifests(client: Client, judge: Validator) -> None:
     """Objects of versions that are no longer served are left out: the server has no place to ask."""
     differing, statuses, left_out = [], Counter(), 0
     for document in corpus.documents(KINDS):

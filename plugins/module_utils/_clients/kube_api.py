@@ -106,18 +106,33 @@ class LiveObjects(NamedTuple):
     release: str = ""
 
 
-def is_asked(params: Mapping[str, Any]) -> bool:
-    """Whether any option says how to reach a cluster."""
-    return any(params[name] is not None for name in ACCESS_ARGUMENT_SPEC)
+class ClusterAccess(NamedTuple):
+    """How to reach a cluster: the keyword arguments of kubernetes.core's client."""
+
+    client_options: Mapping[str, Any]
+
+    @classmethod
+    def from_params(cls, params: Mapping[str, Any]) -> ClusterAccess:
+        """Return the options of `ACCESS_ARGUMENT_SPEC` among a module's parameters."""
+        return cls({name: params.get(name) for name in ACCESS_ARGUMENT_SPEC})
+
+    @property
+    def is_set(self) -> bool:
+        """Whether the task sets any of the options."""
+        return any(value is not None for value in self.client_options.values())
+
+    def secrets(self) -> set[str]:
+        """Return the values of an inline kubeconfig that must not be logged."""
+        return set(_secrets(self.client_options["kubeconfig"]))
 
 
-def live_objects(params: Mapping[str, Any]) -> LiveObjects:
+def live_objects(access: ClusterAccess) -> LiveObjects:
     """What the cluster holds of `KINDS`. A kind that may not be listed is left out, except for nodes and pods.
 
     Raises one `InputError` where kubernetes.core or its library is missing, or the cluster cannot be asked.
     """
     found, sharing = LiveObjects([], []), Interner()
-    with cluster(params) as client:
+    with connect(access) as client:
         for version, kind in KINDS:
             items: Optional[Page] = None
             for page in pages_of_kind(client, version, kind, found.warnings):
@@ -129,12 +144,12 @@ def live_objects(params: Mapping[str, Any]) -> LiveObjects:
 
 
 @contextlib.contextmanager
-def cluster(params: Mapping[str, Any]) -> Iterator[Any]:
+def connect(access: ClusterAccess) -> Iterator[Any]:
     """kubernetes.core's client; whatever keeps the cluster from being asked ends the block as one `InputError`."""
-    check_access(params)
+    check_access(access)
     urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # who set validate_certs knows
     try:
-        yield get_api_client(**{name: params[name] for name in ACCESS_ARGUMENT_SPEC})
+        yield get_api_client(**access.client_options)
     except InputError:
         raise
     except kubernetes.client.ApiException as error:
@@ -147,11 +162,6 @@ def cluster(params: Mapping[str, Any]) -> Iterator[Any]:
         raise
 
 
-def secrets_of(params: Mapping[str, Any]) -> set[str]:
-    """What must not be printed of a kubeconfig that is given as a mapping."""
-    return set(_secrets(params["kubeconfig"]))
-
-
 def _secrets(value: Any) -> Iterator[str]:
     for name, entry in value.items() if isinstance(value, Mapping) else ():
         if name in _SECRET_FIELDS and isinstance(entry, str) and entry:
@@ -161,11 +171,11 @@ def _secrets(value: Any) -> Iterator[str]:
         yield from _secrets(entry)
 
 
-def check_access(params: Mapping[str, Any]) -> None:
+def check_access(access: ClusterAccess) -> None:
     """Raises one `InputError` with what keeps any cluster from being asked: libraries, the file of a kubeconfig."""
     mistakes = ProblemCollector()
     mistakes.collect(_needs_libraries, None)
-    mistakes.collect(lambda: _needs_files(params["kubeconfig"]), None)
+    mistakes.collect(lambda: _needs_files(access.client_options["kubeconfig"]), None)
     mistakes.raise_if_any()
 
 
@@ -214,7 +224,7 @@ def pages_of_kind(client: Any, version: str, kind: str, warnings: list[str]) -> 
         )
 
 
-def objects_of(client: Any, version: str, kind: str, **where: str) -> list[dict[str, Any]]:
+def list_objects(client: Any, version: str, kind: str, **where: str) -> list[dict[str, Any]]:
     """The objects of a kind, as `namespace` or `field_selector` narrow them; a kind that is not served has none."""
     try:
         resource = client.resource(kind, version)

@@ -13,7 +13,7 @@ from urllib.parse import quote
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import mapping, mappings, text
 from .._kube.api.snapshot_fields import server_version
-from .kube_api import ApiError, cluster, objects_of
+from .kube_api import ApiError, ClusterAccess, connect, list_objects
 
 SUMMARY = "/api/v1/nodes/{name}/proxy/stats/summary"
 
@@ -41,8 +41,8 @@ def read_kubelet_stats(params: Mapping[str, Any], wanted: list[str]) -> Kubelets
 
     A wanted node that does not exist raises one `InputError`.
     """
-    with cluster(params) as client:
-        nodes = {text(each["metadata"]["name"]): each for each in objects_of(client, "v1", "Node")}
+    with connect(ClusterAccess.from_params(params)) as client:
+        nodes = {text(each["metadata"]["name"]): each for each in list_objects(client, "v1", "Node")}
         problems = [
             Problem(f"nodes[{index}]", f"there is no node {name}", f"one of {', '.join(sorted(nodes)) or 'none'}")
             for index, name in enumerate(wanted)
@@ -55,7 +55,7 @@ def read_kubelet_stats(params: Mapping[str, Any], wanted: list[str]) -> Kubelets
 
 
 def _state(client: Any, name: str, node: Mapping[str, Any]) -> KubeletStats:
-    pods = objects_of(client, "v1", "Pod", field_selector=f"spec.nodeName={name}")
+    pods = list_objects(client, "v1", "Pod", field_selector=f"spec.nodeName={name}")
     status = mapping(node.get("status"))
     memory = text(mapping(status.get("capacity")).get("memory"))
     try:

@@ -11,9 +11,9 @@ from typing import Any, NamedTuple
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import mapping
 from .._kube.api.versions import default_feature_gates
-from .._kube.nodes.declarations import NOTHING, Declarations
+from .._kube.nodes.declarations import EMPTY_DECLARATION, DeclarationParser
 from .._kube.nodes.ownership import is_recorded, plan
-from .kube_api import ACCESS_ARGUMENT_SPEC, cluster
+from .kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, connect
 from .nodes import DesiredNode, NodeResult, Nodes, Terms, missing
 
 _DECLARATION: dict[str, dict[str, Any]] = {
@@ -65,13 +65,13 @@ def label(params: Mapping[str, Any], check_mode: bool) -> Told:
     named = params["nodes"] is not None or params["name"] is not None
     if named and not wishes:
         return Told(_result(params, [], []), [], _diff(params, []))
-    with cluster(params) as client:
+    with connect(ClusterAccess.from_params(params)) as client:
         nodes = Nodes(client)
         if params["state"] == "absent":
             found = nodes.read([wish.name for wish in wishes])
             names = [wish.name for wish in wishes] if named else list(found)
             wishes = [
-                DesiredNode(name, NOTHING)
+                DesiredNode(name, EMPTY_DECLARATION)
                 for name in names
                 if name in found and is_recorded(found[name], terms.record_key)
             ]
@@ -90,7 +90,7 @@ def label(params: Mapping[str, Any], check_mode: bool) -> Told:
 
 def _read(params: Mapping[str, Any], check_mode: bool) -> tuple[list[DesiredNode], Terms]:
     """The declarations, one for each node, and how they are met."""
-    declarations = Declarations(default_feature_gates())
+    declarations = DeclarationParser(default_feature_gates())
     terms = Terms(
         declarations.record_key(params["owner"]), params["conflicts"] == "take", check_mode, params["workers"]
     )

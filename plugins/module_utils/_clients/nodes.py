@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import mapping, mappings, text
-from .._kube.nodes.declarations import Declared
+from .._kube.nodes.declarations import NodeDeclaration
 from .._kube.nodes.ownership import Conflict, Plan, patched, plan
 from . import kube_api
 
@@ -36,7 +36,7 @@ class DesiredNode(NamedTuple):
     """What is declared of one node; the address tells a node that goes by another name."""
 
     name: str
-    declared: Declared
+    declared: NodeDeclaration
     address: str = ""
 
 
@@ -76,7 +76,7 @@ class Nodes:
             except ApiException as error:
                 if error.status != _NOT_FOUND:
                     raise
-        listed = kube_api.objects_of(self._client, "v1", "Node")
+        listed = kube_api.list_objects(self._client, "v1", "Node")
         return {text(mapping(node.get("metadata")).get("name")): node for node in listed}
 
     def read_until_joined(self, wishes: Sequence[DesiredNode], seconds: float) -> dict[str, Mapping[str, Any]]:

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Any, BinaryIO, NamedTuple
 
 from .._kube.api.snapshot_fields import server_version, snapshot_header
-from .kube_api import KINDS, cluster, pages_of_kind
+from .kube_api import KINDS, ClusterAccess, connect, pages_of_kind
 
 
 class Saved(NamedTuple):
@@ -28,7 +28,7 @@ def save(params: Mapping[str, Any], file: BinaryIO) -> Saved:
     """
     counts: dict[str, int] = {}
     warnings: list[str] = []
-    with cluster(params) as client:
+    with connect(ClusterAccess.from_params(params)) as client:
         release = server_version(client.client.version.get("kubernetes") or {})
         for version, kind in KINDS:
             for page in pages_of_kind(client, version, kind, warnings):

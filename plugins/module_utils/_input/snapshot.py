@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._clients.kube_api import ACCESS_ARGUMENT_SPEC, check_access, is_asked, live_objects
+from .._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, check_access, live_objects
 from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
 from .._kube.scheduling.configuration import Profile
@@ -56,7 +56,7 @@ def read_given(params: Mapping[str, Any]) -> Given:
     found = mistakes.collect(lambda: _loaded(params["snapshot"], "snapshot"), Documents([], [], {}))
     live = mistakes.collect(lambda: _is_live(params), False)
     if live:
-        mistakes.collect(lambda: check_access(params), None)
+        mistakes.collect(lambda: check_access(ClusterAccess.from_params(params)), None)
     objects = [*(document.value for document in found.documents), *params["cluster_objects"]]
     snapshot = Snapshot(objects, complete=params["snapshot_complete"])
     if not snapshot.of("Node"):
@@ -69,7 +69,7 @@ def with_live(given: Given, params: Mapping[str, Any]) -> ClusterInput:
     """The same with what the running cluster says, if it has to be asked."""
     if not given.live:
         return ClusterInput(given.snapshot, given.profiles, given.unreadable, [])
-    live = live_objects(params)
+    live = live_objects(ClusterAccess.from_params(params))
     snapshot = Snapshot(live.lists, complete=params["snapshot_complete"])
     snapshot.release = live.release
     return ClusterInput(snapshot, given.profiles, given.unreadable, live.warnings)
@@ -86,7 +86,7 @@ def _is_live(params: Mapping[str, Any]) -> bool:
     if params["live"] and given:
         expected = "either a cluster that is asked or objects that are given"
         raise InputError([Problem("live", f"true beside {' and '.join(given)}", expected)])
-    return params["live"] if params["live"] is not None else not given and is_asked(params)
+    return params["live"] if params["live"] is not None else not given and ClusterAccess.from_params(params).is_set
 
 
 def _loaded(paths: Sequence[str], option: str) -> Documents:

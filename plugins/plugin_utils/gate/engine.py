@@ -19,7 +19,7 @@ from ...module_utils._kube.resources.limit_ranges import is_limit_range
 from ...module_utils._kube.results.qos import told_documents
 from ...module_utils._kube.results.schedule import is_around_pods, schedule_report
 from ...module_utils._kube.results.validity import Report
-from ...module_utils._kube.validation.objects.any_object import is_checked
+from ...module_utils._kube.validation.objects.any_object import has_spec_validation
 from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..reports.eviction_order import eviction
 from .priorities import with_priorities
@@ -162,6 +162,6 @@ def _skipped(request: Request) -> dict[str, int]:
     kinds = (
         text(each.value.get("kind"))
         for each in documents
-        if not (is_judged(each, manifests) or is_checked(each.value) or is_around_pods(each.value))
+        if not (is_judged(each, manifests) or has_spec_validation(each.value) or is_around_pods(each.value))
     )
     return dict(sorted(Counter(kinds).items()))

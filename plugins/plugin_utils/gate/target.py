@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ...module_utils._clients.kube_api import is_asked
+from ...module_utils._clients.kube_api import ClusterAccess
 from ...module_utils._input.manifest_options import ManifestInput
 from ...module_utils._input.snapshot import ClusterInput, Given, read_given, with_live
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
@@ -34,7 +34,9 @@ def read_target(params: Mapping[str, Any]) -> Given | None:
     if params["state"] == ABSENT:
         return None
     given = params["snapshot"] or params["cluster_objects"]
-    live = params["live"] or (params["live"] is None and (is_asked(params) or params["state"] == PRESENT))
+    live = params["live"] or (
+        params["live"] is None and (ClusterAccess.from_params(params).is_set or params["state"] == PRESENT)
+    )
     mistakes = ProblemCollector()
     mistakes.problems += _of_options(params, bool(given or live))
     found = mistakes.collect(lambda: read_given(params if given else {**params, "live": live}), None)

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._clients.kube_api import cluster, objects_of
+from ...module_utils._clients.kube_api import ClusterAccess, connect, list_objects
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.api.objects import mapping, text
 from .applying import ApplyResult
@@ -39,10 +39,10 @@ def watch(request: Request, changes: ApplyResult) -> list[RolloutFailure]:
     params = request.params
     if params["state"] != PRESENT or not params["wait"] or not workloads:
         return []
-    with cluster(params) as client:
+    with connect(ClusterAccess.from_params(params)) as client:
 
         def listed(version: str, kind: str, namespace: str) -> list[dict[str, Any]]:
-            return objects_of(client, version, kind, namespace=namespace)
+            return list_objects(client, version, kind, namespace=namespace)
 
         hanging = _wait(workloads, listed, params["wait_timeout"], params["wait_sleep"])
         found = [diagnose(subject, progress, value, listed) for subject, progress, value in hanging]

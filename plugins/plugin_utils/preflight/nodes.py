@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ...module_utils._kube.api.versions import default_feature_gates
-from ...module_utils._kube.nodes.declarations import Declarations
+from ...module_utils._kube.nodes.declarations import DeclarationParser
 from ..findings import PreflightFinding, merge_duplicates
 from ..nodes import Mistake, declared_of
 from .context import Findings, PreflightContext
@@ -14,7 +14,7 @@ from .context import Findings, PreflightContext
 
 def declarations(view: PreflightContext) -> Findings:
     """Judged by the rules of kube-apiserver itself. A mistake that many hosts share is told once."""
-    rules = Declarations(default_feature_gates())
+    rules = DeclarationParser(default_feature_gates())
     mistakes: list[Mistake] = []
     for member in view.site.members:
         declared_of(rules, member.name, member.settings, mistakes)

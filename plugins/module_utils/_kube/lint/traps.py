@@ -13,7 +13,7 @@ from typing import Any
 
 from ..api.quantity import parse_quantity
 from ..api.selectors import SelectorError, label_selector, parse_int64, selects
-from ..validation.field import printed
+from ..validation.field import format_value
 from ..validation.pod.node_affinity import REQUIRED
 from .support.contradictions import impossible_keys, impossible_names
 from .trap import DEAD_RULE, FRAGILE, IMPOSSIBLE, Object, Pod, Trap, listed, node_terms, pod_terms
@@ -205,7 +205,7 @@ def _fractions_of_a_byte(stated: Object, is_pod: bool, path: str) -> Iterator[Tr
 def _fraction(value: Any, path: str) -> Iterator[Trap]:
     amount = parse_quantity(value).rounded_to_milli()
     if amount.milli_value() % 1000:
-        text = f"fractional byte value {printed(amount.canonical())} is invalid, must be an integer"
+        text = f"fractional byte value {format_value(amount.canonical())} is invalid, must be an integer"
         yield Trap(path, "fraction-of-a-byte", FRAGILE, value, text)
 
 

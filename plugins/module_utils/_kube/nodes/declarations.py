@@ -14,9 +14,9 @@ from ..api.objects import Taint
 from ..api.versions import FeatureGates
 from ..validation.context import ValidationContext
 from ..validation.field import ErrorList, go_json
-from ..validation.metadata import check_annotations, check_labels
+from ..validation.metadata import check_annotations, validate_labels
+from ..validation.options import ValidationOptions
 from ..validation.pod.taints import EFFECTS, check_taints
-from ..validation.rules import Rules
 
 RECORD_PREFIX = "node-labels.quorum.kube/"
 ACCEPTED = "what kube-apiserver accepts"
@@ -36,7 +36,7 @@ class AbsentTaint(NamedTuple):
         return key == self.key and self.effect in ("", effect)
 
 
-class Declared(NamedTuple):
+class NodeDeclaration(NamedTuple):
     """What a node shall have, and the taints that it shall not have whoever set them."""
 
     labels: Mapping[str, str] = {}
@@ -45,17 +45,17 @@ class Declared(NamedTuple):
     absent_taints: tuple[AbsentTaint, ...] = ()
 
 
-NOTHING = Declared()
+EMPTY_DECLARATION = NodeDeclaration()
 
 
-class Declarations:
+class DeclarationParser:
     """Reads declarations by the rules of one release and collects every mistake, each with its place."""
 
     def __init__(self, gates: FeatureGates) -> None:
-        self._rules = Rules(gates)
+        self._rules = ValidationOptions(gates)
         self.problems: list[Problem] = []
 
-    def read(self, entry: Mapping[str, Any], place: str = "") -> Declared:
+    def read(self, entry: Mapping[str, Any], place: str = "") -> NodeDeclaration:
         """The declaration in an entry's `labels`, `annotations`, `taints` and `absent_taints`; None stands for nothing.
 
         After a mistake the value is not to be used.
@@ -68,12 +68,12 @@ class Declarations:
             if any(other.covers(taint.key, taint.effect) for other in absent):
                 found = f"{taint.key}:{taint.effect}, which is declared in {place}taints"
                 self.problems.append(Problem(f"{place}absent_taints", found, "a taint is declared or absent, not both"))
-        return Declared(labels, annotations, taints, absent)
+        return NodeDeclaration(labels, annotations, taints, absent)
 
     def labels(self, value: Any, place: str) -> dict[str, str]:
         """Keys and values of labels."""
         texts, errors = self._texts(value, place), ErrorList()
-        check_labels(ValidationContext(self._rules, errors), texts, place)
+        validate_labels(ValidationContext(self._rules, errors), texts, place)
         self._refuse(errors)
         return texts
 
@@ -159,6 +159,6 @@ class Declarations:
         return None
 
     def _refuse(self, errors: ErrorList) -> None:
-        for error in errors.once():
+        for error in errors.unique():
             found = error.text[len(error.field) + 2 :]
             self.problems.append(Problem(error.field, found, ACCEPTED))

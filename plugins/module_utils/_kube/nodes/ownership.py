@@ -15,7 +15,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..api.errors import InputError, Problem
 from ..api.objects import mapping, mappings, string_map, text
-from .declarations import RECORD_PREFIX, Declared
+from .declarations import RECORD_PREFIX, NodeDeclaration
 
 LABEL, ANNOTATION, TAINT = "label", "annotation", "taint"
 
@@ -62,7 +62,7 @@ class Plan(NamedTuple):
     after: tuple[str, ...]
 
 
-def plan(node: Mapping[str, Any], declared: Declared, record_key: str, take: bool = False) -> Plan:
+def plan(node: Mapping[str, Any], declared: NodeDeclaration, record_key: str, take: bool = False) -> Plan:
     """What makes the node as declared; with `take` a key becomes ours that is there and in nobody's record.
 
     The patch holds the node's resourceVersion, so that the server refuses it when anything has changed meanwhile, and
@@ -146,7 +146,7 @@ class _Taints:
     def __init__(
         self,
         actual: list[RawTaint],
-        declared: Declared,
+        declared: NodeDeclaration,
         own: Record,
         others: Mapping[tuple[str, str], str],
         take: bool,
@@ -260,7 +260,7 @@ def _value(taint: RawTaint) -> str:
     return text(taint.get("value"))
 
 
-def _is_absent(taint: RawTaint, declared: Declared) -> bool:
+def _is_absent(taint: RawTaint, declared: NodeDeclaration) -> bool:
     key, effect = text(taint.get("key")), text(taint.get("effect"))
     return any(absent.covers(key, effect) for absent in declared.absent_taints)
 

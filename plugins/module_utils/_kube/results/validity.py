@@ -16,11 +16,11 @@ from ..lint.object_traps import name_traps, node_traps, unknown_field_traps
 from ..lint.trap import Pod, Trap
 from ..lint.traps import pod_traps
 from ..validation.context import ValidationContext
-from ..validation.document import Judge
 from ..validation.field import ErrorList, FieldError
-from ..validation.metadata import check_labels
-from ..validation.objects.any_object import Serves, object_errors
+from ..validation.metadata import validate_labels
+from ..validation.objects.any_object import IsServed, validate_any_object
 from ..validation.schema.check import SchemaCache
+from ..validation.validator import Validator
 
 Object = Mapping[str, Any]
 
@@ -34,7 +34,7 @@ class Report:
         self, gates: FeatureGates, template_paths: TemplatePaths, namespace: str, shapes: Optional[SchemaCache] = None
     ) -> None:
         self._shapes = shapes or SchemaCache()
-        self._judge = Judge(gates, self._shapes)
+        self._judge = Validator(gates, self._shapes)
         self._gates = gates
         self._paths = template_paths
         self._namespace = namespace
@@ -43,18 +43,18 @@ class Report:
         """One object: whether kube-apiserver accepts it, why not, and what is a trap all the same."""
         value = document.value
         refs = pod_templates(value, self._paths, self._namespace) if value.get("kind") != "Node" else []
-        known = self._judge.knows(value)
+        known = self._judge.supports(value)
         custom = api_group(value) not in _OWN_GROUPS
-        errors = self._custom_errors(value, refs) if custom else self._judge.errors(value)
+        errors = self._custom_errors(value, refs) if custom else self._judge.validate(value)
         traps: list[Trap] = []
         if errors.readable:
             traps = list(self._traps(value, refs, known, errors.has_unknown_fields))
         return {**self._identity(value), "source": document.source, **_verdict(value, errors, traps)}
 
-    def told_other(self, document: SourceDocument, serves: Serves = lambda _version, _kind: False) -> dict[str, Any]:
+    def told_other(self, document: SourceDocument, serves: IsServed = lambda _version, _kind: False) -> dict[str, Any]:
         """One object of a kind of which only what holds for every kind is known."""
         value = document.value
-        errors = object_errors(self._judge.rules, self._shapes, value, serves)
+        errors = validate_any_object(self._judge.options, self._shapes, value, serves)
         return {**self._identity(value), "source": document.source, **_verdict(value, errors, [])}
 
     def told_labels(self, labels: Object) -> dict[str, Any]:
@@ -64,17 +64,17 @@ class Report:
             if not isinstance(value, str):
                 errors.invalid(f"labels[{key}]", value, "must be a string")
         if not errors:
-            check_labels(ValidationContext(self._judge.rules, errors), labels, "labels")
+            validate_labels(ValidationContext(self._judge.options, errors), labels, "labels")
         named = {"kind": "Labels", "api_version": "", "namespace": "", "name": ""}
         source = {"file": "labels", "document": 1, "line": None}
-        return {**named, "source": source, **_verdict({}, errors.once(), [])}
+        return {**named, "source": source, **_verdict({}, errors.unique(), [])}
 
     def _custom_errors(self, value: Object, refs: Sequence[PodTemplateRef]) -> ErrorList:
         """Of a custom resource its pod templates are known, and what holds for every kind."""
-        errors = object_errors(self._judge.rules, self._shapes, value, lambda _version, _kind: True)
+        errors = validate_any_object(self._judge.options, self._shapes, value, lambda _version, _kind: True)
         for ref in refs:
             template = {"metadata": ref.metadata, "spec": ref.spec}
-            found = self._judge.template_errors(template, ref.path)
+            found = self._judge.validate_template(template, ref.path)
             errors.readable = errors.readable and found.readable
             errors.extend(found)
         return errors

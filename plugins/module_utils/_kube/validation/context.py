@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Optional
 
 from .field import ErrorList
-from .rules import Rules
+from .options import ValidationOptions
 
 Pair = tuple[str, Mapping[str, Any]]
 
@@ -17,8 +17,8 @@ Pair = tuple[str, Mapping[str, Any]]
 class ValidationContext:
     """The errors found so far and what several themes need to know of the pod; `name` is None in templates."""
 
-    def __init__(self, rules: Rules, errors: ErrorList, is_pod: bool = False) -> None:
-        self.rules = rules
+    def __init__(self, rules: ValidationOptions, errors: ErrorList, is_pod: bool = False) -> None:
+        self.options = rules
         self.errors = errors
         self.is_pod = is_pod
         self.name: Optional[str] = None
@@ -42,7 +42,7 @@ class ValidationContext:
 
     @property
     def host_users(self) -> bool:
-        return not self.rules.user_namespaces or self.spec.get("hostUsers") is not False
+        return not self.options.user_namespaces or self.spec.get("hostUsers") is not False
 
     def containers(self, path: str) -> Iterator[Pair]:
         """All containers with their paths, in the order of upstream's VisitContainersWithPath."""

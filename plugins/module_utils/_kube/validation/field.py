@@ -68,11 +68,11 @@ class ErrorList(list[FieldError]):
         shown, text = (value.value, value.text) if isinstance(value, FormattedValue) else (value, "")
         line = f"{path}: {type_}"
         if type_ not in _WITHOUT_VALUE and shown is not OMITTED:
-            line = f"{line}: {text or printed(shown)}"
+            line = f"{line}: {text or format_value(shown)}"
         found = None if type_ in _WITHOUT_VALUE or shown is OMITTED else shown
         self.append(FieldError(path, type_, found, detail, f"{line}: {detail}" if detail else line))
 
-    def once(self) -> ErrorList:
+    def unique(self) -> ErrorList:
         """The errors without those whose whole line has come before, as the server tells them."""
         if len(self) < 2:
             return self
@@ -139,7 +139,7 @@ def quoted(text: str) -> str:
     return '"' + "".join(map(_escaped, text)) + '"'
 
 
-def printed(value: Any) -> str:
+def format_value(value: Any) -> str:
     """A value as field errors print it: strings quoted, numbers and booleans bare, all else as Go's JSON."""
     if isinstance(value, str):
         return quoted(value)

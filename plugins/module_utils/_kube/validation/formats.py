@@ -15,7 +15,7 @@ from ipaddress import AddressValueError, IPv4Address, IPv6Address
 from typing import Optional, Union
 
 from ..api.names import byte_length, max_len_error, regex_error
-from .rules import Reasons
+from .options import Reasons
 
 PORTS = "must be between 1 and 65535, inclusive"
 IDS = "must be between 0 and 2147483647, inclusive"

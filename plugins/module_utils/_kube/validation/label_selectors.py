@@ -14,7 +14,7 @@ from typing import Any, Optional
 from ..api.selectors import SelectorError, label_selector, selects
 from .context import ValidationContext
 from .field import FormattedValue, go_json, named
-from .metadata import check_labels
+from .metadata import validate_labels
 from .pod.node_affinity import NEEDS_VALUES, TAKES_NO_VALUES, UNKNOWN_OPERATOR, check_label_values
 
 OPERATORS = ("In", "NotIn", "Exists", "DoesNotExist")
@@ -28,7 +28,7 @@ def check_label_selector(review: ValidationContext, selector: Optional[Mapping[s
         return
     labels = selector.get("matchLabels")
     if labels:
-        check_labels(review, labels, f"{path}.matchLabels")
+        validate_labels(review, labels, f"{path}.matchLabels")
     for index, requirement in enumerate(selector.get("matchExpressions") or ()):
         _requirement(review, requirement or {}, f"{path}.matchExpressions[{index}]")
 
@@ -44,7 +44,7 @@ def _requirement(review: ValidationContext, requirement: Mapping[str, Any], path
     elif values:
         review.errors.forbidden(f"{path}.values", TAKES_NO_VALUES)
     key = requirement.get("key") or ""
-    review.errors.invalid_each(f"{path}.key", key, review.rules.label_key(key))
+    review.errors.invalid_each(f"{path}.key", key, review.options.label_key(key))
     check_label_values(review, values, path)
 
 
@@ -52,7 +52,7 @@ def selector_matches(review: ValidationContext, selector: Optional[Mapping[str, 
     """Whether the selector selects the labels; None where it cannot be read (metav1.LabelSelectorAsSelector)."""
     if selector is None:
         return False
-    rules = review.rules
+    rules = review.options
     pairs = selector.get("matchLabels") or {}
     expressions = [item or {} for item in selector.get("matchExpressions") or ()]
     keys = [*pairs, *(item.get("key") or "" for item in expressions)]
@@ -132,7 +132,7 @@ def check_match_label_keys_of_old(review: ValidationContext, owner: Mapping[str,
     used.update((item or {}).get("key") or "" for item in (selector or {}).get("matchExpressions") or ())
     for index, key in enumerate(keys):
         place = f"{path}.matchLabelKeys[{index}]"
-        review.errors.invalid_each(place, key or "", review.rules.label_key(key or ""))
+        review.errors.invalid_each(place, key or "", review.options.label_key(key or ""))
         if (key or "") in used:
             review.errors.invalid(place, key or "", _TWICE)
 
@@ -142,7 +142,7 @@ def _key_names(review: ValidationContext, keys: Sequence[Any], selector: Any, pa
         review.errors.forbidden(path, _NO_SELECTOR)
         return
     for index, key in enumerate(keys):
-        review.errors.invalid_each(f"{path}[{index}]", key or "", review.rules.label_key(key or ""))
+        review.errors.invalid_each(f"{path}[{index}]", key or "", review.options.label_key(key or ""))
 
 
 def _keys_in_selector(review: ValidationContext, match: Sequence[Any], selector: Mapping[str, Any], path: str) -> None:

@@ -15,7 +15,7 @@ from typing import Any, Optional
 from ..api.names import byte_length, mask_trailing_dash
 from .context import ValidationContext
 from .field import ErrorList, FormattedValue, go_json
-from .rules import Reasons
+from .options import Reasons
 
 ANNOTATION_BYTES = 256 * 1024
 _GENERATED_BYTES = 58
@@ -42,8 +42,8 @@ def check_object_meta(
         errors.invalid_each("metadata.name", name, name_reasons(name))
     namespace = meta.get("namespace") or ""
     if namespace and scoped:
-        errors.invalid_each("metadata.namespace", namespace, review.rules.dns_label(namespace))
-    check_labels(review, meta.get("labels") or default_labels or {}, "metadata.labels")
+        errors.invalid_each("metadata.namespace", namespace, review.options.dns_label(namespace))
+    validate_labels(review, meta.get("labels") or default_labels or {}, "metadata.labels")
     check_annotations(review, meta.get("annotations") or {}, "metadata.annotations")
     _owners(review, meta.get("ownerReferences") or (), "metadata.ownerReferences")
     _finalizers(review, meta.get("finalizers") or (), "metadata.finalizers")
@@ -65,9 +65,9 @@ def generated_name(meta: Mapping[str, Any]) -> str:
     return base[:_GENERATED_BYTES] + _GENERATED if base else ""
 
 
-def check_labels(review: ValidationContext, labels: Mapping[str, Any], path: str) -> None:
+def validate_labels(review: ValidationContext, labels: Mapping[str, Any], path: str) -> None:
     """Bad keys and bad values alike are told at the path of the map."""
-    key_reasons, value_reasons = review.rules.label_key, review.rules.label_value
+    key_reasons, value_reasons = review.options.label_key, review.options.label_value
     for key, value in labels.items():
         for reason in key_reasons(key):
             review.errors.invalid(path, key, reason)
@@ -79,7 +79,7 @@ def check_annotations(review: ValidationContext, annotations: Mapping[str, Any],
     """Keys are label keys in which case does not matter; all together hold at most 256 KiB."""
     size = 0
     for key, value in annotations.items():
-        for reason in review.rules.label_key(key.lower()):
+        for reason in review.options.label_key(key.lower()):
             review.errors.invalid(path, key, reason)
         size += byte_length(key) + byte_length(value or "")
     if size > ANNOTATION_BYTES:
@@ -91,7 +91,7 @@ def _owners(review: ValidationContext, owners: Any, path: str) -> None:
     controller = ""
     for index, item in enumerate(owners):
         owner = item or {}
-        _owner(review, owner, f"{path}[{index}]" if review.rules.owners_are_indexed else path)
+        _owner(review, owner, f"{path}[{index}]" if review.options.owners_are_indexed else path)
         if not owner.get("controller"):
             continue
         current = f"{owner.get('kind') or ''}/{owner.get('name') or ''}"
@@ -107,7 +107,7 @@ def _owners(review: ValidationContext, owners: Any, path: str) -> None:
 
 
 def _owner(review: ValidationContext, owner: Mapping[str, Any], path: str) -> None:
-    errors, indexed = review.errors, review.rules.owners_are_indexed
+    errors, indexed = review.errors, review.options.owners_are_indexed
     version, kind = owner.get("apiVersion") or "", owner.get("kind") or ""
     if not version:
         if indexed:
@@ -138,7 +138,7 @@ def _owner_json(owner: Mapping[str, Any]) -> Mapping[str, Any]:
 def _finalizers(review: ValidationContext, finalizers: Any, path: str) -> None:
     errors = review.errors
     for name in finalizers:
-        errors.invalid_each(path, name or "", review.rules.label_key(name or ""))
+        errors.invalid_each(path, name or "", review.options.label_key(name or ""))
     if "orphan" in finalizers and "foregroundDeletion" in finalizers:
         errors.invalid(path, finalizers, "finalizer orphan and foregroundDeletion cannot be both set")
     for index, name in enumerate(finalizers):

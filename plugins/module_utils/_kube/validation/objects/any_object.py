@@ -18,9 +18,9 @@ from ...api.objects import mapping, text
 from ...api.workloads import api_group
 from ..context import ValidationContext
 from ..field import ErrorList
-from ..metadata import check_annotations, check_labels, has_name, name_required
+from ..metadata import check_annotations, has_name, name_required, validate_labels
+from ..options import Reasons, ValidationOptions
 from ..pod.claims import check_claim
-from ..rules import Reasons, Rules
 from ..schema.check import SchemaCache
 from .classes import check_priority_class, check_runtime_class
 from .disruption_budgets import check_budget
@@ -30,7 +30,7 @@ from .removed_apis import retirement
 from .services import check_service
 
 Object = Mapping[str, Any]
-Serves = Callable[[str, str], bool]
+IsServed = Callable[[str, str], bool]
 """Whether something else than kube-apiserver itself is known to serve this kind in this version."""
 
 
@@ -60,7 +60,7 @@ _QUESTIONS = frozenset(["authentication.k8s.io", "authorization.k8s.io"])
 """Groups of kinds that are answered and not kept, and whose metadata does not count."""
 
 
-def is_checked(value: Object) -> bool:
+def has_spec_validation(value: Object) -> bool:
     """Whether more is known of the object's kind than what holds for every kind."""
     return _known(value).check is not None
 
@@ -69,7 +69,7 @@ def _known(value: Object) -> _Kind:
     return _KINDS.get((api_group(value), text(value.get("kind"))), _Kind())
 
 
-def object_errors(rules: Rules, shapes: SchemaCache, value: Object, serves: Serves) -> ErrorList:
+def validate_any_object(rules: ValidationOptions, shapes: SchemaCache, value: Object, serves: IsServed) -> ErrorList:
     """Why kube-apiserver refuses the object whatever its kind; nothing more is looked at where a type is wrong."""
     errors = ErrorList()
     kind, version, group = text(value.get("kind")), text(value.get("apiVersion")), api_group(value)
@@ -88,7 +88,7 @@ def object_errors(rules: Rules, shapes: SchemaCache, value: Object, serves: Serv
         _check_metadata(review, mapping(value.get("metadata")), known.name_reasons)
     if known.check:
         known.check(review, value)
-    return errors.once() if rules.repeated_once else errors
+    return errors.unique() if rules.repeated_once else errors
 
 
 def _check_metadata(review: ValidationContext, meta: Object, name_reasons: Optional[Callable[[str], Reasons]]) -> None:
@@ -97,7 +97,7 @@ def _check_metadata(review: ValidationContext, meta: Object, name_reasons: Optio
         name_required(review.errors)
     elif name and name_reasons is not None:
         review.errors.invalid_each("metadata.name", name, name_reasons(name))
-    check_labels(review, meta.get("labels") or {}, "metadata.labels")
+    validate_labels(review, meta.get("labels") or {}, "metadata.labels")
     check_annotations(review, meta.get("annotations") or {}, "metadata.annotations")
 
 

@@ -14,7 +14,7 @@ from typing import Any
 
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, named
-from ..metadata import check_labels
+from ..metadata import validate_labels
 from ..pod.resources import check_overhead
 from ..pod.taints import check_tolerations
 
@@ -55,18 +55,18 @@ def check_runtime_class(review: ValidationContext, runtime_class: Mapping[str, A
     """What it adds to a pod is judged as in the pod."""
     handler, overhead = runtime_class.get("handler") or "", runtime_class.get("overhead") or {}
     scheduling = runtime_class.get("scheduling") or {}
-    if not handler and review.rules.handler_required:
+    if not handler and review.options.handler_required:
         review.errors.required("handler")
     else:
-        review.errors.invalid_each("handler", handler, review.rules.handler(handler))
+        review.errors.invalid_each("handler", handler, review.options.handler(handler))
     check_overhead(review, overhead.get("podFixed"), "overhead")
-    check_labels(review, scheduling.get("nodeSelector") or {}, "scheduling.nodeSelector")
+    validate_labels(review, scheduling.get("nodeSelector") or {}, "scheduling.nodeSelector")
     _tolerations(review, scheduling.get("tolerations") or (), "scheduling.tolerations")
 
 
 def _tolerations(review: ValidationContext, tolerations: Sequence[Any], path: str) -> None:
     """Each is there once; up to 1.34 their own errors name the list twice."""
-    check_tolerations(review, tolerations, path if review.rules.class_tolerations_once else f"{path}.tolerations")
+    check_tolerations(review, tolerations, path if review.options.class_tolerations_once else f"{path}.tolerations")
     seen = set()
     for index, item in enumerate(tolerations):
         toleration = item or {}

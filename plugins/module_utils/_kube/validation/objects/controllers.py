@@ -15,17 +15,17 @@ from typing import Any, Optional
 from ..context import ValidationContext
 from ..field import ErrorList, mapping, named
 from ..label_selectors import check_label_selector, selector_matches, selector_shown
-from ..metadata import check_annotations, check_labels, check_object_meta, generated_name
+from ..metadata import check_annotations, check_object_meta, generated_name, validate_labels
+from ..options import ValidationOptions
 from ..pod.claims import check_claim_spec
 from ..pod.spec import check_template
-from ..rules import Rules
 from .update_strategies import check_daemon_strategy, check_deployment_strategy, check_set_strategy
 
 Object = Mapping[str, Any]
 MISMATCH = "`selector` does not match template `labels`"
 
 
-def check_deployment(rules: Rules, errors: ErrorList, deployment: Object) -> None:
+def check_deployment(rules: ValidationOptions, errors: ErrorList, deployment: Object) -> None:
     review, spec = _begin(rules, errors, deployment)
     errors.non_negative("spec.replicas", _replicas(spec))
     _selector_and_template(review, spec, "ReplicaSet")
@@ -40,14 +40,14 @@ def check_deployment(rules: Rules, errors: ErrorList, deployment: Object) -> Non
         errors.invalid("spec.progressDeadlineSeconds", deadline, "must be greater than minReadySeconds")
 
 
-def check_replica_set(rules: Rules, errors: ErrorList, replica_set: Object) -> None:
+def check_replica_set(rules: ValidationOptions, errors: ErrorList, replica_set: Object) -> None:
     review, spec = _begin(rules, errors, replica_set)
     errors.non_negative("spec.replicas", _replicas(spec))
     errors.non_negative("spec.minReadySeconds", spec.get("minReadySeconds") or 0)
     _selector_and_template(review, spec, "ReplicaSet")
 
 
-def check_replication_controller(rules: Rules, errors: ErrorList, controller: Object) -> None:
+def check_replication_controller(rules: ValidationOptions, errors: ErrorList, controller: Object) -> None:
     """Its selector and its own labels are the template's by default (pkg/apis/core/v1/defaults.go)."""
     late = ErrorList() if rules.generated_last else errors
     spec = controller.get("spec") or {}
@@ -71,7 +71,7 @@ def check_replication_controller(rules: Rules, errors: ErrorList, controller: Ob
         errors.extend(late)
 
 
-def _name_of_controller(rules: Rules, errors: ErrorList, meta: Object) -> None:
+def _name_of_controller(rules: ValidationOptions, errors: ErrorList, meta: Object) -> None:
     """Only the name itself is looked at, never `generateName` (ValidateObjectMetaWithOpts)."""
     name = meta.get("name") or generated_name(meta)
     if name:
@@ -82,7 +82,7 @@ def _any_name(name: str) -> tuple[str, ...]:
     return ()
 
 
-def check_daemon_set(rules: Rules, errors: ErrorList, daemon_set: Object) -> None:
+def check_daemon_set(rules: ValidationOptions, errors: ErrorList, daemon_set: Object) -> None:
     review, spec = _begin(rules, errors, daemon_set)
     selector = spec.get("selector")
     check_label_selector(review, selector, "spec.selector")
@@ -99,7 +99,7 @@ def check_daemon_set(rules: Rules, errors: ErrorList, daemon_set: Object) -> Non
     _optional(errors, spec, "revisionHistoryLimit")
 
 
-def check_stateful_set(rules: Rules, errors: ErrorList, stateful_set: Object) -> None:
+def check_stateful_set(rules: ValidationOptions, errors: ErrorList, stateful_set: Object) -> None:
     review = ValidationContext(rules, errors)
     spec = stateful_set.get("spec") or {}
     check_object_meta(review, stateful_set.get("metadata") or {}, rules.dns_label, scoped=True)
@@ -130,10 +130,10 @@ def _stateful_template(review: ValidationContext, spec: Object) -> None:
         errors.invalid("spec.selector", selector_shown(selector), "")
     else:
         _labels_match(review, template, matches)
-        if review.rules.stateful_templates_checked:
-            check_template(review.rules, errors, template, "spec.template")
+        if review.options.stateful_templates_checked:
+            check_template(review.options, errors, template, "spec.template")
         meta = template.get("metadata") or {}
-        check_labels(review, meta.get("labels") or {}, "spec.template.labels")
+        validate_labels(review, meta.get("labels") or {}, "spec.template.labels")
         check_annotations(review, meta.get("annotations") or {}, "spec.template.annotations")
         if meta.get("annotations"):
             _pod_annotations_again(review, template)
@@ -143,7 +143,7 @@ def _stateful_template(review: ValidationContext, spec: Object) -> None:
 def _pod_annotations_again(review: ValidationContext, template: Object) -> None:
     from ..pod.annotations import check_pod_annotations
 
-    again = ValidationContext(review.rules, review.errors)
+    again = ValidationContext(review.options, review.errors)
     again.spec, again.annotations = (
         template.get("spec") or {},
         (template.get("metadata") or {}).get("annotations") or {},
@@ -167,7 +167,7 @@ def _with_claims(spec: Object) -> Object:
     return {**template, "spec": pod}
 
 
-def _begin(rules: Rules, errors: ErrorList, owner: Object) -> tuple[ValidationContext, Object]:
+def _begin(rules: ValidationOptions, errors: ErrorList, owner: Object) -> tuple[ValidationContext, Object]:
     review = ValidationContext(rules, errors)
     check_object_meta(review, owner.get("metadata") or {}, rules.dns_subdomain, scoped=True)
     return review, owner.get("spec") or {}
@@ -214,11 +214,11 @@ def _matches(review: ValidationContext, selector: Any, template: Object) -> Opti
 def _labels_match(review: ValidationContext, template: Object, matches: bool) -> None:
     if not matches:
         labels = (template.get("metadata") or {}).get("labels")
-        review.errors.invalid("spec.template.metadata.labels", mapping(labels, review.rules.json_values), MISMATCH)
+        review.errors.invalid("spec.template.metadata.labels", mapping(labels, review.options.json_values), MISMATCH)
 
 
 def _restarting_template(review: ValidationContext, template: Object, kind: str) -> None:
-    check_template(review.rules, review.errors, template, "spec.template")
+    check_template(review.options, review.errors, template, "spec.template")
     _restart_always(review, template, kind)
 
 

@@ -16,7 +16,7 @@ from ..context import ValidationContext
 from ..field import ErrorList, named
 from ..label_selectors import selector_shown
 from ..metadata import check_object_meta
-from ..rules import Rules
+from ..options import ValidationOptions
 from .cron_schedules import schedule_problem
 from .jobs import check_job_spec
 
@@ -26,7 +26,7 @@ _LOCAL = "timeZone must be an explicit time zone as defined in https://www.iana.
 _POLICIES = ("Allow", "Forbid", "Replace")
 
 
-def check_cron_job(rules: Rules, errors: ErrorList, cron_job: Mapping[str, Any]) -> None:
+def check_cron_job(rules: ValidationOptions, errors: ErrorList, cron_job: Mapping[str, Any]) -> None:
     review = ValidationContext(rules, errors)
     meta, spec = cron_job.get("metadata") or {}, cron_job.get("spec") or {}
     check_object_meta(review, meta, rules.dns_subdomain, scoped=True)

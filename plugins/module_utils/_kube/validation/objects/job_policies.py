@@ -43,7 +43,7 @@ def check_failure_policy(review: ValidationContext, spec: Object, policy: Object
 def _failure_rule(review: ValidationContext, spec: Object, rule: Object, path: str, names: set[str]) -> None:
     errors = review.errors
     action = rule.get("action") or ""
-    per_index = review.rules.job_per_index
+    per_index = review.options.job_per_index
     actions = ACTIONS if per_index else tuple(name for name in ACTIONS if name != "FailIndex")
     if not action:
         errors.required(f"{path}.action", f"valid values: {_go_list(actions)}")
@@ -103,7 +103,7 @@ def _conditions(review: ValidationContext, patterns: Sequence[Any], path: str) -
         errors.too_many(path, len(patterns), _MOST_RULES)
     for index, item in enumerate(patterns):
         kind, status = (item or {}).get("type") or "", (item or {}).get("status") or "True"
-        errors.invalid_each(f"{path}[{index}].type", kind, review.rules.label_key(kind))
+        errors.invalid_each(f"{path}[{index}].type", kind, review.options.label_key(kind))
         if status not in STATUSES:
             errors.unsupported(f"{path}[{index}].status", named(status), STATUSES)
 

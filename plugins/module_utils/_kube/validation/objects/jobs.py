@@ -17,8 +17,8 @@ from ..context import ValidationContext
 from ..field import ErrorList, mapping, named
 from ..label_selectors import check_label_selector, selector_matches, selector_shown
 from ..metadata import check_object_meta, generated_name
+from ..options import ValidationOptions
 from ..pod.spec import check_template
-from ..rules import Rules
 from .job_policies import check_failure_policy, check_success_policy, success_policy_shown
 
 Object = Mapping[str, Any]
@@ -31,7 +31,7 @@ _HIGH = 10_000
 _PATH = re.compile(r"[A-Za-z0-9/\-._~%!$&'()*+,;=:]+")
 
 
-def check_job(rules: Rules, errors: ErrorList, job: Object) -> None:
+def check_job(rules: ValidationOptions, errors: ErrorList, job: Object) -> None:
     """A Job's own labels are its template's by default, generated ones included where the template has any."""
     review = ValidationContext(rules, errors)
     meta, spec = job.get("metadata") or {}, job.get("spec") or {}
@@ -59,7 +59,7 @@ def _selector(review: ValidationContext, spec: Object) -> None:
     if selector_matches(review, selector, labels) is False:
         review.errors.invalid(
             "spec.template.metadata.labels",
-            mapping(labels, review.rules.json_values),
+            mapping(labels, review.options.json_values),
             "`selector` does not match template `labels`",
         )
 
@@ -99,14 +99,14 @@ def _generated_labels_agree(review: ValidationContext, meta: Object, spec: Objec
     for label in (_UID_LABELS[0], _NAME_LABELS[0], _UID_LABELS[1], _NAME_LABELS[1]):
         if (labels[label] or "") != expected[label]:
             place = f"spec.template.metadata.labels[{label}]"
-            review.errors.invalid(place, mapping(labels, review.rules.json_values), f"must be '{expected[label]}'")
+            review.errors.invalid(place, mapping(labels, review.options.json_values), f"must be '{expected[label]}'")
     if selector_matches(review, final["selector"], expected) is False:
         review.errors.invalid("spec.selector", selector_shown(final["selector"]), "`selector` not auto-generated")
 
 
 def check_job_spec(review: ValidationContext, spec: Object, path: str) -> None:
     """Of a Job, or of a CronJob's template."""
-    errors, rules = review.errors, review.rules
+    errors, rules = review.errors, review.options
     for name in ("parallelism", "completions", "activeDeadlineSeconds", "backoffLimit", "ttlSecondsAfterFinished"):
         if spec.get(name) is not None:
             errors.non_negative(f"{path}.{name}", spec[name])
@@ -162,7 +162,7 @@ def _managed_by(review: ValidationContext, name: str, path: str) -> None:
     elif not slash or not host or not rest:
         errors.invalid(path, name, 'must be a domain-prefixed path (such as "acme.io/foo")')
     else:
-        errors.invalid_each(path, host, review.rules.dns_subdomain(host))
+        errors.invalid_each(path, host, review.options.dns_subdomain(host))
         if not _PATH.fullmatch(rest):
             errors.invalid(path, rest, f"Invalid path (regex used for validation is '{_PATH.pattern}')")
     if len(name.encode("utf-8", "surrogatepass")) > 63:
@@ -177,7 +177,7 @@ def _completion_mode(review: ValidationContext, spec: Object, path: str) -> None
         errors.unsupported(f"{path}.completionMode", named(mode), ("NonIndexed", _INDEXED))
     if mode == _INDEXED:
         _indexed(review, spec, path)
-    if mode == "NonIndexed" and review.rules.job_per_index:
+    if mode == "NonIndexed" and review.options.job_per_index:
         for name in ("backoffLimitPerIndex", "maxFailedIndexes"):
             if spec.get(name) is not None:
                 errors.invalid(f"{path}.{name}", spec[name], "requires indexed completion mode")
@@ -186,7 +186,7 @@ def _completion_mode(review: ValidationContext, spec: Object, path: str) -> None
 def _indexed(review: ValidationContext, spec: Object, path: str) -> None:
     errors = review.errors
     completions, parallelism = spec.get("completions"), spec.get("parallelism")
-    failed = spec.get("maxFailedIndexes") if review.rules.job_per_index else None
+    failed = spec.get("maxFailedIndexes") if review.options.job_per_index else None
     if completions is None:
         errors.required(f"{path}.completions", "when completion mode is Indexed")
     if parallelism is not None and parallelism > _MOST:

@@ -53,7 +53,7 @@ def check_limit_range(review: ValidationContext, limit_range: Mapping[str, Any])
 
 
 def _check_type(review: ValidationContext, kind: str, path: str) -> None:
-    reasons = review.rules.label_key(kind)
+    reasons = review.options.label_key(kind)
     review.errors.invalid_each(path, named(kind), reasons)
     if not reasons and "/" not in kind and kind not in _TYPES:
         review.errors.invalid(path, named(kind), "must be a standard limit type or fully qualified")

@@ -17,9 +17,9 @@ from ..context import ValidationContext
 from ..field import INTERNAL, ErrorList
 from ..formats import network
 from ..metadata import check_object_meta
+from ..options import ValidationOptions
 from ..pod.resources import check_quantity
 from ..pod.taints import check_taints
-from ..rules import Rules
 
 _FEATURE_TEXT = (
     "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or "
@@ -28,7 +28,7 @@ _FEATURE_TEXT = (
 _FEATURE = re.compile(r"[A-Z][a-zA-Z0-9]*(/[a-zA-Z][a-zA-Z0-9]*)*")
 
 
-def check_node(rules: Rules, errors: ErrorList, node: Mapping[str, Any]) -> None:
+def check_node(rules: ValidationOptions, errors: ErrorList, node: Mapping[str, Any]) -> None:
     """Its taints are told at `metadata.taints`, as upstream has them."""
     review = ValidationContext(rules, errors)
     spec, status = node.get("spec") or {}, node.get("status") or {}
@@ -55,7 +55,7 @@ def _networks(review: ValidationContext, spec: Mapping[str, Any], path: str) -> 
         networks = [older]
     errors = review.errors
     for index, text in enumerate(networks):
-        errors.invalid_each(f"{path}[{index}]", text, network(text, review.rules.strict_addresses))
+        errors.invalid_each(f"{path}[{index}]", text, network(text, review.options.strict_addresses))
     families = [":" in text for text in networks]
     bad = [index for index, text in enumerate(networks) if network(text, strict=False)]
     if len(networks) > 1 and bad:

@@ -83,7 +83,7 @@ def _check_operator(review: ValidationContext, requirement: Mapping[str, Any], p
     errors = review.errors
     scope, operator, values = (requirement.get(name) or "" for name in ("scopeName", "operator", "values"))
     if scope in _SCOPES and scope not in _WITH_VALUES and operator != "Exists":
-        only = _ONLY_EXISTS.format("Exists" if review.rules.scopes_say_exists else "Exist")
+        only = _ONLY_EXISTS.format("Exists" if review.options.scopes_say_exists else "Exist")
         errors.invalid(f"{path}.operator", named(operator), only)
     if operator in ("In", "NotIn"):
         if not values:
@@ -97,7 +97,7 @@ def _check_operator(review: ValidationContext, requirement: Mapping[str, Any], p
 
 
 def _is_known(review: ValidationContext, scope: str) -> bool:
-    return scope in _SCOPES and (scope != "VolumeAttributesClass" or review.rules.quotas_by_attributes)
+    return scope in _SCOPES and (scope != "VolumeAttributesClass" or review.options.quotas_by_attributes)
 
 
 def _check_counted(

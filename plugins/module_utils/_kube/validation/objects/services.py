@@ -15,7 +15,7 @@ from typing import Any
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, named
 from ..formats import number_of_port, port_name
-from ..metadata import check_labels
+from ..metadata import validate_labels
 from ..pod.ports import PROTOCOLS
 
 _TYPES = ("ClusterIP", "ExternalName", "LoadBalancer", "NodePort")
@@ -26,7 +26,7 @@ def check_service(review: ValidationContext, service: Mapping[str, Any]) -> None
     """Its name, its ports, whom it selects, and what its type allows."""
     errors, spec = review.errors, service.get("spec") or {}
     name = (service.get("metadata") or {}).get("name") or ""
-    errors.invalid_each("metadata.name", name, review.rules.service_name(name) if name else ())
+    errors.invalid_each("metadata.name", name, review.options.service_name(name) if name else ())
     kind = spec.get("type") or _TYPES[0]
     headless = (spec.get("clusterIPs") or [spec.get("clusterIP")]) == ["None"]
     ports = [port or {} for port in spec.get("ports") or ()]
@@ -39,7 +39,7 @@ def check_service(review: ValidationContext, service: Mapping[str, Any]) -> None
     names: set[str] = set()
     for index, port in enumerate(ports):
         _check_port(review, port, f"spec.ports[{index}]", names, is_only=len(ports) == 1)
-    check_labels(review, spec.get("selector") or {}, "spec.selector")
+    validate_labels(review, spec.get("selector") or {}, "spec.selector")
     affinity = spec.get("sessionAffinity") or "None"
     if affinity not in _AFFINITIES:
         errors.unsupported("spec.sessionAffinity", named(affinity), _AFFINITIES)
@@ -53,7 +53,7 @@ def check_service(review: ValidationContext, service: Mapping[str, Any]) -> None
 
 def _check_external_name(review: ValidationContext, name: str, path: str) -> None:
     if name:
-        review.errors.invalid_each(path, name, review.rules.dns_subdomain(name))
+        review.errors.invalid_each(path, name, review.options.dns_subdomain(name))
     else:
         review.errors.required(path)
 
@@ -63,7 +63,7 @@ def _check_port(review: ValidationContext, port: Mapping[str, Any], path: str, n
     errors = review.errors
     name, number, protocol = port.get("name") or "", port.get("port") or 0, port.get("protocol") or "TCP"
     if name:
-        errors.invalid_each(f"{path}.name", name, review.rules.dns_label(name))
+        errors.invalid_each(f"{path}.name", name, review.options.dns_label(name))
         if name in names:
             errors.duplicate(f"{path}.name", name)
         names.add(name)
@@ -77,7 +77,7 @@ def _check_port(review: ValidationContext, port: Mapping[str, Any], path: str, n
     errors.invalid_each(f"{path}.targetPort", target, reasons)
     application = port.get("appProtocol")
     if application is not None:
-        errors.invalid_each(f"{path}.appProtocol", application, review.rules.label_key(application))
+        errors.invalid_each(f"{path}.appProtocol", application, review.options.label_key(application))
 
 
 def _check_ports_once(review: ValidationContext, ports: list[Mapping[str, Any]]) -> None:

@@ -64,7 +64,7 @@ def check_daemon_strategy(review: ValidationContext, strategy: Mapping[str, Any]
 def check_set_strategy(review: ValidationContext, strategy: Mapping[str, Any], path: str) -> None:
     kind, rolling = strategy.get("type") or _ROLLING, strategy.get("rollingUpdate")
     errors = review.errors
-    recreate = review.rules.recreate_of_sets
+    recreate = review.options.recreate_of_sets
     if kind == _ROLLING:
         if rolling is not None:
             _set_rolling(review, rolling, f"{path}.rollingUpdate")
@@ -84,7 +84,7 @@ def check_set_strategy(review: ValidationContext, strategy: Mapping[str, Any], p
 def _set_rolling(review: ValidationContext, rolling: Mapping[str, Any], path: str) -> None:
     review.errors.non_negative(f"{path}.partition", rolling.get("partition") or 0)
     unavailable = rolling.get("maxUnavailable")
-    if unavailable is None or not review.rules.max_unavailable_of_sets:
+    if unavailable is None or not review.options.max_unavailable_of_sets:
         return
     place = f"{path}.maxUnavailable"
     check_amount(review, unavailable, place)
@@ -94,7 +94,7 @@ def _set_rolling(review: ValidationContext, rolling: Mapping[str, Any], path: st
 
 
 def _set_struct(review: ValidationContext, rolling: Mapping[str, Any]) -> Mapping[str, Any]:
-    unavailable = rolling.get("maxUnavailable") if review.rules.max_unavailable_of_sets else None
+    unavailable = rolling.get("maxUnavailable") if review.options.max_unavailable_of_sets else None
     return {"Partition": rolling.get("partition") or 0, "MaxUnavailable": unavailable}
 
 

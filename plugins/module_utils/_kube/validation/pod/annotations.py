@@ -35,7 +35,7 @@ def check_pod_annotations(review: ValidationContext, path: str) -> None:
             "must set spec.nodeName if mirror pod annotation is set",
         )
     cost = annotations.get(DELETION_COST)
-    if DELETION_COST in annotations and review.rules.deletion_cost and not _is_cost(cost or ""):
+    if DELETION_COST in annotations and review.options.deletion_cost and not _is_cost(cost or ""):
         errors.invalid(f"{path}[{DELETION_COST}]", cost or "", "must be a 32bit integer")
     for key, value in annotations.items():
         if key == SECCOMP_POD or key.startswith(SECCOMP_CONTAINER):
@@ -81,7 +81,7 @@ def check_profiles_agree(review: ValidationContext, path: str) -> None:
         key = SECCOMP_CONTAINER + (container.get("name") or "")
         if field is not None and key in annotations:
             _agree(review, annotations[key] or "", field, f"{place}.securityContext.seccompProfile", "seccomp")
-    if review.os_name == "windows" or not review.rules.app_armor_fields:
+    if review.os_name == "windows" or not review.options.app_armor_fields:
         return
     of_pod = (review.spec.get("securityContext") or {}).get("appArmorProfile")
     for place, container in review.containers(path):

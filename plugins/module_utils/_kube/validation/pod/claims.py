@@ -16,7 +16,7 @@ from ...api.quantity import parse_quantity
 from ..context import ValidationContext
 from ..field import FormattedValue, go_json, named
 from ..label_selectors import check_label_selector
-from ..metadata import check_annotations, check_labels
+from ..metadata import check_annotations, validate_labels
 from .resources import check_quantity
 
 ACCESS_MODES = ("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod")
@@ -43,7 +43,7 @@ def check_claim_template(review: ValidationContext, template: Mapping[str, Any],
     """Of a generic ephemeral volume; its metadata may hold labels and annotations alone."""
     meta = template.get("metadata") or {}
     check_annotations(review, meta.get("annotations") or {}, f"{path}.metadata.annotations")
-    check_labels(review, meta.get("labels") or {}, f"{path}.metadata.labels")
+    validate_labels(review, meta.get("labels") or {}, f"{path}.metadata.labels")
     for name in _FORBIDDEN_METADATA:
         if meta.get(name):
             review.errors.forbidden(f"{path}.metadata.{name}", "cannot be set")
@@ -63,7 +63,7 @@ def _both_sources(review: ValidationContext, spec: Mapping[str, Any]) -> dict[st
     """
     local, reference = spec.get("dataSource"), spec.get("dataSourceRef")
     elsewhere = bool((reference or {}).get("namespace"))
-    if elsewhere and not review.rules.foreign_sources:
+    if elsewhere and not review.options.foreign_sources:
         reference, elsewhere = None, False
     if reference is None:
         known = local is not None and (local.get("apiGroup") or "", local.get("kind")) in _OLD_SOURCES
@@ -88,14 +88,14 @@ def check_claim_spec(review: ValidationContext, spec: Mapping[str, Any], path: s
     _storage(review, ((spec.get("resources") or {}).get("requests") or {}), f"{path}.resources[storage]")
     name = spec.get("storageClassName") or ""
     if name:
-        errors.invalid_each(f"{path}.storageClassName", name, review.rules.dns_subdomain(name))
+        errors.invalid_each(f"{path}.storageClassName", name, review.options.dns_subdomain(name))
     mode = spec.get("volumeMode")
     if mode is not None and mode not in ("Block", "Filesystem"):
         errors.unsupported(f"{path}.volumeMode", named(mode), ("Block", "Filesystem"))
     _sources(review, spec, path)
     name = spec.get("volumeAttributesClassName") or ""
-    if name and review.rules.attributes_classes:
-        errors.invalid_each(f"{path}.volumeAttributesClassName", name, review.rules.dns_subdomain(name))
+    if name and review.options.attributes_classes:
+        errors.invalid_each(f"{path}.volumeAttributesClassName", name, review.options.dns_subdomain(name))
 
 
 def _storage(review: ValidationContext, requests: Mapping[str, Any], path: str) -> None:
@@ -120,7 +120,7 @@ def _sources(review: ValidationContext, spec: Mapping[str, Any], path: str) -> N
     _source(review, reference, f"{path}.dataSourceRef")
     namespace = reference.get("namespace") or ""
     if namespace:
-        errors.invalid_each(f"{path}.dataSourceRef.namespace", namespace, review.rules.dns_label(namespace))
+        errors.invalid_each(f"{path}.dataSourceRef.namespace", namespace, review.options.dns_label(namespace))
     if local is None:
         return
     if namespace:
@@ -141,7 +141,7 @@ def _source(review: ValidationContext, source: Mapping[str, Any], path: str) -> 
             errors.required(f"{path}.{name}")
     kind, group = source.get("kind") or "", source.get("apiGroup") or ""
     if group:
-        errors.invalid_each(f"{path}.apiGroup", group, review.rules.dns_subdomain(group))
+        errors.invalid_each(f"{path}.apiGroup", group, review.options.dns_subdomain(group))
     elif kind != "PersistentVolumeClaim":
         errors.invalid(path, kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup")
 
@@ -158,7 +158,7 @@ def check_resource_claims(review: ValidationContext, claims: Sequence[Any], path
         elif name in names:
             errors.duplicate(f"{place}.name", name)
         else:
-            errors.invalid_each(f"{place}.name", name, review.rules.dns_label(name))
+            errors.invalid_each(f"{place}.name", name, review.options.dns_label(name))
             names.add(name)
         _claim_source(review, claim, place)
 
@@ -180,4 +180,4 @@ def _claim_source(review: ValidationContext, claim: Mapping[str, Any], path: str
         review.errors.invalid(path, shown, "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`")
     for name in given:
         text = claim[name]
-        review.errors.invalid_each(f"{path}.{name}", text, review.rules.dns_subdomain(text))
+        review.errors.invalid_each(f"{path}.{name}", text, review.options.dns_subdomain(text))

@@ -80,7 +80,7 @@ def check_init_containers(review: ValidationContext, containers: Sequence[Any], 
 
 
 def _role_of_init_container(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
-    sidecar = container.get("restartPolicy") == "Always" and review.rules.sidecars
+    sidecar = container.get("restartPolicy") == "Always" and review.options.sidecars
     if sidecar:
         if container.get("lifecycle") is not None:
             check_lifecycle(review, container["lifecycle"], f"{path}.lifecycle")
@@ -89,7 +89,7 @@ def _role_of_init_container(review: ValidationContext, container: Mapping[str, A
     for name in _SIDECAR_FIELDS:
         if _is_present(review, container, name):
             review.errors.forbidden(f"{path}.{name}", _ONLY_SIDECARS)
-    if not review.rules.resize or not review.rules.resize_restarts_checked:
+    if not review.options.resize or not review.options.resize_restarts_checked:
         return
     for index, policy in enumerate(container.get("resizePolicy") or ()):
         if (policy or {}).get("restartPolicy") == "RestartContainer":
@@ -103,7 +103,7 @@ def _role_of_init_container(review: ValidationContext, container: Mapping[str, A
 def _is_present(review: ValidationContext, container: Mapping[str, Any], name: str) -> bool:
     """A lifecycle of a stop signal alone is dropped with its gate (pkg/api/pod/util.go dropContainerStopSignals)."""
     value = container.get(name)
-    if name != "lifecycle" or value is None or review.rules.stop_signals or value.get("stopSignal") is None:
+    if name != "lifecycle" or value is None or review.options.stop_signals or value.get("stopSignal") is None:
         return value is not None
     return value.get("postStart") is not None or value.get("preStop") is not None
 
@@ -141,7 +141,7 @@ def _is_set(review: ValidationContext, container: Mapping[str, Any], field: str)
     value = container.get(field)
     if field == "resources" and value is not None:
         return any(part is not None for part in value.values())
-    if field in _RESTARTS and review.rules.restart_policies_listed and not review.rules.restart_rules:
+    if field in _RESTARTS and review.options.restart_policies_listed and not review.options.restart_rules:
         return False  # pkg/api/pod/util.go dropContainerRestartRules
     return _is_present(review, container, field)
 
@@ -169,7 +169,7 @@ def _common(review: ValidationContext, container: Mapping[str, Any], path: str, 
     check_pull_policy(review, get("imagePullPolicy"), f"{path}.imagePullPolicy")
     if get("resources"):
         check_container_resources(review, container["resources"], f"{path}.resources", ephemeral)
-    if get("resizePolicy") and review.rules.resize:
+    if get("resizePolicy") and review.options.resize:
         _resize_policy(review, container["resizePolicy"], f"{path}.resizePolicy")
     if get("securityContext"):
         check_container_security(review, container["securityContext"], f"{path}.securityContext")
@@ -181,7 +181,7 @@ def _name_and_image(review: ValidationContext, container: Mapping[str, Any], pat
     if not name:
         errors.required(f"{path}.name")
     else:
-        for reason in review.rules.dns_label(name):
+        for reason in review.options.dns_label(name):
             errors.invalid(f"{path}.name", name, reason)
     if not container.get("image"):
         errors.required(f"{path}.image")
@@ -215,5 +215,5 @@ def _resize_policy(review: ValidationContext, policies: Sequence[Any], path: str
         elif policy not in ("NotRequired", "RestartContainer"):
             errors.unsupported(path, named(policy), ("NotRequired", "RestartContainer"))
         if never and policy != "NotRequired":
-            what = "pod `restartPolicy`" if review.rules.resize_names_pod else "`restartPolicy`"
+            what = "pod `restartPolicy`" if review.options.resize_names_pod else "`restartPolicy`"
             errors.invalid(path, named(policy), f"must be 'NotRequired' when {what} is 'Never'")

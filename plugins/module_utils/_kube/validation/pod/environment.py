@@ -52,7 +52,7 @@ _DIVISORS: Mapping[str, tuple[str, tuple[str, ...]]] = {
 
 
 def check_environment(review: ValidationContext, variables: Sequence[Any], path: str) -> None:
-    relaxed = review.rules.relaxed_environment
+    relaxed = review.options.relaxed_environment
     for index, item in enumerate(variables):
         entry = item or {}
         name = entry.get("name") or ""
@@ -69,7 +69,7 @@ def check_environment(review: ValidationContext, variables: Sequence[Any], path:
 def _source(review: ValidationContext, source: Mapping[str, Any], value: str, path: str) -> None:
     found = 0
     for name, check in _SOURCES.items():
-        if name == "fileKeyRef" and not review.rules.environment_files:
+        if name == "fileKeyRef" and not review.options.environment_files:
             continue
         reference = source.get(name)
         if reference is not None:
@@ -77,7 +77,7 @@ def _source(review: ValidationContext, source: Mapping[str, Any], value: str, pa
             check(review, reference, f"{path}.{name}")
     if not found:
         kinds = "`fieldRef`, `resourceFieldRef`, `configMapKeyRef`"
-        kinds += ", `secretKeyRef` or `fileKeyRef`" if review.rules.environment_files else " or `secretKeyRef`"
+        kinds += ", `secretKeyRef` or `fileKeyRef`" if review.options.environment_files else " or `secretKeyRef`"
         review.errors.invalid(path, "", f"must specify one of: {kinds}")
     elif value:
         review.errors.invalid(path, "", "may not be specified when `value` is not empty")
@@ -108,7 +108,7 @@ def check_field_reference(
         errors.invalid(f"{path}.fieldPath", field, f"error converting fieldPath: {problem}")
     elif owner:
         shown = subscript.lower() if owner == "metadata.annotations" else subscript
-        errors.invalid_each(path, shown, review.rules.label_key(shown))
+        errors.invalid_each(path, shown, review.options.label_key(shown))
     else:
         field = "spec.nodeName" if field == "spec.host" else field
         if field not in allowed:
@@ -158,7 +158,7 @@ def check_resource_reference(
 
 def _key_of_object(review: ValidationContext, reference: Mapping[str, Any], path: str) -> None:
     name, key = reference.get("name") or "", reference.get("key") or ""
-    review.errors.invalid_each(f"{path}.name", name, review.rules.dns_subdomain(name))
+    review.errors.invalid_each(f"{path}.name", name, review.options.dns_subdomain(name))
     if not key:
         review.errors.required(f"{path}.key")
     else:
@@ -168,7 +168,7 @@ def _key_of_object(review: ValidationContext, reference: Mapping[str, Any], path
 def _key_of_file(review: ValidationContext, reference: Mapping[str, Any], path: str) -> None:
     checks: dict[str, Callable[[str], Sequence[str]]] = {
         "key": lambda text: variable(text, True),
-        "volumeName": review.rules.dns_label,
+        "volumeName": review.options.dns_label,
         "path": without_backsteps,
     }
     for name, reasons in checks.items():
@@ -195,7 +195,7 @@ def check_environment_sources(review: ValidationContext, sources: Sequence[Any],
         source = item or {}
         prefix = source.get("prefix") or ""
         if prefix:
-            errors.invalid_each(f"{path}[{index}].prefix", prefix, variable(prefix, review.rules.relaxed_environment))
+            errors.invalid_each(f"{path}[{index}].prefix", prefix, variable(prefix, review.options.relaxed_environment))
         found = 0
         for name in ("configMapRef", "secretRef"):
             reference: Optional[Mapping[str, Any]] = source.get(name)
@@ -213,7 +213,7 @@ def _whole_object(review: ValidationContext, reference: Mapping[str, Any], path:
     if not name:
         review.errors.required(f"{path}.name")
     else:
-        review.errors.invalid_each(f"{path}.name", name, review.rules.dns_subdomain(mask_trailing_dash(name)))
+        review.errors.invalid_each(f"{path}.name", name, review.options.dns_subdomain(mask_trailing_dash(name)))
 
 
 def check_file_references(review: ValidationContext, path: str) -> None:

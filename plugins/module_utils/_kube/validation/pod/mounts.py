@@ -60,9 +60,9 @@ def _mount_options(
         errors.invalid_each(f"{list_path}.subPathExpr", expression, relative_path(expression))
     if mount.get("mountPropagation") is not None:
         _propagation(review, mount["mountPropagation"], container, f"{list_path}.mountPropagation")
-    if mount.get("recursiveReadOnly") is not None and review.rules.read_only_mounts:
+    if mount.get("recursiveReadOnly") is not None and review.options.read_only_mounts:
         _recursive_read_only(review, mount, f"{list_path}.recursiveReadOnly")
-    if mount.get("bindMountOptions") and review.rules.bind_mount_options:
+    if mount.get("bindMountOptions") and review.options.bind_mount_options:
         _bind_options(review, mount["bindMountOptions"], mount.get("name") or "", f"{path}.bindMountOptions")
 
 

@@ -37,7 +37,7 @@ def check_dns_config(review: ValidationContext, config: Optional[Mapping[str, An
     if len(servers) > _NAMESERVERS:
         errors.invalid(f"{path}.nameservers", servers, f"must not have more than {_NAMESERVERS} nameservers")
     for index, server in enumerate(servers):
-        errors.invalid_each(f"{path}.nameservers[{index}]", server, address(server, review.rules.strict_addresses))
+        errors.invalid_each(f"{path}.nameservers[{index}]", server, address(server, review.options.strict_addresses))
     _searches(review, [search or "" for search in config.get("searches") or ()], f"{path}.searches")
     for index, option in enumerate(config.get("options") or ()):
         if not (option or {}).get("name"):
@@ -54,12 +54,12 @@ def _searches(review: ValidationContext, searches: Sequence[str], path: str) -> 
             list(searches),
             f"must not have more than {_SEARCH_CHARACTERS} characters (including spaces) in the search list",
         )
-    relaxed = review.rules.relaxed_dns_search
+    relaxed = review.options.relaxed_dns_search
     for index, search in enumerate(searches):
         if relaxed and search == ".":
             continue
         domain = search.removesuffix(".")
-        reasons = underscored_domain(domain) if relaxed else review.rules.dns_subdomain(domain)
+        reasons = underscored_domain(domain) if relaxed else review.options.dns_subdomain(domain)
         errors.invalid_each(f"{path}[{index}]", domain, reasons)
 
 
@@ -67,15 +67,15 @@ def check_host_aliases(review: ValidationContext, aliases: Sequence[Any], path: 
     for index, item in enumerate(aliases):
         alias = item or {}
         host = alias.get("ip") or ""
-        review.errors.invalid_each(f"{path}[{index}].ip", host, address(host, review.rules.strict_addresses))
+        review.errors.invalid_each(f"{path}[{index}].ip", host, address(host, review.options.strict_addresses))
         for position, name in enumerate(alias.get("hostnames") or ()):
             place = f"{path}[{index}].hostnames[{position}]"
-            review.errors.invalid_each(place, name or "", review.rules.dns_subdomain(name or ""))
+            review.errors.invalid_each(place, name or "", review.options.dns_subdomain(name or ""))
 
 
 def check_hostname_override(review: ValidationContext, path: str) -> None:
     name, errors, place = review.spec.get("hostnameOverride"), review.errors, f"{path}.hostnameOverride"
-    if name is None or not review.rules.hostname_override:
+    if name is None or not review.options.hostname_override:
         return
     if review.spec.get("setHostnameAsFQDN"):
         errors.forbidden(place, "may not be specified when setHostnameAsFQDN is true")
@@ -83,4 +83,4 @@ def check_hostname_override(review: ValidationContext, path: str) -> None:
         errors.forbidden(place, "may not be specified when hostNetwork is true")
     if len(name.encode("utf-8", "surrogatepass")) > _HOSTNAME_BYTES:
         errors.too_long(place, _HOSTNAME_BYTES)
-    errors.invalid_each(place, name, review.rules.dns_subdomain(name))
+    errors.invalid_each(place, name, review.options.dns_subdomain(name))

@@ -47,7 +47,7 @@ def _node_selector(review: ValidationContext, selector: Mapping[str, Any], path:
         review.errors.required(path, "must have at least one node selector term")
         return
     for index, term in enumerate(terms):
-        _term(review, term or {}, f"{path}[{index}]", check_values=review.rules.node_affinity_values)
+        _term(review, term or {}, f"{path}[{index}]", check_values=review.options.node_affinity_values)
 
 
 def _term(review: ValidationContext, term: Mapping[str, Any], path: str, check_values: bool) -> None:
@@ -73,14 +73,14 @@ def _expression(review: ValidationContext, requirement: Mapping[str, Any], path:
     else:
         review.errors.invalid(f"{path}.operator", named(operator), UNKNOWN_OPERATOR)
     key = requirement.get("key") or ""
-    review.errors.invalid_each(f"{path}.key", key, review.rules.label_key(key))
+    review.errors.invalid_each(f"{path}.key", key, review.options.label_key(key))
     if check_values:
         check_label_values(review, values, path)
 
 
 def check_label_values(review: ValidationContext, values: Any, path: str) -> None:
     for index, value in enumerate(values):
-        for reason in review.rules.label_value(value or ""):
+        for reason in review.options.label_value(value or ""):
             review.errors.invalid(f"{path}.values[{index}]", value or "", reason)
 
 
@@ -98,5 +98,5 @@ def _field(review: ValidationContext, requirement: Mapping[str, Any], path: str)
         review.errors.invalid(f"{path}.key", key, "not a valid field selector key")
         return
     for index, value in enumerate(values):
-        for reason in review.rules.dns_subdomain(value or ""):
+        for reason in review.options.dns_subdomain(value or ""):
             review.errors.invalid(f"{path}.values[{index}]", value or "", reason)

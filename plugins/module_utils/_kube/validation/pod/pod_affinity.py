@@ -27,15 +27,15 @@ def check_pod_affinity(review: ValidationContext, affinity: Mapping[str, Any], p
 
 
 def _term(review: ValidationContext, term: Mapping[str, Any], path: str) -> None:
-    with_keys = review.rules.match_label_keys_in_affinity
+    with_keys = review.options.match_label_keys_in_affinity
     selector = merged_selector(review, term) if with_keys else term.get("labelSelector")
     check_label_selector(review, selector, f"{path}.labelSelector")
     check_label_selector(review, term.get("namespaceSelector"), f"{path}.namespaceSelector")
     for name in term.get("namespaces") or ():
-        review.errors.invalid_each(f"{path}.namespace", name or "", review.rules.dns_label(name or ""))
+        review.errors.invalid_each(f"{path}.namespace", name or "", review.options.dns_label(name or ""))
     if with_keys:
         check_label_keys(review, term, selector, path)
     key = term.get("topologyKey") or ""
     if not key:
         review.errors.required(f"{path}.topologyKey", "can not be empty")
-    review.errors.invalid_each(f"{path}.topologyKey", key, review.rules.label_key(key))
+    review.errors.invalid_each(f"{path}.topologyKey", key, review.options.label_key(key))

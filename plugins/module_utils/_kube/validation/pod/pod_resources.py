@@ -29,7 +29,7 @@ def check_pod_resources(review: ValidationContext, path: str) -> None:
         return
     if review.spec["resources"].get("claims") is not None:
         review.errors.forbidden(f"{place}.claims", "claims may not be set for Resources at pod-level")
-    spec = default_pod_spec(review.spec, review.rules.gates, template=not review.is_pod)
+    spec = default_pod_spec(review.spec, review.options.gates, template=not review.is_pod)
     stated = spec.get("resources") or {}
     requests, limits = rounded_quantities(stated.get("requests")), rounded_quantities(stated.get("limits"))
     check_requirements(review, requests, limits, place, _pod_resource_name)
@@ -38,8 +38,8 @@ def check_pod_resources(review: ValidationContext, path: str) -> None:
 
 
 def _pod_resource_name(review: ValidationContext, name: str, path: str) -> None:
-    if resource_name(review, name, path) and not is_pod_level(name, review.rules.gates):
-        supported = _SUPPORTED if is_pod_level("hugepages-2Mi", review.rules.gates) else ("cpu", "memory")
+    if resource_name(review, name, path) and not is_pod_level(name, review.options.gates):
+        supported = _SUPPORTED if is_pod_level("hugepages-2Mi", review.options.gates) else ("cpu", "memory")
         review.errors.unsupported(path, name_shown(review, name), supported)
 
 

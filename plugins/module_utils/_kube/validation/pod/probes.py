@@ -119,7 +119,7 @@ def check_lifecycle(review: ValidationContext, lifecycle: Mapping[str, Any], pat
         if handler is not None:
             _handler(review, handler, f"{path}.{name}", _HOOK_HANDLERS)
     signal = lifecycle.get("stopSignal")
-    if signal is not None and review.rules.stop_signals:
+    if signal is not None and review.options.stop_signals:
         _stop_signal(review, signal, f"{path}.stopSignal")
 
 
@@ -139,7 +139,7 @@ def _handler(review: ValidationContext, owner: Mapping[str, Any], path: str, han
     found = 0
     for name, check in handlers.items():
         action = owner.get(name)
-        if action is None or (name == "sleep" and not review.rules.sleep_action):
+        if action is None or (name == "sleep" and not review.options.sleep_action):
             continue
         found += 1
         if found > 1:
@@ -165,7 +165,7 @@ def _http_get(review: ValidationContext, action: Mapping[str, Any], path: str) -
         name = (item or {}).get("name") or ""
         errors.invalid_each(f"{path}.httpHeaders", name, header_name(name))
     protocol = action.get("protocol")
-    if protocol is None or not review.rules.http_protocol:
+    if protocol is None or not review.options.http_protocol:
         return
     if protocol not in ("HTTP1", "HTTP2"):
         errors.unsupported(f"{path}.protocol", named(protocol), ("HTTP1", "HTTP2"))
@@ -182,20 +182,20 @@ def _tcp_socket(review: ValidationContext, action: Mapping[str, Any], path: str)
 def _grpc(review: ValidationContext, action: Mapping[str, Any], path: str) -> None:
     _number_or_name(review, action.get("port") or 0, f"{path}.port")
     mode = action.get("mode")
-    if mode is not None and review.rules.grpc_mode and mode not in ("Plaintext", "TLS"):
+    if mode is not None and review.options.grpc_mode and mode not in ("Plaintext", "TLS"):
         review.errors.unsupported(f"{path}.mode", named(mode), ("Plaintext", "TLS"))
 
 
 def _sleep(review: ValidationContext, action: Mapping[str, Any], path: str) -> None:
     seconds, most = action.get("seconds") or 0, review.grace_seconds
-    least = 0 if review.rules.sleep_zero else 1
+    least = 0 if review.options.sleep_zero else 1
     if least <= seconds <= most:
         return
-    if review.rules.sleep_zero:
+    if review.options.sleep_zero:
         text = f"must be non-negative and less than terminationGracePeriodSeconds ({most})"
     else:
         text = f"must be greater than 0 and less than terminationGracePeriodSeconds ({most})"
-        if review.rules.sleep_names_gate:
+        if review.options.sleep_names_gate:
             text += ". Enable AllowPodLifecycleSleepActionZeroValue feature gate for zero sleep."
     review.errors.invalid(path, seconds, text)
 

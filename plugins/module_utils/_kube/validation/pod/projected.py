@@ -90,7 +90,7 @@ def _mode(review: ValidationContext, mode: Optional[int], path: str) -> None:
 
 
 def _user(review: ValidationContext, user: Optional[int], path: str) -> None:
-    if user is not None and review.rules.volume_users:
+    if user is not None and review.options.volume_users:
         review.errors.invalid_each(path, user, user_id(user))
 
 
@@ -118,14 +118,14 @@ def _projection(review: ValidationContext, item: Mapping[str, Any], path: str, v
     if item.get("serviceAccountToken") is not None:
         found += 1
         _token(review, item["serviceAccountToken"], f"{path}.serviceAccountToken", volume)
-    if item.get("clusterTrustBundle") is not None and review.rules.trust_bundles:
+    if item.get("clusterTrustBundle") is not None and review.options.trust_bundles:
         found += 1
         _trust_bundle(review, item["clusterTrustBundle"], f"{path}.clusterTrustBundle")
         text = item["clusterTrustBundle"].get("path") or ""
         if text in paths:
             review.errors.invalid(volume, text, _CONFLICT)
         paths.add(text)
-    if item.get("podCertificate") is not None and review.rules.pod_certificates:
+    if item.get("podCertificate") is not None and review.options.pod_certificates:
         found += 1
         _certificate(review, item["podCertificate"], f"{path}.podCertificate", volume, paths)
     if found > 1:

@@ -115,7 +115,7 @@ def check_quantity(review: ValidationContext, name: str, amount: Quantity, path:
     text = amount.canonical()
     if amount.sign() < 0:
         review.errors.invalid(path, text, "must be greater than or equal to 0")
-    if (name in _COUNTED or review.rules.is_extended(name)) and amount.milli_value() % 1000:
+    if (name in _COUNTED or review.options.is_extended(name)) and amount.milli_value() % 1000:
         review.errors.invalid(path, FormattedValue(text, go_json(text)), "must be an integer")
 
 
@@ -136,7 +136,7 @@ def is_quota_resource(name: str) -> bool:
 
 def resource_name(review: ValidationContext, name: str, path: str) -> bool:
     """Whether the name is right as far as it goes for every object; else the errors have been added."""
-    reasons = review.rules.label_key(name)
+    reasons = review.options.label_key(name)
     shown = name_shown(review, name)
     review.errors.invalid_each(path, shown, reasons)
     if reasons:
@@ -152,18 +152,18 @@ def container_resource_name(review: ValidationContext, name: str, path: str) -> 
     if "/" not in name:
         if name not in _PLAIN and not is_hugepages(name):
             review.errors.invalid(path, name_shown(review, name), "must be a standard resource for containers")
-    elif not is_native(name) and not review.rules.is_extended(name):
+    elif not is_native(name) and not review.options.is_extended(name):
         review.errors.invalid(path, name_shown(review, name), "doesn't follow extended resource name standard")
 
 
 def name_shown(review: ValidationContext, name: str) -> FormattedValue:
     """A resource's name was printed without quotes up to 1.33."""
-    return named(name) if review.rules.json_values else FormattedValue(name, name)
+    return named(name) if review.options.json_values else FormattedValue(name, name)
 
 
 def check_claims(review: ValidationContext, claims: Sequence[Any], path: str) -> None:
     """Devices that a container uses are claimed by its pod."""
-    if not review.rules.resource_claims:
+    if not review.options.resource_claims:
         return
     errors = review.errors
     seen: set[str] = set()
@@ -187,7 +187,7 @@ def check_claims(review: ValidationContext, claims: Sequence[Any], path: str) ->
 def _claim_request(review: ValidationContext, name: str, request: str, seen: set[str], path: str) -> None:
     key = name
     if request:
-        review.errors.invalid_each(f"{path}.request", request, review.rules.dns_label(request))
+        review.errors.invalid_each(f"{path}.request", request, review.options.dns_label(request))
         key = f"{name}/{request}"
     if key in seen:
         review.errors.duplicate(path, key)

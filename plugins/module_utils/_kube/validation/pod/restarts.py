@@ -22,12 +22,12 @@ _MOST_CODES = 255
 
 def check_restart_policy(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     """Of a regular container."""
-    if review.rules.restart_rules:
+    if review.options.restart_rules:
         _policy_with_rules(review, container.get("restartPolicy"), container.get("restartPolicyRules") or (), path)
     elif (
         container.get("restartPolicy") is not None
-        and not review.rules.restart_policies_listed
-        and review.rules.sidecars
+        and not review.options.restart_policies_listed
+        and review.options.sidecars
     ):
         review.errors.forbidden(f"{path}.restartPolicy", "may not be set for non-init containers")
 
@@ -35,16 +35,16 @@ def check_restart_policy(review: ValidationContext, container: Mapping[str, Any]
 def check_init_restart_policy(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
     """Of an init container: `Always` makes it a sidecar."""
     policy = container.get("restartPolicy")
-    rules = (container.get("restartPolicyRules") or ()) if review.rules.restart_rules else ()
-    if not review.rules.sidecars:
+    rules = (container.get("restartPolicyRules") or ()) if review.options.restart_rules else ()
+    if not review.options.sidecars:
         return
     if policy is None:
-        if rules and review.rules.init_rules_need_policy:
+        if rules and review.options.init_rules_need_policy:
             review.errors.required(f"{path}.restartPolicy", "must specify restartPolicy when restart rules are used")
-    elif not review.rules.restart_rules:
-        if policy != "Always" and not review.rules.restart_policies_listed:
+    elif not review.options.restart_rules:
+        if policy != "Always" and not review.options.restart_policies_listed:
             review.errors.unsupported(f"{path}.restartPolicy", named(policy), ("Always",))
-    elif policy == "Always" and not review.rules.restart_all:
+    elif policy == "Always" and not review.options.restart_all:
         if rules:
             review.errors.forbidden(
                 f"{path}.restartPolicyRules",
@@ -70,11 +70,11 @@ def _policy_with_rules(review: ValidationContext, policy: Any, rules: Sequence[A
 
 def _rule(review: ValidationContext, rule: Mapping[str, Any], path: str) -> None:
     errors = review.errors
-    actions = ("Restart", "RestartAllContainers") if review.rules.restart_all else ("Restart",)
+    actions = ("Restart", "RestartAllContainers") if review.options.restart_all else ("Restart",)
     action = rule.get("action") or ""
     if action not in actions:
         errors.unsupported(
-            f"{path}.action", named(action), actions if review.rules.restart_all_listed else ("Restart",)
+            f"{path}.action", named(action), actions if review.options.restart_all_listed else ("Restart",)
         )
     codes = rule.get("exitCodes")
     if codes is None:
@@ -89,7 +89,7 @@ def _rule(review: ValidationContext, rule: Mapping[str, Any], path: str) -> None
 
 def _too_many(review: ValidationContext, path: str, found: int, most: int) -> None:
     """Counted as bytes up to 1.35, by mistake."""
-    if review.rules.restart_rules_counted:
+    if review.options.restart_rules_counted:
         review.errors.too_many(path, found, most)
     else:
         review.errors.too_long(path, most)

@@ -24,7 +24,7 @@ def check_scheduling_gates(review: ValidationContext, gates: Sequence[Any], path
     seen: set[str] = set()
     for index, gate in enumerate(gates):
         name = (gate or {}).get("name") or ""
-        review.errors.invalid_each(f"{path}[{index}]", name, review.rules.label_key(name))
+        review.errors.invalid_each(f"{path}[{index}]", name, review.options.label_key(name))
         if name in seen:
             review.errors.duplicate(f"{path}[{index}]", name)
         seen.add(name)
@@ -39,8 +39,8 @@ def check_scheduling_group(review: ValidationContext, path: str) -> None:
     if name is None:
         review.errors.invalid(place, None, "must specify one of: `podGroupName`")
     else:
-        review.errors.invalid_each(place, name, review.rules.dns_subdomain(name))
-    if review.spec.get("evictionResponders") and review.rules.eviction_responders:
+        review.errors.invalid_each(place, name, review.options.dns_subdomain(name))
+    if review.spec.get("evictionResponders") and review.options.eviction_responders:
         review.errors.forbidden(f"{path}.schedulingGroup", "may not be set when evictionResponders is set")
 
 
@@ -69,7 +69,7 @@ def check_eviction_responders(review: ValidationContext, path: str) -> None:
 
 
 def _responder_name(review: ValidationContext, name: str, path: str) -> None:
-    reasons = review.rules.label_key(name)
+    reasons = review.options.label_key(name)
     if not reasons and "/" not in name:
         reasons = ("must include a prefix (e.g. 'example.com/key')",)
     review.errors.invalid_each(path, name, reasons)

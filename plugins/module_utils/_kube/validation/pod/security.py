@@ -59,7 +59,7 @@ def check_container_security(review: ValidationContext, context: Mapping[str, An
         errors.invalid_each(f"{path}.runAsUser", context["runAsUser"], user_id(context["runAsUser"]))
     if get("runAsGroup") is not None:
         errors.invalid_each(f"{path}.runAsGroup", context["runAsGroup"], user_id(context["runAsGroup"]))
-    if get("procMount") is not None and review.rules.proc_mount:
+    if get("procMount") is not None and review.options.proc_mount:
         _proc_mount(review, context["procMount"], f"{path}.procMount")
     check_seccomp(review, get("seccompProfile"), f"{path}.seccompProfile")
     if get("allowPrivilegeEscalation") is False:
@@ -132,7 +132,7 @@ def check_seccomp(review: ValidationContext, profile: Any, path: str) -> None:
 
 
 def check_app_armor(review: ValidationContext, profile: Any, path: str) -> None:
-    if profile is None or not review.rules.app_armor_fields:
+    if profile is None or not review.options.app_armor_fields:
         return
     errors, kind, file = review.errors, profile.get("type") or "", profile.get("localhostProfile")
     place = f"{path}.localhostProfile"
@@ -167,10 +167,10 @@ def check_pod_security(review: ValidationContext, context: Mapping[str, Any], pa
     if context.get("windowsOptions") is not None:
         check_windows_options(review, context["windowsOptions"], f"{path}.windowsOptions")
     check_app_armor(review, context.get("appArmorProfile"), f"{path}.appArmorProfile")
-    if review.rules.supplemental_groups_policy:
+    if review.options.supplemental_groups_policy:
         _choice(review, context, "supplementalGroupsPolicy", ("Merge", "Strict"), path)
-    if review.rules.selinux_change_policy:
-        policies = ("MountOption", "Recursive") if review.rules.selinux_mount_option else ("Recursive",)
+    if review.options.selinux_change_policy:
+        policies = ("MountOption", "Recursive") if review.options.selinux_mount_option else ("Recursive",)
         _choice(review, context, "seLinuxChangePolicy", policies, path)
 
 

@@ -31,10 +31,10 @@ def check_signer(review: ValidationContext, name: str, path: str) -> None:
     domain, rest = parts
     if len(domain) > _DOMAIN_BYTES:
         errors.too_long(path, _DOMAIN_BYTES)
-    _labels(review, domain, review.rules.dns_label, path)
+    _labels(review, domain, review.options.dns_label, path)
     if "." not in domain:
         errors.invalid(path, domain, "should be a domain with at least two segments separated by dots")
-    _labels(review, rest, review.rules.dns_subdomain, path)
+    _labels(review, rest, review.options.dns_subdomain, path)
     if len(name) > _NAME_BYTES:
         errors.too_long(path, _NAME_BYTES)
 
@@ -54,11 +54,11 @@ def trust_bundle_name(review: ValidationContext, name: str) -> Sequence[str]:
     """The reasons against a bundle's name; one of a signer begins with the signer's name, colons for slashes."""
     signer, colon, rest = name.rpartition(":")
     if not colon:
-        return review.rules.dns_subdomain(name)
+        return review.options.dns_subdomain(name)
     if not signer:
         return ('ClusterTrustBundle without signer name must not have ":" in its name',)
     if "/" in signer:
         prefix = signer.replace("/", ":") + ":"
         signer = signer.replace(":", "/")
         return (f"ClusterTrustBundle for signerName {signer} must be named with prefix {prefix}",)
-    return review.rules.dns_subdomain(rest)
+    return review.options.dns_subdomain(rest)

@@ -15,8 +15,8 @@ from typing import Any, Optional
 from ...resources.defaulting import without_image_volumes
 from ..context import ValidationContext
 from ..field import ErrorList, named
-from ..metadata import check_annotations, check_labels, check_object_meta
-from ..rules import Rules
+from ..metadata import check_annotations, check_object_meta, validate_labels
+from ..options import ValidationOptions
 from .annotations import check_pod_annotations, check_profiles_agree
 from .claims import check_resource_claims
 from .containers import check_containers, check_ephemeral_containers, check_image_spaces, check_init_containers
@@ -40,7 +40,7 @@ PREEMPTION_POLICIES = ("PreemptLowerPriority", "Never")
 _SECONDS = "must be between 1 and 2147483647, inclusive"
 
 
-def check_pod(rules: Rules, errors: ErrorList, pod: Mapping[str, Any]) -> None:
+def check_pod(rules: ValidationOptions, errors: ErrorList, pod: Mapping[str, Any]) -> None:
     """A pod that is created."""
     review = ValidationContext(rules, errors, is_pod=True)
     meta = pod.get("metadata") or {}
@@ -60,14 +60,16 @@ def check_pod(rules: Rules, errors: ErrorList, pod: Mapping[str, Any]) -> None:
     check_profiles_agree(review, "spec")
 
 
-def check_template(rules: Rules, errors: ErrorList, template: Optional[Mapping[str, Any]], path: str) -> None:
+def check_template(
+    rules: ValidationOptions, errors: ErrorList, template: Optional[Mapping[str, Any]], path: str
+) -> None:
     """A pod template at `path`; rules that need a pod's own defaults come when its pods are created."""
     review = ValidationContext(rules, errors)
     template = template or {}
     meta = template.get("metadata") or {}
     review.spec = without_image_volumes(template.get("spec") or {}, rules.gates)
     review.labels, review.annotations = meta.get("labels") or {}, meta.get("annotations") or {}
-    check_labels(review, review.labels, f"{path}.labels")
+    validate_labels(review, review.labels, f"{path}.labels")
     check_annotations(review, review.annotations, f"{path}.annotations")
     check_pod_annotations(review, f"{path}.annotations")
     _spec(review, f"{path}.spec")
@@ -77,7 +79,7 @@ def check_template(rules: Rules, errors: ErrorList, template: Optional[Mapping[s
 
 
 def _spec(review: ValidationContext, path: str) -> None:
-    spec, rules = review.spec, review.rules
+    spec, rules = review.spec, review.options
     check_volumes(review, spec.get("volumes") or (), f"{path}.volumes")
     if rules.resource_claims:
         claims = spec.get("resourceClaims") or ()
@@ -107,11 +109,11 @@ def _runtime(review: ValidationContext, path: str) -> None:
     if policy not in DNS_POLICIES:
         errors.unsupported(f"{path}.dnsPolicy", named(policy), DNS_POLICIES)
     if spec.get("nodeSelector"):
-        check_labels(review, spec["nodeSelector"], f"{path}.nodeSelector")
+        validate_labels(review, spec["nodeSelector"], f"{path}.nodeSelector")
     if spec.get("securityContext"):
         check_pod_security(review, spec["securityContext"], f"{path}.securityContext")
     if spec.get("shareProcessNamespace") and spec.get("hostPID"):
-        place = path if review.rules.share_process_path else f"{path}.securityContext"
+        place = path if review.options.share_process_path else f"{path}.securityContext"
         errors.invalid(
             f"{place}.shareProcessNamespace", True, "ShareProcessNamespace and HostPID cannot both be enabled"
         )
@@ -129,7 +131,9 @@ def _placement(review: ValidationContext, path: str) -> None:
     check_dns_config(review, spec.get("dnsConfig"), f"{path}.dnsConfig")
     for index, gate in enumerate(spec.get("readinessGates") or ()):
         name = (gate or {}).get("conditionType") or ""
-        review.errors.invalid_each(f"{path}.readinessGates[{index}].conditionType", name, review.rules.label_key(name))
+        review.errors.invalid_each(
+            f"{path}.readinessGates[{index}].conditionType", name, review.options.label_key(name)
+        )
     check_scheduling_gates(review, spec.get("schedulingGates") or (), f"{path}.schedulingGates")
     if spec.get("topologySpreadConstraints"):
         check_topology_spread(review, spec["topologySpreadConstraints"], f"{path}.topologySpreadConstraints")
@@ -141,7 +145,7 @@ def _placement(review: ValidationContext, path: str) -> None:
 
 def _without_host_users(review: ValidationContext, path: str) -> None:
     spec, errors, text = review.spec, review.errors, "when `hostUsers` is false"
-    if spec.get("hostNetwork") and not review.rules.user_namespaces_on_host_network:
+    if spec.get("hostNetwork") and not review.options.user_namespaces_on_host_network:
         errors.forbidden(f"{path}.hostNetwork", text)
     for field, shown in (("hostPID", "HostPID"), ("hostIPC", "HostIPC")):
         if spec.get(field):
@@ -152,7 +156,7 @@ def _without_host_users(review: ValidationContext, path: str) -> None:
 
 
 def _identity(review: ValidationContext, path: str) -> None:
-    spec, errors, rules = review.spec, review.errors, review.rules
+    spec, errors, rules = review.spec, review.errors, review.options
     account, older = spec.get("serviceAccountName") or "", spec.get("serviceAccount") or ""
     account = account or older
     if account:
@@ -170,7 +174,7 @@ def _identity(review: ValidationContext, path: str) -> None:
 
 
 def _scheduling(review: ValidationContext, path: str) -> None:
-    spec, errors, rules = review.spec, review.errors, review.rules
+    spec, errors, rules = review.spec, review.errors, review.options
     if spec.get("tolerations"):
         check_tolerations(review, spec["tolerations"], f"{path}.tolerations")
     check_host_aliases(review, spec.get("hostAliases") or (), f"{path}.hostAliases")

@@ -31,7 +31,7 @@ def _toleration(review: ValidationContext, toleration: Mapping[str, Any], path: 
     errors = review.errors
     key, operator, effect = (toleration.get(name) or "" for name in ("key", "operator", "effect"))
     if key:
-        errors.invalid_each(f"{path}.key", key, review.rules.label_key(key))
+        errors.invalid_each(f"{path}.key", key, review.options.label_key(key))
     elif operator != "Exists":
         errors.invalid(
             f"{path}.operator",
@@ -48,15 +48,15 @@ def _toleration(review: ValidationContext, toleration: Mapping[str, Any], path: 
 def _operator(review: ValidationContext, operator: str, toleration: Mapping[str, Any], path: str) -> None:
     errors, value = review.errors, toleration.get("value") or ""
     if operator in ("Equal", ""):
-        reasons = review.rules.label_value(value)
+        reasons = review.options.label_value(value)
         if reasons:
             errors.invalid(f"{path}.operator", value, ";".join(reasons))
     elif operator == "Exists":
         if value:
-            shown = _whole(toleration) if review.rules.exists_value_whole else value
+            shown = _whole(toleration) if review.options.exists_value_whole else value
             errors.invalid(f"{path}.operator", shown, "value must be empty when `operator` is 'Exists'")
-    elif operator in ("Lt", "Gt") and review.rules.knows_numeric_tolerations:
-        if review.rules.numeric_tolerations:
+    elif operator in ("Lt", "Gt") and review.options.knows_numeric_tolerations:
+        if review.options.numeric_tolerations:
             _number(review, value, f"{path}.value")
         else:
             errors.unsupported(f"{path}.operator", named(operator), ("Equal", "Exists", "Lt", "Gt"))
@@ -89,8 +89,8 @@ def check_taints(review: ValidationContext, taints: Sequence[Any], path: str) ->
         taint = item or {}
         place = f"{path}[{index}]"
         key, value, effect = (taint.get(name) or "" for name in ("key", "value", "effect"))
-        review.errors.invalid_each(f"{place}.key", key, review.rules.label_key(key))
-        reasons = review.rules.label_value(value)
+        review.errors.invalid_each(f"{place}.key", key, review.options.label_key(key))
+        reasons = review.options.label_value(value)
         if reasons:
             review.errors.invalid(f"{place}.value", value, ";".join(reasons))
         if not effect:
@@ -105,7 +105,7 @@ def check_taints(review: ValidationContext, taints: Sequence[Any], path: str) ->
 def _shown(review: ValidationContext, taint: Mapping[str, Any]) -> FormattedValue:
     """A taint as errors print it: JSON of the server's struct, in Go's own syntax up to 1.33."""
     fields = {name: taint.get(name.lower()) or "" for name in ("Key", "Value", "Effect")}
-    if review.rules.json_values:
+    if review.options.json_values:
         return FormattedValue(taint, go_json({**fields, "TimeAdded": taint.get("timeAdded")}))
     told = ", ".join(f"{name}:{quoted(text)}" for name, text in fields.items())
     return FormattedValue(taint, f"core.Taint{{{told}, TimeAdded:(*v1.Time)(nil)}}")

@@ -41,20 +41,20 @@ def _constraint(
     ):
         errors.duplicate(f"{path}.{{topologyKey, whenUnsatisfiable}}", f"{{{key}, {action}}}")
     _min_domains(review, constraint.get("minDomains"), action, f"{path}.minDomains")
-    if review.rules.node_inclusion_policy:
+    if review.options.node_inclusion_policy:
         _policy(review, constraint.get("nodeAffinityPolicy"), f"{path}.nodeAffinityPolicy")
         _policy(review, constraint.get("nodeTaintsPolicy"), f"{path}.nodeTaintsPolicy")
     selector = constraint.get("labelSelector")
-    if review.rules.spread_keys_merged:
+    if review.options.spread_keys_merged:
         selector = merged_selector(review, constraint)
         check_label_keys(review, constraint, selector, path)
-    elif review.rules.spread_keys:
+    elif review.options.spread_keys:
         check_match_label_keys_of_old(review, constraint, path)
     check_label_selector(review, selector, f"{path}.labelSelector")
 
 
 def _min_domains(review: ValidationContext, number: Any, action: str, path: str) -> None:
-    if number is None or not review.rules.min_domains:
+    if number is None or not review.options.min_domains:
         return
     review.errors.positive(path, number)
     if action != "DoNotSchedule":

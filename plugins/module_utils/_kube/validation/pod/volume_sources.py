@@ -199,7 +199,7 @@ def check_storage_os(review: ValidationContext, source: Mapping[str, Any], path:
     for name in ("volumeName", "volumeNamespace"):
         text = source.get(name) or ""
         if text:
-            review.errors.invalid_each(f"{path}.{name}", text, review.rules.dns_label(text))
+            review.errors.invalid_each(f"{path}.{name}", text, review.options.dns_label(text))
     _secret(review, source, path)
 
 
@@ -212,10 +212,10 @@ def check_csi(review: ValidationContext, source: Mapping[str, Any], path: str) -
     driver = source.get("driver") or ""
     if not driver:
         errors.required(f"{path}.driver")
-    if driver or not review.rules.drivers_named_once:
+    if driver or not review.options.drivers_named_once:
         if len(driver.encode("utf-8", "surrogatepass")) > 63:
             errors.too_long(f"{path}.driver", 63)
-        errors.invalid_each(f"{path}.driver", driver, review.rules.dns_subdomain(driver.lower()))
+        errors.invalid_each(f"{path}.driver", driver, review.options.dns_subdomain(driver.lower()))
     secret = source.get("nodePublishSecretRef")
     if secret is None:
         return
@@ -223,4 +223,4 @@ def check_csi(review: ValidationContext, source: Mapping[str, Any], path: str) -
     if not name:
         errors.required(f"{path}.nodePublishSecretRef.name")
     else:
-        errors.invalid_each(f"{path}.name", name, review.rules.dns_subdomain(name))
+        errors.invalid_each(f"{path}.name", name, review.options.dns_subdomain(name))

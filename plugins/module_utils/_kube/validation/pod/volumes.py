@@ -38,7 +38,7 @@ def check_volumes(review: ValidationContext, volumes: Sequence[Any], path: str) 
         if not name:
             review.errors.required(f"{place}.name")
         else:
-            review.errors.invalid_each(f"{place}.name", name, review.rules.dns_label(name))
+            review.errors.invalid_each(f"{place}.name", name, review.options.dns_label(name))
         if name in names:
             review.errors.duplicate(f"{place}.name", name)
         if not review.errors:
@@ -99,7 +99,7 @@ def _one_source(
         _iscsi_length(review, source, name, path)
     elif field == "ephemeral" and review.name and name:
         claim = f"{review.name}-{name}"
-        for reason in review.rules.dns_subdomain(claim):
+        for reason in review.options.dns_subdomain(claim):
             review.errors.invalid(f"{path}.name", name, f'PVC name "{claim}": {reason}')
 
 
@@ -117,7 +117,7 @@ def _empty_dir(review: ValidationContext, source: Mapping[str, Any], path: str) 
     if source.get("sizeLimit") is not None and parse_quantity(source["sizeLimit"]).sign() < 0:
         review.errors.forbidden(f"{path}.sizeLimit", "SizeLimit field must be a valid resource quantity")
     mode = source.get("mode")
-    if mode is not None and review.rules.empty_dir_mode and not 0 <= mode <= 0o1777:
+    if mode is not None and review.options.empty_dir_mode and not 0 <= mode <= 0o1777:
         review.errors.invalid(f"{path}.mode", mode, "must be a number between 0 and 01777 (octal), both inclusive")
 
 
@@ -146,7 +146,7 @@ def _ephemeral(review: ValidationContext, source: Mapping[str, Any], path: str) 
 
 
 def _image(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    if not source.get("reference") and (review.is_pod or review.rules.image_volume_templates):
+    if not source.get("reference") and (review.is_pod or review.options.image_volume_templates):
         review.errors.required(f"{path}.reference")
     check_pull_policy(review, source.get("pullPolicy"), f"{path}.pullPolicy")
 

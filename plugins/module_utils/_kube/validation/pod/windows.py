@@ -57,7 +57,7 @@ def check_windows_options(review: ValidationContext, options: Mapping[str, Any],
     errors = review.errors
     name = options.get("gmsaCredentialSpecName")
     if name is not None:
-        errors.invalid_each(f"{path}.gmsaCredentialSpecName", named(name), review.rules.dns_subdomain(name))
+        errors.invalid_each(f"{path}.gmsaCredentialSpecName", named(name), review.options.dns_subdomain(name))
     credential = options.get("gmsaCredentialSpec")
     if credential is not None:
         place = f"{path}.gmsaCredentialSpec"
@@ -149,7 +149,7 @@ def _linux(review: ValidationContext, path: str) -> None:
 def _windows(review: ValidationContext, path: str) -> None:
     spec, errors = review.spec, review.errors
     context = spec.get("securityContext") or {}
-    for name in (*_POD_FIELDS, *_HOST_FIELDS) if review.rules.share_process_path else _MIXED_FIELDS:
+    for name in (*_POD_FIELDS, *_HOST_FIELDS) if review.options.share_process_path else _MIXED_FIELDS:
         of_host = name in _HOST_FIELDS
         value = (spec if of_host else context).get(name)
         if value or (value is not None and name not in ("sysctls", "hostPID", "hostIPC")):

@@ -18,7 +18,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...api.quantity import QuantityError, parse_quantity
-from ..field import OMITTED, ErrorList, FormattedValue, printed
+from ..field import OMITTED, ErrorList, FormattedValue, format_value
 from . import object_fields, pod_fields, volume_fields
 from .scalar_types import CHECKS, EXPECTED, Check, is_string
 
@@ -213,7 +213,7 @@ def _short(value: Any) -> Any:
     if value is None or (isinstance(value, (bool, int)) and abs(value) < 10**30):
         return value
     try:
-        text = value if isinstance(value, str) else printed(value)
+        text = value if isinstance(value, str) else format_value(value)
     except (RecursionError, TypeError, ValueError):
         text = type(value).__name__
     text = text if len(text) <= _SHOWN else text[:_SHOWN] + "..."

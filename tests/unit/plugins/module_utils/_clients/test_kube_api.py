@@ -100,8 +100,10 @@ def test_objects_and_a_running_cluster_exclude_each_other():
 def test_secrets_of_a_kubeconfig_mapping():
     users = [{"name": "u", "user": {"token": "t", "exec": {"env": []}, "auth-provider": {"config": {"id-token": "i"}}}}]
 
-    assert {"t", "i"} == kube_api.secrets_of({"kubeconfig": {"users": users, "clusters": [{"name": "c"}]}})
-    assert set() == kube_api.secrets_of({"kubeconfig": "/path"})
+    assert {"t", "i"} == kube_api.ClusterAccess.from_params(
+        {"kubeconfig": {"users": users, "clusters": [{"name": "c"}]}}
+    ).secrets()
+    assert set() == kube_api.ClusterAccess.from_params({"kubeconfig": "/path"}).secrets()
 
 
 class Answer(NamedTuple):

@@ -9,14 +9,14 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.objects import Taint
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import (
-    NOTHING,
+    EMPTY_DECLARATION,
     AbsentTaint,
-    Declarations,
+    DeclarationParser,
 )
 
 
 def read(entry, place=""):
-    declarations = Declarations(default_feature_gates())
+    declarations = DeclarationParser(default_feature_gates())
     found = declarations.read(entry, place)
     return found, [f"{problem.place}: {problem.found}" for problem in declarations.problems]
 
@@ -33,7 +33,7 @@ def read(entry, place=""):
     ],
 )
 def test_taints_are_mappings_or_texts_as_kubectl_has_them(text, expected):
-    assert (NOTHING._replace(taints=(expected,)), []) == read({"taints": [text]})
+    assert (EMPTY_DECLARATION._replace(taints=(expected,)), []) == read({"taints": [text]})
 
 
 def test_absent_taints_need_no_effect():
@@ -44,7 +44,11 @@ def test_absent_taints_need_no_effect():
 
 
 def test_nothing_is_like_an_empty_declaration():
-    assert (NOTHING, []) == read({}) == read({"labels": None, "annotations": {}, "taints": [], "absent_taints": None})
+    assert (
+        (EMPTY_DECLARATION, [])
+        == read({})
+        == read({"labels": None, "annotations": {}, "taints": [], "absent_taints": None})
+    )
 
 
 @pytest.mark.parametrize(
@@ -110,7 +114,7 @@ def test_every_mistake_has_its_place(entry, expected):
 
 @pytest.mark.parametrize(("owner", "count"), [("inventory", 0), ("a b", 1), ("a/b", 1), ("", 2)])
 def test_an_owner_is_part_of_a_key(owner, count):
-    declarations = Declarations(default_feature_gates())
+    declarations = DeclarationParser(default_feature_gates())
 
     assert f"node-labels.quorum.kube/{owner}" == declarations.record_key(owner)
     assert count == len(declarations.problems)

@@ -9,9 +9,9 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import (
-    NOTHING,
+    EMPTY_DECLARATION,
     RECORD_PREFIX,
-    Declarations,
+    DeclarationParser,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.ownership import (
     Conflict,
@@ -39,7 +39,7 @@ def node(labels=None, annotations=None, taints=()):
 
 
 def declared(**entry):
-    declarations = Declarations(default_feature_gates())
+    declarations = DeclarationParser(default_feature_gates())
     found = declarations.read(entry)
     assert [] == declarations.problems
     return found
@@ -181,7 +181,7 @@ def test_the_changed_keys_are_told_before_and_after():
 @pytest.mark.parametrize("text", ["", "{", "[]", '{"labels":"a"}', '{"labels":[1]}', '{"removed":["a"]}'])
 def test_a_record_that_cannot_be_read_is_refused(text):
     with pytest.raises(InputError) as refused:
-        plan(node(annotations={RECORD: text}), NOTHING, RECORD)
+        plan(node(annotations={RECORD: text}), EMPTY_DECLARATION, RECORD)
 
     assert [f"node n: metadata.annotations[{RECORD}]"] == [problem.place for problem in refused.value.problems]
 
@@ -199,7 +199,7 @@ WISHES = st.builds(lambda labels, taints: declared(labels=labels, taints=taints)
 @given(labels=TEXTS, taints=TAINTS, wishes=st.lists(WISHES, max_size=4))
 def test_after_any_declarations_nothing_is_left_but_what_others_set(labels, taints, wishes):
     before = current = node(labels, {}, taints)
-    for wish in [*wishes, NOTHING]:
+    for wish in [*wishes, EMPTY_DECLARATION]:
         current = patched(current, plan(current, wish, RECORD).patch)
         assert labels.items() <= current["metadata"]["labels"].items()
         assert [taint for taint in current["spec"]["taints"] if taint in taints] == taints

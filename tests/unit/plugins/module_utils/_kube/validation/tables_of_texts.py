@@ -10,9 +10,9 @@ from typing import Any, NamedTuple
 
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import validate_any_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 
 FOLDER = Path(__file__).parent / "tables"
 
@@ -33,10 +33,12 @@ class Case(NamedTuple):
 
 def lines(value: dict[str, Any], gates: FeatureGates) -> list[str]:
     """What the gate says of an object of any kind."""
-    judge = Judge(gates)
-    known = judge.knows(value)
+    judge = Validator(gates)
+    known = judge.supports(value)
     errors = (
-        judge.errors(value) if known else object_errors(judge.rules, SchemaCache(), value, lambda _version, _kind: True)
+        judge.validate(value)
+        if known
+        else validate_any_object(judge.options, SchemaCache(), value, lambda _version, _kind: True)
     )
     return [error.text for error in errors]
 

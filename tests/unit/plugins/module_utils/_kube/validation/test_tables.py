@@ -10,14 +10,14 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
     default_feature_gates,
     parse_feature_gates,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.tables_of_texts import (
     Case,
     cases,
     lines,
 )
 
-JUDGE = Judge(parse_feature_gates("1.37", None))
+JUDGE = Validator(parse_feature_gates("1.37", None))
 
 
 @pytest.mark.parametrize("case", cases(), ids=lambda case: case.name)
@@ -27,6 +27,6 @@ def test_the_texts_of_the_api_server(case: Case) -> None:
 
 def test_a_line_is_made_of_its_parts() -> None:
     for case in cases():
-        for error in JUDGE.errors(case.value):
+        for error in JUDGE.validate(case.value):
             assert error.text.startswith(f"{error.field}: {error.type}")
             assert error.text.endswith(error.message)

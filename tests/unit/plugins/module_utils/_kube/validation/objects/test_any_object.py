@@ -17,9 +17,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
     default_feature_gates,
     parse_feature_gates,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import object_errors
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import validate_any_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.removed_apis import RETIREMENTS
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.rules import Rules
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.options import ValidationOptions
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 
 NEWEST = default_feature_gates()
@@ -27,8 +27,8 @@ NAMELESS = "metadata.name: Required value: name or generateName is required"
 
 
 def texts(value: dict[str, Any], release: str = "1.37", served: bool = False) -> list[str]:
-    errors = object_errors(
-        Rules(parse_feature_gates(release, None)), SchemaCache(), value, lambda _version, _kind: served
+    errors = validate_any_object(
+        ValidationOptions(parse_feature_gates(release, None)), SchemaCache(), value, lambda _version, _kind: served
     )
     return [error.text for error in errors]
 

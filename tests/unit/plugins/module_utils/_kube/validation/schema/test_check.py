@@ -12,12 +12,12 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import KINDS, Judge
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of, unknown_fields
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import KINDS, Validator
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 
-JUDGE = Judge(parse_feature_gates(None, None))
+JUDGE = Validator(parse_feature_gates(None, None))
 REPORT = Report(parse_feature_gates(None, None), {}, "default")
 ROUNDS = 2000
 QUANTITY = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
@@ -95,11 +95,11 @@ TYPES = [
 
 @pytest.mark.parametrize(("title", "value", "expected"), TYPES, ids=[row[0] for row in TYPES])
 def test_wrong_types(title: str, value: dict[str, Any], expected: list[str]) -> None:
-    assert expected == [error.text for error in JUDGE.errors(value)]
+    assert expected == [error.text for error in JUDGE.validate(value)]
 
 
 def test_nothing_is_validated_where_a_type_is_wrong() -> None:
-    errors = JUDGE.errors(pod(containers="none", nodeSelector={"a b": "c"}))
+    errors = JUDGE.validate(pod(containers="none", nodeSelector={"a b": "c"}))
 
     assert ['spec.containers: Invalid value: "none": must be a list'] == [error.text for error in errors]
     assert not errors.readable
@@ -108,7 +108,7 @@ def test_nothing_is_validated_where_a_type_is_wrong() -> None:
 def test_a_version_that_is_not_served_is_told() -> None:
     value = {"apiVersion": "extensions/v1beta1", "kind": "Deployment", "metadata": {"name": "a"}}
 
-    (error,) = JUDGE.errors(value)
+    (error,) = JUDGE.validate(value)
 
     assert (
         'no matches for kind "Deployment" in version "extensions/v1beta1" (gone since 1.16: use apps/v1)'

@@ -25,14 +25,14 @@ from .objects.cron_jobs import check_cron_job
 from .objects.jobs import check_job
 from .objects.nodes import check_node
 from .objects.removed_apis import retirement
+from .options import ValidationOptions
 from .pod.spec import check_pod, check_template
-from .rules import Rules
 from .schema.check import SchemaCache, schema_errors
 
-Check = Callable[[Rules, ErrorList, Mapping[str, Any]], None]
+Check = Callable[[ValidationOptions, ErrorList, Mapping[str, Any]], None]
 
 
-def _check_pod_template(rules: Rules, errors: ErrorList, template: Mapping[str, Any]) -> None:
+def _check_pod_template(rules: ValidationOptions, errors: ErrorList, template: Mapping[str, Any]) -> None:
     check_object_meta(
         ValidationContext(rules, errors), template.get("metadata") or {}, rules.dns_subdomain, scoped=True
     )
@@ -54,14 +54,14 @@ _CHECKS: dict[tuple[str, str], Check] = {
 KINDS = frozenset(kind for _version, kind in _CHECKS)
 
 
-class Judge:
+class Validator:
     """Judges the objects of one input by the rules of one release."""
 
     def __init__(self, gates: FeatureGates, shapes: Optional[SchemaCache] = None) -> None:
-        self.rules = Rules(gates)
+        self.options = ValidationOptions(gates)
         self._shapes = shapes
 
-    def errors(self, document: Mapping[str, Any]) -> ErrorList:
+    def validate(self, document: Mapping[str, Any]) -> ErrorList:
         """Everything that kube-apiserver refuses; nothing is validated where a type is wrong, as in the server."""
         errors = ErrorList()
         kind = document.get("kind")
@@ -77,10 +77,10 @@ class Judge:
         if errors:
             errors.readable = False
             return errors
-        check(self.rules, errors, document)
+        check(self.options, errors, document)
         return self._told(errors)
 
-    def template_errors(self, template: Any, path: str) -> ErrorList:
+    def validate_template(self, template: Any, path: str) -> ErrorList:
         """The same for a pod template of a custom resource."""
         errors = ErrorList()
         schema_errors(template, "PodTemplateSpec", errors)
@@ -90,20 +90,20 @@ class Judge:
             for error in errors:
                 below.add(error.type, f"{path}.{error.field}", error.value, error.message)
             return below
-        check_template(self.rules, errors, template, path)
+        check_template(self.options, errors, template, path)
         return self._told(errors)
 
     def _told(self, errors: ErrorList) -> ErrorList:
         """A line that repeats is told once from 1.37 on (apiserver registry/rest/validate.go)."""
-        return errors.once() if self.rules.repeated_once else errors
+        return errors.unique() if self.options.repeated_once else errors
 
     def _not_served(self, errors: ErrorList, version: Any, kind: Any) -> None:
         """An old or unknown version of a kind."""
-        gone = retirement(text(version), text(kind), self.rules.gates)
+        gone = retirement(text(version), text(kind), self.options.gates)
         served = [known for known, name in _CHECKS if name == kind]
         refuse_version(errors, version or "", kind, gone or (f"it is served in {served[0]}" if served else ""))
 
-    def knows(self, document: Mapping[str, Any]) -> bool:
+    def supports(self, document: Mapping[str, Any]) -> bool:
         """Whether this is one of the API's own kinds that are judged, at a version that is served."""
         return self._check(document) is not None
 

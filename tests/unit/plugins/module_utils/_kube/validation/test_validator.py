@@ -13,11 +13,11 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.document import Judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 
 GATES = parse_feature_gates(None, None)
-JUDGE = Judge(GATES)
+JUDGE = Validator(GATES)
 OBJECTS = 200
 
 
@@ -26,7 +26,7 @@ def generated(kind: str) -> list[dict[str, Any]]:
 
 
 def texts(value: dict[str, Any]) -> list[str]:
-    return [error.text for error in JUDGE.errors(value)]
+    return [error.text for error in JUDGE.validate(value)]
 
 
 def reordered(value: Any) -> Any:
@@ -58,7 +58,7 @@ def test_the_order_of_keys_does_not_matter(kind: str) -> None:
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_judge_remembers_nothing(kind: str) -> None:
     values = generated(kind)
-    alone = [[error.text for error in Judge(GATES).errors(value)] for value in values[:20]]
+    alone = [[error.text for error in Validator(GATES).validate(value)] for value in values[:20]]
 
     assert alone == [texts(value) for value in values[:20]]
 

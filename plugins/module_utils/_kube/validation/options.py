@@ -16,7 +16,7 @@ Reasons = tuple[str, ...]
 _CACHED = 8192
 
 
-class Rules:
+class ValidationOptions:
     """The validators and switches of one release; made once for a whole input."""
 
     def __init__(self, gates: FeatureGates) -> None:
