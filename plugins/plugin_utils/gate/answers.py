@@ -62,7 +62,9 @@ class ObjectResult(NamedTuple):
     def subject(self, namespace: str) -> Subject:
         """The object; `namespace` is for one that names none and has one."""
         value = self.document.value
-        return Subject.of(value, self.document.source, "" if value.get("kind") in CLUSTER_SCOPED else namespace)
+        return Subject.from_object(
+            value, self.document.source, "" if value.get("kind") in CLUSTER_SCOPED else namespace
+        )
 
     def as_new(self, document: Document) -> ObjectResult:
         """The same answer as that of an object that is not there yet."""

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifests import Document
-from ...module_utils._kube.api.findings import ERROR, Finding, Subject, worst_first
+from ...module_utils._kube.api.findings import ERROR, Finding, Subject, sort_findings
 from ...module_utils._kube.lint.context import CheckContext
 from ...module_utils._kube.lint.engine import judge as judge_relations
 from ...module_utils._kube.resources.qos import QOS_CLASSES
@@ -41,7 +41,7 @@ class GateResult(NamedTuple):
 
     def with_findings(self, more: Iterable[Finding]) -> GateResult:
         """The same judgement with what was found later, counted anew."""
-        findings = worst_first(chain(self.findings, more))
+        findings = sort_findings(chain(self.findings, more))
         summary = {**self.result["summary"], **counted(findings)}
         told = {"findings": [each.as_dict() for each in findings], "summary": summary}
         return GateResult({**self.result, **told}, findings)

@@ -51,7 +51,7 @@ def of_objects(objects: Iterable[Entry]) -> Iterator[Finding]:
                 continue
             certainty = _CERTAINTY_OF_TRAP[trap["severity"]]
             message = f"{trap['type']}: {trap['message']}"
-            yield Finding.certain("trap", certainty, subject, message, "", trap["field"])
+            yield Finding.from_certainty("trap", certainty, subject, message, "", trap["field"])
 
 
 def of_schedule(results: Iterable[Entry]) -> Iterator[Finding]:
@@ -81,9 +81,11 @@ def _of_workload(group: Sequence[Entry]) -> Iterator[Finding]:
         message = f"not known without {', '.join(entry['missing'])}{more}"
         yield Finding("unknown", NOTE, subject, message, "Add it to the snapshot, or ask the cluster.", field)
     elif _PREEMPTS in entry["message"]:
-        yield Finding.certain("preempts", FRAGILE, subject, entry["message"] + more, _fix(entry), field)
+        yield Finding.from_certainty("preempts", FRAGILE, subject, entry["message"] + more, _fix(entry), field)
     else:
-        yield Finding.certain("unschedulable", _certainty(entry), subject, entry["message"] + more, _fix(entry), field)
+        yield Finding.from_certainty(
+            "unschedulable", _certainty(entry), subject, entry["message"] + more, _fix(entry), field
+        )
 
 
 def _certainty(entry: Entry) -> str:

@@ -13,7 +13,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from ...module_utils._kube.api.documents import SourceDocument
-from ...module_utils._kube.api.findings import NOTE, SEVERITIES, Finding, Subject, Waiver, worst_first
+from ...module_utils._kube.api.findings import NOTE, SEVERITIES, Finding, Subject, Waiver, sort_findings
 from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ...module_utils._kube.api.workloads import PodTemplateRef, TemplatePaths, pod_templates
 from .model import Policy, Rule
@@ -55,7 +55,7 @@ def judge(
     for document in documents:
         waivers.add(document.value, _subject(document, namespace))
     settled = [_with_severity(policy, finding) for finding in found]
-    return worst_first(waivers.applied(settled))
+    return sort_findings(waivers.applied(settled))
 
 
 def opinions(
@@ -75,7 +75,7 @@ def opinions(
 
 def _subject(document: SourceDocument, namespace: str) -> Subject:
     own = "" if document.value.get("kind") in CLUSTER_SCOPED else namespace
-    return Subject.of(document.value, document.source, own)
+    return Subject.from_object(document.value, document.source, own)
 
 
 def counted(findings: Iterable[Finding]) -> dict[str, int]:

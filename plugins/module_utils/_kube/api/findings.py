@@ -1,29 +1,27 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the gate has against an object, in one shape whoever finds it."""
+"""The findings of the gate and their severity scale."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from types import MappingProxyType
 from typing import Any, NamedTuple, Optional
 
 ERROR, WARNING, NOTE = "error", "warning", "note"
 SEVERITIES = (ERROR, WARNING, NOTE)
-"""The worst first."""
 
-# How certain the harm is: on no node ever, not with the objects as they are, until something small changes,
-# a rule without effect, or a matter of taste.
-IMPOSSIBLE, BLOCKED, FRAGILE, DEAD, STYLE = "impossible", "blocked", "fragile", "dead", "style"
-
-SEVERITY_OF: Mapping[str, str] = MappingProxyType(
-    {IMPOSSIBLE: ERROR, BLOCKED: ERROR, FRAGILE: WARNING, DEAD: WARNING, STYLE: NOTE}
-)
+# The certainty of the harm determines the severity.
+IMPOSSIBLE = "impossible"  # The pod can never run, on any node.
+BLOCKED = "blocked"  # With the current objects, a pod start, a rollout or a drain never finishes.
+FRAGILE = "fragile"  # It works until something small changes.
+DEAD = "dead"  # The setting has no effect.
+STYLE = "style"  # It works, but is rarely intended.
+SEVERITY_OF: Mapping[str, str] = {IMPOSSIBLE: ERROR, BLOCKED: ERROR, FRAGILE: WARNING, DEAD: WARNING, STYLE: NOTE}
 
 
 class Subject(NamedTuple):
-    """The object that a finding is about, and where it was read; a line is None where there was no text."""
+    """The object that a finding is about. `line` is None if the object was not read from text."""
 
     kind: str
     api_version: str
@@ -34,8 +32,8 @@ class Subject(NamedTuple):
     line: Optional[int] = None
 
     @classmethod
-    def of(cls, value: Mapping[str, Any], source: Mapping[str, Any], namespace: str = "") -> Subject:
-        """The subject of an API object; `namespace` is for one that names none, and stays empty for cluster kinds."""
+    def from_object(cls, value: Mapping[str, Any], source: Mapping[str, Any], namespace: str = "") -> Subject:
+        """Return the subject of an API object. `namespace` applies if the object has none."""
         metadata = value.get("metadata")
         metadata = metadata if isinstance(metadata, Mapping) else {}
         return cls(
@@ -49,7 +47,7 @@ class Subject(NamedTuple):
         )
 
     def as_dict(self) -> dict[str, Any]:
-        """The contract's mapping of an object."""
+        """Return the keys that identify an object in module results."""
         return {
             "kind": self.kind,
             "api_version": self.api_version,
@@ -60,7 +58,7 @@ class Subject(NamedTuple):
 
 
 class Waiver(NamedTuple):
-    """Why a finding does not count, and until which day (`YYYY-MM-DD`, that day included)."""
+    """An exemption from a finding. `until` is its last valid day, as `YYYY-MM-DD`."""
 
     reason: str
     until: str
@@ -68,7 +66,7 @@ class Waiver(NamedTuple):
 
 
 class Finding(NamedTuple):
-    """One thing that is wrong, where, and what helps; the severity follows the certainty where there is one."""
+    """The result of a check: what is wrong, where, and how to fix it."""
 
     rule: str
     severity: str
@@ -80,20 +78,19 @@ class Finding(NamedTuple):
     waived: Optional[Waiver] = None
 
     @classmethod
-    def certain(
+    def from_certainty(
         cls, rule: str, certainty: str, subject: Subject, message: str, fix: str, field: str = "", *, note: bool = False
     ) -> Finding:
-        """A finding of a certainty; a `note` is what depends on objects that were not given."""
-        severity = NOTE if note else SEVERITY_OF[certainty]
-        return cls(rule, severity, subject, message, fix, field, certainty)
+        """Return a finding with the severity of its certainty. Set `note` if it depends on unknown objects."""
+        return cls(rule, NOTE if note else SEVERITY_OF[certainty], subject, message, fix, field, certainty)
 
     @property
-    def stands(self) -> bool:
-        """Whether it keeps the input from being applied: an error that nobody has waived."""
+    def is_blocking(self) -> bool:
+        """Whether the finding prevents the manifests from being applied."""
         return self.severity == ERROR and self.waived is None
 
     def as_dict(self) -> dict[str, Any]:
-        """The contract's mapping."""
+        """Return an entry of `findings`."""
         return {
             "rule": self.rule,
             "severity": self.severity,
@@ -106,11 +103,10 @@ class Finding(NamedTuple):
         }
 
 
-def worst_first(findings: Iterable[Finding]) -> list[Finding]:
-    """The findings by severity, then by where their object stands, then by rule and field; equal ones once."""
-    order = {severity: index for index, severity in enumerate(SEVERITIES)}
-    unique = dict.fromkeys(findings)
+def sort_findings(findings: Iterable[Finding]) -> list[Finding]:
+    """Return the findings without duplicates, sorted by severity (errors first), source, rule and field."""
+    rank = {severity: index for index, severity in enumerate(SEVERITIES)}
     return sorted(
-        unique,
-        key=lambda each: (order[each.severity], each.object.file, each.object.document, each.rule, each.field),
+        dict.fromkeys(findings),
+        key=lambda each: (rank[each.severity], each.object.file, each.object.document, each.rule, each.field),
     )

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from importlib import import_module
 
-from ..api.findings import Finding, worst_first
+from ..api.findings import Finding, sort_findings
 from .context import CheckContext
 from .rule import Check
 
@@ -70,4 +70,4 @@ TOLD_TRAPS = frozenset(["contradiction", "deprecated-label", "spread-misses-itse
 
 def judge(view: CheckContext) -> tuple[Finding, ...]:
     """Everything that the checks find, the worst first."""
-    return tuple(worst_first(finding for check in CHECKS for finding in check.run(view)))
+    return tuple(sort_findings(finding for check in CHECKS for finding in check.run(view)))

@@ -41,7 +41,7 @@ class InputObject(NamedTuple):
     @property
     def subject(self) -> Subject:
         """The object as findings name it."""
-        return Subject.of(self.value, self.source)._replace(namespace=self.namespace)
+        return Subject.from_object(self.value, self.source)._replace(namespace=self.namespace)
 
     @property
     def spec(self) -> Object:

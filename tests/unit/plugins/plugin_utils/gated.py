@@ -16,7 +16,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings imp
     SEVERITY_OF,
     Finding,
     Subject,
-    worst_first,
+    sort_findings,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
@@ -70,7 +70,7 @@ def gated(
         "release": "1.37",
         "applied": None,
     }
-    findings = worst_first(_findings(result))
+    findings = sort_findings(_findings(result))
     result["findings"] = [finding.as_dict() for finding in findings]
     result["summary"] = _summary(result, qos["summary"])
     return Gated(result, found.documents)

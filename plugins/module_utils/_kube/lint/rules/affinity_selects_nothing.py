@@ -29,7 +29,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             message = f"no pod is selected by {selector_text(term.selector)}: {effect}{near}"
             certainty = BLOCKED if term.required else DEAD
             note = not all(view.is_certain(namespace, term.selector) for namespace in term.reached)
-            yield Finding.certain(RULE, certainty, member.subject, message, FIX, term.field, note=note)
+            yield Finding.from_certainty(RULE, certainty, member.subject, message, FIX, term.field, note=note)
 
 
 CHECK = Check(RULE, _run)

@@ -26,7 +26,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 near = near_miss(view, member.namespace, term.selector)
                 message = f"no pod is selected by {selector_text(term.selector)}: nothing is kept apart{near}"
                 note = not all(view.is_certain(namespace, term.selector) for namespace in term.reached)
-                yield Finding.certain(RULE, DEAD, member.subject, message, FIX, term.field, note=note)
+                yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, term.field, note=note)
 
 
 CHECK = Check(RULE, _run)

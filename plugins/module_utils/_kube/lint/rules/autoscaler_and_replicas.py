@@ -24,7 +24,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 f"the autoscaler {each.entry.name} sets the replicas, and every time the manifest is applied "
                 f"they are {entry.spec['replicas']} again"
             )
-            yield Finding.certain(RULE, STYLE, entry.subject, message, FIX, "spec.replicas")
+            yield Finding.from_certainty(RULE, STYLE, entry.subject, message, FIX, "spec.replicas")
 
 
 CHECK = Check(RULE, _run)

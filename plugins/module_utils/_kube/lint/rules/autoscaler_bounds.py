@@ -25,11 +25,11 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         if high < max(low, 1):
             message = f"maxReplicas {high} is below minReplicas {low}: the API server refuses the object"
             fix = f"set maxReplicas to {max(low, 1)} or more"
-            yield Finding.certain(RULE, IMPOSSIBLE, subject, message, fix, FIELD)
+            yield Finding.from_certainty(RULE, IMPOSSIBLE, subject, message, fix, FIELD)
         elif low == high:
             message = f"minReplicas and maxReplicas are both {low}: nothing is ever scaled"
             fix = "raise maxReplicas, or leave the autoscaler out and state the replicas"
-            yield Finding.certain(RULE, DEAD, subject, message, fix, FIELD)
+            yield Finding.from_certainty(RULE, DEAD, subject, message, fix, FIELD)
 
 
 CHECK = Check(RULE, _run)

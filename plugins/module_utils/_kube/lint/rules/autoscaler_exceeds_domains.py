@@ -30,7 +30,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                     f"for {each.reason}, and there {'is 1' if each.domains == 1 else f'are {each.domains}'} for them"
                 )
                 subject = autoscaler.entry.subject
-                yield Finding.certain(RULE, FRAGILE, subject, message, FIX, "spec.maxReplicas")
+                yield Finding.from_certainty(RULE, FRAGILE, subject, message, FIX, "spec.maxReplicas")
 
 
 CHECK = Check(RULE, _run)

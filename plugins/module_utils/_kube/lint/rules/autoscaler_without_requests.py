@@ -46,14 +46,14 @@ def _of(
     found = [_without(view, each, resource, container) for each in members]
     if container and not any(_has(each, container) for each in members):
         message = f"it scales by the container {container}, which {member.title} does not have"
-        yield Finding.certain(RULE, DEAD, subject, message, FIX_OF_NAME, field, note=True)
+        yield Finding.from_certainty(RULE, DEAD, subject, message, FIX_OF_NAME, field, note=True)
     elif all(found):
         message = (
             f"it scales by a share of the {resource} request, which {member.title} does not state "
             f"in {', '.join(found[-1])}: missing request for {resource}, and nothing is scaled by it"
         )
         note = not view.knows_limits(member.namespace)
-        yield Finding.certain(RULE, DEAD, subject, message, FIX, field, note=note)
+        yield Finding.from_certainty(RULE, DEAD, subject, message, FIX, field, note=note)
 
 
 def _has(member: Workload, name: str) -> bool:

@@ -30,7 +30,9 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         hint = f"; there is {kind} {near}" if near else ""
         where = "there is no" if known else "the input has no"
         message = f"{where} {kind} {name} in {namespace}: nothing is scaled{hint}"
-        yield Finding.certain(RULE, DEAD, each.entry.subject, message, FIX, "spec.scaleTargetRef.name", note=not known)
+        yield Finding.from_certainty(
+            RULE, DEAD, each.entry.subject, message, FIX, "spec.scaleTargetRef.name", note=not known
+        )
 
 
 CHECK = Check(RULE, _run)

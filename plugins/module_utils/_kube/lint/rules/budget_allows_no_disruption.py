@@ -26,7 +26,9 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             is_scaled = any((member.namespace, member.ref.name) in others for member in each.members)
             always = disruptions(spec, each.most) <= 0 and not is_scaled
             message = _message(each, field, always)
-            yield Finding.certain(RULE, FRAGILE, each.entry.subject, message, FIX, f"spec.{field}", note=not always)
+            yield Finding.from_certainty(
+                RULE, FRAGILE, each.entry.subject, message, FIX, f"spec.{field}", note=not always
+            )
 
 
 def _message(each: Protected, field: str, always: bool) -> str:

@@ -32,7 +32,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 stated = selector_text(selector) or "an empty selector"
                 message = f"no pod is selected by {stated}, so that the budget protects none{near}"
             note = selector is not None and not view.is_certain(entry.namespace, selector)
-            yield Finding.certain(RULE, DEAD, entry.subject, message, FIX, "spec.selector", note=note)
+            yield Finding.from_certainty(RULE, DEAD, entry.subject, message, FIX, "spec.selector", note=note)
 
 
 def _is_unreadable(budget: InputObject) -> bool:

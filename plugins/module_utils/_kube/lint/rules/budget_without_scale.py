@@ -37,7 +37,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 f"{field} {entry.spec[field]} is a share of the pods that are wanted, and {title} does not say how "
                 "many these are: none is ever evicted, and a drain of its node never ends"
             )
-            yield Finding.certain(RULE, FRAGILE, entry.subject, message, FIX, f"spec.{field}")
+            yield Finding.from_certainty(RULE, FRAGILE, entry.subject, message, FIX, f"spec.{field}")
 
 
 def _field(entry: InputObject) -> str:

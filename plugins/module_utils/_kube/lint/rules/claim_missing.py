@@ -27,7 +27,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 known = view.knows(CLAIM)
                 where = "there is no" if known else "the input has no"
                 message = f"{where} claim {claim.name} in {member.namespace}: without it the pods stay Pending"
-                yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, claim.field, note=not known)
+                yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, claim.field, note=not known)
 
 
 def _made_by(entry: InputObject) -> Iterator[str]:

@@ -42,15 +42,15 @@ def _of(view: CheckContext, member: Workload, claim: Reference, one_pod: bool) -
     if one_pod and several:
         message = f"the claim {claim.name} is {ONE_POD}, and {count} share it: one of them can run"
         fix = "run one replica, or use a claim of ReadWriteMany"
-        yield Finding.certain(RULE, BLOCKED, member.subject, message, fix, claim.field)
+        yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, fix, claim.field)
     elif several and domains_of(view, member, HOSTNAME) != 1 and not _is_kept_together(view, member):
         message = f"the claim {claim.name} is ReadWriteOnce, and {count} share it: they run on one node or not at all"
         fix = "use a StatefulSet with volumeClaimTemplates, or a claim of ReadWriteMany"
-        yield Finding.certain(RULE, FRAGILE, member.subject, message, fix, claim.field)
+        yield Finding.from_certainty(RULE, FRAGILE, member.subject, message, fix, claim.field)
     elif one_pod and member.ref.kind == "Deployment" and replicas and not pace_of(member.ref).unavailable:
         message = f"the claim {claim.name} is {ONE_POD}, and an update starts the new pod before the old one goes"
         fix = "set spec.strategy.type to Recreate"
-        yield Finding.certain(RULE, BLOCKED, member.subject, message, fix, claim.field)
+        yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, fix, claim.field)
 
 
 def _is_kept_together(view: CheckContext, member: Workload) -> bool:

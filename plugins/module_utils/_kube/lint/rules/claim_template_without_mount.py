@@ -27,7 +27,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             if name and name not in used:
                 message = f"every pod gets a claim of its own for {name}, and no container mounts it"
                 field = f"spec.volumeClaimTemplates[{index}].metadata.name"
-                yield Finding.certain(RULE, DEAD, member.subject, message, FIX, field)
+                yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, field)
 
 
 def _used(member: Workload) -> Iterator[str]:

@@ -39,7 +39,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             titles = list(users)
             member, field = users[titles[0]]
             message = f"the input has no {kind} {name}, without which {_listed(titles)} not start"
-            yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, field, note=True)
+            yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, field, note=True)
 
 
 def _listed(titles: list[str]) -> str:

@@ -31,7 +31,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             place = f"{subject.file}, document {subject.document}"
             effect = "the same" if same else "with other content: which of them stands depends on the order"
             message = f"{entry.title} is in {place} as well, {effect}"
-            yield Finding.certain(RULE, STYLE if same else FRAGILE, entry.subject, message, FIX, "metadata.name")
+            yield Finding.from_certainty(RULE, STYLE if same else FRAGILE, entry.subject, message, FIX, "metadata.name")
 
 
 CHECK = Check(RULE, _run)

@@ -30,7 +30,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         hint = f"; there is {near}" if near else ""
         where = "there is no" if known else "the input has no"
         message = f"{where} Service {name} in {entry.namespace}: its pods have no names in DNS{hint}"
-        yield Finding.certain(RULE, DEAD, entry.subject, message, FIX, "spec.serviceName", note=not known)
+        yield Finding.from_certainty(RULE, DEAD, entry.subject, message, FIX, "spec.serviceName", note=not known)
 
 
 CHECK = Check(RULE, _run)

@@ -29,7 +29,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         if member.ref.kind == "StatefulSet":
             service = services.get((member.namespace, text(member.entry.spec.get("serviceName"))))
             for certainty, message in _said(service, member) if service else ():
-                yield Finding.certain(RULE, certainty, member.subject, message, FIX, "spec.serviceName")
+                yield Finding.from_certainty(RULE, certainty, member.subject, message, FIX, "spec.serviceName")
 
 
 def _said(service: InputObject, member: Workload) -> Iterator[tuple[str, str]]:

@@ -39,7 +39,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
     for member, holder, ports in found.values():
         nodes = "nodes" if _is_daemon(member) else "every node"
         message = f"{holder.title} holds {', '.join(ports)} of {nodes} on which {member.title} would run"
-        yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
+        yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
 
 
 def _users(view: CheckContext) -> dict[tuple[str, int], list[tuple[Workload, HostPort]]]:

@@ -43,7 +43,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         for field, key in _wanted(member):
             if _is_forbidden(key) and not (view.cluster and view.cluster.having(key)):
                 message = f"no kubelet may set {key} itself: nodes have it only where an administrator gave it to them"
-                yield Finding.certain(RULE, STYLE, member.subject, message, FIX, field)
+                yield Finding.from_certainty(RULE, STYLE, member.subject, message, FIX, field)
 
 
 def _wanted(member: Workload) -> Iterator[tuple[str, str]]:

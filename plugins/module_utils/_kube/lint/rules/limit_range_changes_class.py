@@ -29,7 +29,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         if read != created:
             names = ", ".join(each.name for each in ranges)
             message = f"the pods are {created} by the defaults of {names}, and would be {read} without"
-            yield Finding.certain(RULE, STYLE, member.subject, message, FIX, member.field("containers"))
+            yield Finding.from_certainty(RULE, STYLE, member.subject, message, FIX, member.field("containers"))
 
 
 CHECK = Check(RULE, _run)

@@ -25,7 +25,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         if texts:
             names = ", ".join(each.name for each in ranges)
             message = f"limits of the namespace ({names}) forbid its pods: {'; '.join(dict.fromkeys(texts))}"
-            yield Finding.certain(RULE, IMPOSSIBLE, member.subject, message, FIX, member.field("containers"))
+            yield Finding.from_certainty(RULE, IMPOSSIBLE, member.subject, message, FIX, member.field("containers"))
 
 
 CHECK = Check(RULE, _run)

@@ -30,7 +30,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             pods = "1 pod finds" if count == 1 else f"{count} pods find"
             others = f" ({len(losses)} of {len(view.survival)} losses end so)" if len(losses) > 1 else ""
             message = f"when {lost} is lost, {pods} no other node{others}: {why}"
-            yield Finding.certain(RULE, FRAGILE, entry.subject, message, FIX)
+            yield Finding.from_certainty(RULE, FRAGILE, entry.subject, message, FIX)
 
 
 CHECK = Check(RULE, _run)

@@ -29,7 +29,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         entry, count = entries[0], len(entries)
         objects = "this object" if count == 1 else f"this object and {count - 1} more of the input"
         message = f"there is no namespace {name}: the API server refuses {objects}"
-        yield Finding.certain(RULE, BLOCKED, entry.subject, message, FIX, "metadata.namespace")
+        yield Finding.from_certainty(RULE, BLOCKED, entry.subject, message, FIX, "metadata.namespace")
 
 
 CHECK = Check(RULE, _run)

@@ -28,7 +28,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         if member.shape.node_name:
             for certainty, message in _said(view, member):
                 field = member.field("nodeName")
-                yield Finding.certain(RULE, certainty, member.subject, message, FIX, field)
+                yield Finding.from_certainty(RULE, certainty, member.subject, message, FIX, field)
 
 
 def _said(view: CheckContext, member: Workload) -> Iterator[tuple[str, str]]:

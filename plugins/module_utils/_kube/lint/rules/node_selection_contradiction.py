@@ -25,7 +25,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         for found in pod_traps(member.as_pod._replace(spec=fields)):
             if found.rule == "contradiction":
                 certainty = IMPOSSIBLE if found.severity == trap.IMPOSSIBLE else DEAD
-                yield Finding.certain(RULE, certainty, member.subject, found.message, FIX, found.field)
+                yield Finding.from_certainty(RULE, certainty, member.subject, found.message, FIX, found.field)
 
 
 CHECK = Check(RULE, _run)

@@ -40,7 +40,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                     "with podManagementPolicy OrderedReady that is created when the first one is ready"
                 )
                 note = not view.knows_pods
-                yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, term.field, note=note)
+                yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, term.field, note=note)
 
 
 def _later(member: Workload, selector: Selector) -> str:

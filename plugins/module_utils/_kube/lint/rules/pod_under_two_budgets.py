@@ -32,7 +32,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 f"the budgets {listed} select the same pods: every eviction of one fails, "
                 "and a drain of its node never ends"
             )
-            yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX)
+            yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX)
 
 
 CHECK = Check(RULE, _run)

@@ -29,7 +29,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             reason = _reason(view, member, mapping(preferred.get("preference")))
             if reason:
                 field = member.field(f"affinity.nodeAffinity.{PREFERRED}[{index}].preference")
-                yield Finding.certain(RULE, DEAD, member.subject, reason, FIX, field)
+                yield Finding.from_certainty(RULE, DEAD, member.subject, reason, FIX, field)
 
 
 def _reason(view: CheckContext, member: Workload, preference: Object) -> str:

@@ -28,7 +28,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             where = "there is no" if known else "the input has no"
             message = f"{where} PriorityClass {name}: without it the API server forbids the pods"
             field = member.field("priorityClassName")
-            yield Finding.certain(RULE, IMPOSSIBLE, member.subject, message, FIX, field, note=not known)
+            yield Finding.from_certainty(RULE, IMPOSSIBLE, member.subject, message, FIX, field, note=not known)
 
 
 CHECK = Check(RULE, _run)

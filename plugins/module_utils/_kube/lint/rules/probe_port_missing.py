@@ -44,7 +44,7 @@ def _of(member: Workload, container: Object, path: str, probe: Object, effect: s
         order = "" if path.endswith("livenessProbe") else _order(member)
         message = f"the container {text(container.get('name'))} has no port named {port}{near}: {effect}{order}"
         certainty = DEAD if path.endswith("livenessProbe") else BLOCKED
-        yield Finding.certain(RULE, certainty, member.subject, message, FIX, f"{path}.{handler}.port")
+        yield Finding.from_certainty(RULE, certainty, member.subject, message, FIX, f"{path}.{handler}.port")
 
 
 def _names(container: Object) -> list[str]:

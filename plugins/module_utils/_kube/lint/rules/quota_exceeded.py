@@ -59,15 +59,15 @@ def _later(quota: Quota, name: str, share: Share, amount: Quantity, steady: Quan
         wanted = f"{_allows(quota, name)}; the other workloads want {steady.canonical()}, which leaves no room for"
         if steady + amount > hard:
             message = f"{wanted} one pod of {member.title} with {amount.canonical()}"
-            yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
+            yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
         else:
             message = f"{wanted} {share.fewest} pods of {member.title} at once: some start when others are done"
-            yield Finding.certain(RULE, STYLE, member.subject, message, FIX_OF_RUNS, member.field("containers"))
+            yield Finding.from_certainty(RULE, STYLE, member.subject, message, FIX_OF_RUNS, member.field("containers"))
     elif scaler is not None and steady + times(amount, share.most - share.fewest) > hard:
         whole = (steady + times(amount, share.most - share.fewest)).canonical()
         message = f"{_allows(quota, name)}, and with {share.most} pods of {member.title} {whole} are wanted"
         subject = scaler.entry.subject
-        yield Finding.certain(RULE, FRAGILE, subject, message, FIX_OF_MAXIMUM, "spec.maxReplicas")
+        yield Finding.from_certainty(RULE, FRAGILE, subject, message, FIX_OF_MAXIMUM, "spec.maxReplicas")
 
 
 def _of_objects(quota: Quota, found: list[Demand]) -> Iterator[Finding]:
@@ -86,14 +86,14 @@ def _of_objects(quota: Quota, found: list[Demand]) -> Iterator[Finding]:
             sum_ += each.amounts[name]
             if sum_ > quota.hard[name]:
                 message = _adds(quota, name, each.entry.title, each.amounts[name], sum_, used)
-                yield Finding.certain(RULE, BLOCKED, each.entry.subject, message, FIX_OF_OBJECTS)
+                yield Finding.from_certainty(RULE, BLOCKED, each.entry.subject, message, FIX_OF_OBJECTS)
                 break
 
 
 def _passed(quota: Quota, name: str, share: Share, own: Quantity, sum_: Quantity, used: Quantity) -> Finding:
     member = share.member
     message = _adds(quota, name, member.title, own, sum_, used)
-    return Finding.certain(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
+    return Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
 
 
 def _adds(quota: Quota, name: str, title: str, own: Quantity, sum_: Quantity, used: Quantity) -> str:

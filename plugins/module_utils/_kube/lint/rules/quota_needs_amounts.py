@@ -28,7 +28,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 message = f"the quota {quota.name} refuses its pods: they must specify {listed}"
                 fix = "state them in the containers, or give the namespace a LimitRange with defaults"
                 field, note = member.field("containers"), not view.knows_limits(member.namespace)
-                yield Finding.certain(RULE, IMPOSSIBLE, member.subject, message, fix, field, note=note)
+                yield Finding.from_certainty(RULE, IMPOSSIBLE, member.subject, message, fix, field, note=note)
 
 
 CHECK = Check(RULE, _run)

@@ -28,7 +28,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                     f"{replicas} replicas need a {each.place} each for {each.reason}, "
                     f"and there {_are(each.domains)} for them: {replicas - each.domains} can never run"
                 )
-                yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, each.field)
+                yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, each.field)
 
 
 def _are(count: int) -> str:

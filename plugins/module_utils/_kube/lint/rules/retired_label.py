@@ -74,7 +74,7 @@ def _finding(subject: Subject, field: str, key: str) -> Finding:
     message = f"{key}: {DEPRECATED_LABELS[key]}"
     _before, _use, instead = DEPRECATED_LABELS[key].partition('use "')
     fix = f"write {instead.partition(chr(34))[0]}" if instead else "use taints and tolerations"
-    return Finding.certain(RULE, FRAGILE, subject, message, fix, field)
+    return Finding.from_certainty(RULE, FRAGILE, subject, message, fix, field)
 
 
 CHECK = Check(RULE, _run)

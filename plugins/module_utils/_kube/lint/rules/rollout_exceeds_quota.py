@@ -50,7 +50,7 @@ def _of(quota: Quota, shares: list[Share], sums: dict[str, Quantity]) -> Iterato
                     f"with maxUnavailable 0 an update starts a pod before an old one goes: the quota {quota.name} "
                     f"allows {name} {hard.canonical()}, and {wanted} would be wanted: it never ends"
                 )
-                yield Finding.certain(RULE, BLOCKED, share.member.subject, message, FIX, "spec.strategy")
+                yield Finding.from_certainty(RULE, BLOCKED, share.member.subject, message, FIX, "spec.strategy")
                 break
 
 

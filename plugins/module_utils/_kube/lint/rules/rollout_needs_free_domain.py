@@ -43,7 +43,7 @@ def _of(view: CheckContext, member: Workload, replicas: int) -> Iterator[Finding
             f"{needs}, and there {_are(replicas)}: it never ends" if known else f"{needs}; with fewer it never ends"
         )
         certainty = BLOCKED if known else FRAGILE
-        yield Finding.certain(RULE, certainty, member.subject, message, FIX, each.field, note=not known)
+        yield Finding.from_certainty(RULE, certainty, member.subject, message, FIX, each.field, note=not known)
 
 
 def _replicas(count: int) -> str:

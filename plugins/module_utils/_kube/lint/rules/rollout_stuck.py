@@ -33,7 +33,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 f"(maxSurge {told['surge']}, maxUnavailable {told['unavailable']}): {told['message']}"
             )
         field = "spec.strategy" if told["kind"] == "Deployment" else "spec.updateStrategy"
-        yield Finding.certain(RULE, BLOCKED, entry.subject, message, FIXES[told["kind"]], field)
+        yield Finding.from_certainty(RULE, BLOCKED, entry.subject, message, FIXES[told["kind"]], field)
 
 
 CHECK = Check(RULE, _run)

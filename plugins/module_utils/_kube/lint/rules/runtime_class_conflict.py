@@ -26,7 +26,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
     for member in view.having("runtimeClassName"):
         found = classes.get(("", text(member.spec.get("runtimeClassName"))))
         for field, message in _conflicts(member, found) if found is not None else ():
-            yield Finding.certain(RULE, IMPOSSIBLE, member.subject, message, FIX, member.field(field))
+            yield Finding.from_certainty(RULE, IMPOSSIBLE, member.subject, message, FIX, member.field(field))
 
 
 def _conflicts(member: Workload, runtime: Object) -> Iterator[tuple[str, str]]:

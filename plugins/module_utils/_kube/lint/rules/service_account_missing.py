@@ -37,7 +37,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             where = "there is no" if given else "the input has no"
             message = f"{where} {KIND} {name} in {member.namespace}: without it the API server forbids the pods"
             field = member.field("serviceAccountName")
-            yield Finding.certain(RULE, BLOCKED, member.subject, message, FIX, field, note=not given)
+            yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, field, note=not given)
 
 
 CHECK = Check(RULE, _run)

@@ -38,7 +38,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             if not any((wanted, protocol) in _names(member) for member in members):
                 message = f"no container of {_titles(members)} has a {protocol} port named {wanted}{_near(members)}"
                 field = f"spec.ports[{index}].targetPort"
-                yield Finding.certain(RULE, DEAD, entry.subject, message, FIX, field)
+                yield Finding.from_certainty(RULE, DEAD, entry.subject, message, FIX, field)
 
 
 def _names(member: Workload) -> Ports:

@@ -28,7 +28,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             near = near_miss(view, entry.namespace, selector)
             message = f"no pod has {selector_text(selector)}, so that the Service has no endpoint{near}"
             note = not view.is_certain(entry.namespace, selector)
-            yield Finding.certain(RULE, DEAD, entry.subject, message, FIX, "spec.selector", note=note)
+            yield Finding.from_certainty(RULE, DEAD, entry.subject, message, FIX, "spec.selector", note=note)
 
 
 CHECK = Check(RULE, _run)

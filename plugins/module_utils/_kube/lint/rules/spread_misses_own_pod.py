@@ -24,7 +24,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 f"{selector_text(selector)} selects other pods but not its own: "
                 "where these run never changes what the next of them is judged by"
             )
-            yield Finding.certain(RULE, DEAD, member.subject, message, FIX, field)
+            yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, field)
 
 
 CHECK = Check(RULE, _run)

@@ -23,7 +23,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         if not view.is_selected(member.namespace, selector):
             near = near_miss(view, member.namespace, selector)
             message = f"no pod is selected by {selector_text(selector)}, not even its own: nothing is spread{near}"
-            yield Finding.certain(RULE, DEAD, member.subject, message, FIX, field)
+            yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, field)
 
 
 CHECK = Check(RULE, _run)

@@ -26,7 +26,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
         if others:
             kind, _namespace, name = each.target
             message = f"{kind} {name} is scaled by {' and '.join(sorted(others))} as well, and then by none of them"
-            yield Finding.certain(RULE, DEAD, each.entry.subject, message, FIX, "spec.scaleTargetRef")
+            yield Finding.from_certainty(RULE, DEAD, each.entry.subject, message, FIX, "spec.scaleTargetRef")
 
 
 CHECK = Check(RULE, _run)

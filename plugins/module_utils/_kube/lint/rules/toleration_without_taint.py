@@ -37,7 +37,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
             if not any(toleration.tolerates(taint, comparisons) for taint in known):
                 message = f"no node has a taint that it tolerates{_near(toleration, known)}"
                 field = member.field(f"tolerations[{index}]")
-                yield Finding.certain(RULE, DEAD, member.subject, message, FIX, field, note=True)
+                yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, field, note=True)
 
 
 def _near(toleration: Toleration, known: list[Taint]) -> str:

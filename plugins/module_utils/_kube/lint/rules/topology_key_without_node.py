@@ -34,7 +34,7 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 near = close_name(key, labels, alike=0.8)
                 hint = f"; there is {near}" if near else ""
                 message = f"no node has the label {key}: the rule has no effect{hint}"
-                yield Finding.certain(RULE, DEAD, member.subject, message, FIX, field)
+                yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, field)
 
 
 def _keys(member: Workload) -> Iterator[tuple[str, str]]:

@@ -28,10 +28,10 @@ def _run(view: CheckContext) -> Iterator[Finding]:
                 field = "spec.updateStrategy.rollingUpdate.partition"
                 message = f"the partition {partition} holds back all {member.replicas} pods: no change reaches one"
                 fix = f"set it below {member.replicas}, 0 for all pods"
-                yield Finding.certain(RULE, DEAD, member.subject, message, fix, field)
+                yield Finding.from_certainty(RULE, DEAD, member.subject, message, fix, field)
         elif member.ref.kind == "Deployment" and member.entry.spec.get("paused") is True:
             message = "the Deployment is paused: no change reaches a pod until it is resumed"
-            yield Finding.certain(RULE, STYLE, member.subject, message, "leave spec.paused out", "spec.paused")
+            yield Finding.from_certainty(RULE, STYLE, member.subject, message, "leave spec.paused out", "spec.paused")
 
 
 CHECK = Check(RULE, _run)

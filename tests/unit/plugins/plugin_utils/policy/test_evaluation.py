@@ -104,7 +104,7 @@ def test_a_waiver_holds_on_its_last_day() -> None:
     (told,) = judged([GUARANTEED], pod(WAIVER), LAST)
 
     assert Waiver("a test", "2027-01-31", False) == told.waived
-    assert not told.stands
+    assert not told.is_blocking
     assert {"errors": 0, "warnings": 0, "notes": 0, "waived": 1} == policy.counted([told])
 
 
@@ -127,7 +127,7 @@ def test_a_pattern_waives_several_rules() -> None:
 def test_a_waiver_of_another_object_does_not_count() -> None:
     told = judged([GUARANTEED], [pod(), pod(WAIVER, name="other")])
 
-    assert [("web", True), ("other", False)] == [(each.object.name, each.stands) for each in told]
+    assert [("web", True), ("other", False)] == [(each.object.name, each.is_blocking) for each in told]
 
 
 def test_a_waiver_that_covers_nothing_is_told() -> None:

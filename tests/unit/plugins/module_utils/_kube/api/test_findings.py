@@ -9,14 +9,16 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings imp
     Finding,
     Subject,
     Waiver,
-    worst_first,
+    sort_findings,
 )
 
 WEB = Subject("Deployment", "apps/v1", "shop", "web", "web.yml", 2, 17)
 
 
-def test_a_finding_is_told_in_the_shape_of_the_contract() -> None:
-    finding = Finding.certain("pdb-blocks-drains", "fragile", WEB, "no pod may go", "allow one", "spec.minAvailable")
+def test_as_dict_returns_the_documented_keys() -> None:
+    finding = Finding.from_certainty(
+        "pdb-blocks-drains", "fragile", WEB, "no pod may go", "allow one", "spec.minAvailable"
+    )
     assert {
         "rule": "pdb-blocks-drains",
         "severity": "warning",
@@ -40,23 +42,23 @@ def test_a_finding_is_told_in_the_shape_of_the_contract() -> None:
     [("error", "impossible"), ("error", "blocked"), ("warning", "fragile"), ("warning", "dead"), ("note", "style")],
 )
 def test_the_severity_follows_the_certainty(severity: str, certainty: str) -> None:
-    assert severity == Finding.certain("x", certainty, WEB, "m", "f").severity
-    assert Finding.certain("x", certainty, WEB, "m", "f", note=True).severity == "note"
+    assert severity == Finding.from_certainty("x", certainty, WEB, "m", "f").severity
+    assert Finding.from_certainty("x", certainty, WEB, "m", "f", note=True).severity == "note"
 
 
 @pytest.mark.parametrize(
-    ("stands", "severity", "waived"),
+    ("is_blocking", "severity", "waived"),
     [
         (True, "error", None),
         (False, "error", Waiver("until the new nodes are there", "2030-01-31")),
         (False, "warning", None),
     ],
 )
-def test_only_an_error_that_nobody_waived_stands(stands: bool, severity: str, waived: Waiver | None) -> None:
-    assert stands is Finding("x", severity, WEB, "m", waived=waived).stands
+def test_only_an_error_without_a_waiver_blocks(is_blocking: bool, severity: str, waived: Waiver | None) -> None:
+    assert is_blocking is Finding("x", severity, WEB, "m", waived=waived).is_blocking
 
 
-def test_a_waiver_is_told_with_its_reason_and_its_last_day() -> None:
+def test_as_dict_includes_the_waiver() -> None:
     finding = Finding("x", "error", WEB, "m", waived=Waiver("moving", "2030-01-31", True))
     assert finding.as_dict()["waived"] == {"reason": "moving", "until": "2030-01-31", "expired": True}
 
@@ -78,10 +80,10 @@ def test_a_waiver_is_told_with_its_reason_and_its_last_day() -> None:
     ],
 )
 def test_a_subject_is_read_from_an_object(expected: Subject, value: dict[str, object], namespace: str) -> None:
-    assert expected == Subject.of(value, {"file": "f", "document": 1, "line": None}, namespace)
+    assert expected == Subject.from_object(value, {"file": "f", "document": 1, "line": None}, namespace)
 
 
-def test_findings_come_worst_first_and_once() -> None:
+def test_findings_are_sorted_by_severity_without_duplicates() -> None:
     note, error = Finding("a", "note", WEB, "m"), Finding("b", "error", WEB, "m")
     earlier = error._replace(object=WEB._replace(document=1))
-    assert [earlier, error, note] == worst_first([note, error, error, earlier])
+    assert [earlier, error, note] == sort_findings([note, error, error, earlier])

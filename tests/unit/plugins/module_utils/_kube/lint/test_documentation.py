@@ -67,7 +67,7 @@ def told(documents: list[Document], snapshot: Snapshot) -> dict[str, Any]:
 
 
 def test_the_sections_are_the_rules_in_their_order() -> None:
-    assert RULES == list(sections())
+    assert [*RULES, "trap"] == list(sections())
 
 
 @pytest.mark.parametrize("rule", RULES)
