@@ -1,36 +1,56 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The only AnsibleModule shell: parameters in, one exit out."""
+"""The shell around every module, and the only user of AnsibleModule."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Callable
+from typing import Any, Callable, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ._host.host import Host
 from ._kube.api.errors import InputError
 
+Params = Mapping[str, Any]
 Result = Mapping[str, Any]
+Work = Callable[[Host, Params], Result]
 
 
 def run(
-    work: Callable[[AnsibleModule], Result],
+    work: Work,
     argument_spec: Mapping[str, Any],
-    **options: Any,
+    *,
+    secrets: Optional[Callable[[Params], set[str]]] = None,
+    **constraints: Any,
 ) -> None:
-    """Runs `work` and leaves the module with its result; mistakes of the user end it with every problem named.
+    """Validate the options, call `work` and exit with its result. A result with `failed: true` fails the task.
 
-    A result that holds `failed: true` ends the module as failed and keeps all its other keys.
+    `secrets` returns values to mask in addition to the `no_log` options. `constraints` are `required_if` and the like.
     """
-    module = AnsibleModule(argument_spec=dict(argument_spec), supports_check_mode=True, **options)
-    try:
-        result = dict(work(module))
-    except InputError as error:
-        module.fail_json(msg=str(error), problems=[problem._asdict() for problem in error.problems])
-    except OSError as error:
-        module.fail_json(msg=f"{error.filename or 'the host'}: {error.strerror or error}")
+    module = AnsibleModule(argument_spec=dict(argument_spec), supports_check_mode=True, **constraints)
+    if secrets:
+        module.no_log_values |= secrets(module.params)
+    host = Host(
+        warn=module.warn,
+        tmpdir=lambda: module.tmpdir,  # Ansible creates it on first use
+        atomic_move=module.atomic_move,
+        check_mode=module.check_mode,
+        diff_mode=module._diff,
+    )
+    result = execute(work, host, module.params)
     if result.pop("failed", False):
-        module.fail_json(**{"msg": "the input holds errors", **result})
-    module.exit_json(**{"changed": False, **result})
+        module.fail_json(**result)
+    module.exit_json(**result)
+
+
+def execute(work: Work, host: Host, params: Params) -> dict[str, Any]:
+    """Return the result of `work`. Convert InputError and OSError to a failed result."""
+    try:
+        result = work(host, params)
+    except InputError as error:
+        return {"failed": True, "msg": str(error), "problems": [problem._asdict() for problem in error.problems]}
+    except OSError as error:
+        return {"failed": True, "msg": f"{error.filename or 'the host'}: {error.strerror or error}"}
+    return {"msg": "the input has errors", **result} if result.get("failed") else {"changed": False, **result}

@@ -183,19 +183,18 @@ unreadable:
 
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._host.host import Host
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, read_input
 from ..module_utils._kube.results.validity import Report
-from ..module_utils._module import run
+from ..module_utils._module import Params, run
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    found = read_input(module.params, lambda document: document.get("kind") == "Node")
+def work(host: Host, params: Params) -> dict[str, Any]:
+    found = read_input(params, lambda document: document.get("kind") == "Node")
     report = Report(found.gates, found.template_paths, found.namespace)
     objects = [report.told(document) for document in found.documents.documents]
-    if module.params["labels"] is not None:
-        objects.append(report.told_labels(module.params["labels"]))
+    if params["labels"] is not None:
+        objects.append(report.told_labels(params["labels"]))
     valid = sum(told["valid"] for told in objects)
     return {
         "objects": objects,

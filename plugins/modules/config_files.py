@@ -7,43 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: config_files
-short_description: The configuration files of a service, each accepted by its program before it takes its place
+short_description: "Internal: write configuration files after their program has validated them"
 description:
-  - Writes several files in one call, in their order, each atomically and owned by root. Missing folders are made.
-  - A file that its program refuses does not take its place, and none of those behind it is written.
+  - Writes each file atomically and creates missing directories. The files belong to the user of the task, usually root.
+  - Stops at the first invalid file and leaves it unchanged. Validation also runs in check mode.
 options:
   files:
-    description: The files, in the order in which they are written.
+    description: Files to write, in this order.
     type: list
     elements: dict
     required: true
     suboptions:
-      path:
-        description: Where the file belongs.
-        type: path
-        required: true
-      content:
-        description: The whole text of the file.
-        type: str
-        required: true
-      mode:
-        description: Permissions in octal digits.
-        type: str
-        default: "0644"
-      validate:
-        description:
-          - The command that must end with 0 before the file takes its place; V(%s) stands for a copy of the new text.
-          - It is run only when the text changes, in check mode too.
-        type: str
+      path: {type: path, required: true, description: Path of the file.}
+      content: {type: str, required: true, description: Text of the file.}
+      mode: {type: str, default: "0644", description: Permissions in octal digits.}
+      validate: {type: str, description: Command that must accept changed content. V(%s) is a temporary copy.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Write haproxy's configuration
+- name: Write the haproxy configuration
   quorum.kube.config_files:
     files:
       - path: /etc/haproxy/haproxy.cfg
@@ -52,29 +39,22 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-written:
-  description: The files whose text or permissions changed.
-  returned: always
-  type: list
-  elements: str
-  sample: [/etc/haproxy/haproxy.cfg]
+written: {type: list, elements: str, returned: success, description: Files whose content or permissions changed.}
 """
 
-from typing import Any
+from ..module_utils._host.config_files import FILE_OPTIONS, write_config_files
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.config_files import FILE, write_all
-from ..module_utils._module import run
+ARGUMENT_SPEC = {"files": {"type": "list", "elements": "dict", "required": True, "options": FILE_OPTIONS}}
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    written = write_all(module, module.params["files"])
-    return {"changed": bool(written.paths), "written": written.paths, "diff": written.diff}
+def work(host: Host, params: Params) -> Result:
+    return write_config_files(host, params["files"])
 
 
 def main() -> None:
-    run(work, {"files": {"type": "list", "elements": "dict", "required": True, "options": FILE}})
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -62,19 +62,23 @@ present:
   sample: []
 """
 
-import glob
 import json
 import os
 import tarfile
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 NAME = "io.containerd.image.name"
 SHORT_NAME = "org.opencontainers.image.ref.name"
+
+ARGUMENT_SPEC = {
+    "archives": {"type": "list", "elements": "str", "required": True},
+    "command": {"type": "list", "elements": "str", "default": ["ctr"]},
+    "namespace": {"type": "str", "default": "k8s.io"},
+}
 
 
 def layout_images(index: dict[str, Any]) -> dict[str, str]:
@@ -102,11 +106,11 @@ def whole_name(name: str) -> str:
     return name if "." in first or ":" in first or first == "localhost" else f"docker.io/{name}"
 
 
-def images_of(path: str) -> dict[str, str]:
+def images_of(host: Host, path: str) -> dict[str, str]:
     """Name → digest of every image in the archive; the digest is empty where the archive does not tell it."""
     found: dict[str, str] = {}
     try:
-        with tarfile.open(path) as archive:
+        with tarfile.open(host.path(path)) as archive:
             for member in archive:
                 read = {"index.json": layout_images, "manifest.json": saved_images}.get(member.name)
                 content = archive.extractfile(member) if read else None
@@ -123,22 +127,22 @@ def images_of(path: str) -> dict[str, str]:
     return found
 
 
-def paths_of(patterns: list[str]) -> list[str]:
+def paths_of(host: Host, patterns: list[str]) -> list[str]:
     """The files; a pattern without any is an error."""
-    found = {pattern: sorted(glob.glob(pattern)) for pattern in patterns}
+    found = {pattern: host.glob(pattern) for pattern in patterns}
     missing = [pattern for pattern, paths in found.items() if not paths]
     if missing:
         raise InputError([Problem("archives", f"{pattern} is not on the host", "an archive") for pattern in missing])
     return list(dict.fromkeys(path for paths in found.values() for path in paths))
 
 
-def known_images(module: AnsibleModule, client: list[str]) -> dict[str, str]:
+def known_images(host: Host, client: list[str]) -> dict[str, str]:
     """Name → digest of what containerd has."""
-    if module.check_mode and not module.get_bin_path(client[0]):
+    if host.check_mode and not host.which(client[0]):
         return {}
-    code, out, err = module.run_command([*client, "images", "list"])
+    code, out, err = host.run([*client, "images", "list"])
     if code:
-        if module.check_mode:
+        if host.check_mode:
             return {}
         raise InputError([Problem("containerd", (err or out).strip(), "an answer to 'images list'")])
     rows = [line.split() for line in out.splitlines()[1:]]
@@ -149,19 +153,19 @@ def is_known(name: str, digest: str, known: dict[str, str]) -> bool:
     return name in known and digest in ("", known[name])
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    client = [*module.params["command"], "--namespace", module.params["namespace"]]
-    paths = paths_of(module.params["archives"])
-    known = known_images(module, client)
+def work(host: Host, params: Params) -> Result:
+    client = [*params["command"], "--namespace", params["namespace"]]
+    paths = paths_of(host, params["archives"])
+    known = known_images(host, client)
     imported: list[str] = []
     present: list[str] = []
     for path in paths:
-        images = images_of(path)
+        images = images_of(host, path)
         missing = [name for name, digest in images.items() if not is_known(name, digest, known)]
         present += [name for name in images if name not in missing]
         imported += missing
-        if missing and not module.check_mode:
-            code, out, err = module.run_command([*client, "images", "import", "--local", path])
+        if missing and not host.check_mode:
+            code, out, err = host.run([*client, "images", "import", "--local", path])
             if code:
                 raise InputError(
                     [Problem(path, (err or out).strip(), f"an archive that {os.path.basename(client[0])} imports")]
@@ -170,14 +174,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "archives": {"type": "list", "elements": "str", "required": True},
-            "command": {"type": "list", "elements": "str", "default": ["ctr"]},
-            "namespace": {"type": "str", "default": "k8s.io"},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -83,62 +83,58 @@ machine:
 
 import os
 import re
-from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._module import run
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
 
 PROGRAMS = ("containerd", "containerd-shim-runc-v2", "ctr")
 VERSION = re.compile(r"(?:^|[\s:])v?(\d+\.\d+\.\d+\S*)")
 
 OCI_VERSION = re.compile(r"version v?(\d+(?:\.\d+)+)")
 
+ARGUMENT_SPEC = {
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
+    "cni_bin_dir": {"type": "path", "default": "/opt/cni/bin"},
+    "cni_plugins": {
+        "type": "list",
+        "elements": "str",
+        "default": ["bridge", "host-local", "loopback", "portmap"],
+    },
+    "oci_runtime": {"type": "str", "default": "runc"},
+    "paths": {"type": "list", "elements": "path", "default": []},
+}
 
-def version_of(module: AnsibleModule, *command: str) -> str:
+
+def version_of(host: Host, *command: str) -> str:
     """What the program says of itself; without a variable of CNI a plugin prints its version to the standard error."""
-    if not os.access(command[0], os.X_OK):
+    if not host.which(command[0]):
         return ""
-    dummy, out, err = module.run_command(list(command), data="")
+    dummy, out, err = host.run(command)
     found = VERSION.search(out + err)
     return found.group(1) if found else ""
 
 
-def oci_version_of(module: AnsibleModule, path: str) -> str:
+def oci_version_of(host: Host, path: str) -> str:
     """The version of runc or crun, which may have two numbers; that of the specification stands there as well."""
-    found = OCI_VERSION.search(module.run_command([path, "--version"])[1]) if path else None
+    found = OCI_VERSION.search(host.run([path, "--version"])[1]) if path else None
     return found.group(1) if found else ""
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
+def work(host: Host, params: Params) -> Result:
     plugins = {name: os.path.join(params["cni_bin_dir"], name) for name in params["cni_plugins"]}
-    oci_runtime = module.get_bin_path(params["oci_runtime"], opt_dirs=["/usr/sbin", "/usr/local/sbin"]) or ""
+    oci_runtime = host.which(params["oci_runtime"], prefer=["/usr/sbin", "/usr/local/sbin"]) or ""
     return {
-        "programs": {name: version_of(module, os.path.join(params["bin_dir"], name), "-v") for name in PROGRAMS},
-        "plugins": {name: version_of(module, path) for name, path in plugins.items()},
+        "programs": {name: version_of(host, os.path.join(params["bin_dir"], name), "-v") for name in PROGRAMS},
+        "plugins": {name: version_of(host, path) for name, path in plugins.items()},
         "oci_runtime": oci_runtime,
-        "oci_runtime_version": oci_version_of(module, oci_runtime),
-        "paths": [path for path in params["paths"] if os.path.lexists(path)],
+        "oci_runtime_version": oci_version_of(host, oci_runtime),
+        "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
         "machine": os.uname().machine,
     }
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "bin_dir": {"type": "path", "default": "/usr/local/bin"},
-            "cni_bin_dir": {"type": "path", "default": "/opt/cni/bin"},
-            "cni_plugins": {
-                "type": "list",
-                "elements": "str",
-                "default": ["bridge", "host-local", "loopback", "portmap"],
-            },
-            "oci_runtime": {"type": "str", "default": "runc"},
-            "paths": {"type": "list", "elements": "path", "default": []},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

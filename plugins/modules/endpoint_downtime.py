@@ -106,64 +106,40 @@ errors:
   sample: {"timed out": 4}
 """
 
-import os
-import socket
-import ssl
-import time
 from collections import Counter
-from collections.abc import Mapping
-from typing import Any, Callable, NamedTuple, Optional
+from typing import Callable
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._clients.http import HttpClient, tls_context
+from ..module_utils._host.host import Clock, Host
 from ..module_utils._kube.api.errors import InputError
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 from ..module_utils._net.downtime import Gap, longest
 from ..module_utils._net.parameters import PORTS, out_of_range
 
 RANGES = {"port": PORTS, "seconds": (0.1, 86400), "timeout": (0.01, 60), "interval": (0, 60)}
 
 
-class Endpoint(NamedTuple):
-    """Where a probe connects and what it asks there."""
-
-    host: str
-    port: int
-    server_name: str
-    path: str
-    timeout: float
-    context: ssl.SSLContext
-
-
-def context(ca_path: Optional[str]) -> ssl.SSLContext:
-    """A context that verifies against the authority; one that verifies nothing when there is none."""
-    if ca_path:
-        return ssl.create_default_context(cafile=ca_path)
-    made = ssl.create_default_context()
-    made.check_hostname = False
-    made.verify_mode = ssl.CERT_NONE
-    return made
-
-
-def ask(endpoint: Endpoint) -> str:
-    """The HTTP code that a new connection gets; OSError when it gets none in time."""
-    end = time.monotonic() + endpoint.timeout
-    with socket.create_connection((endpoint.host, endpoint.port), endpoint.timeout) as raw:
-        raw.settimeout(max(end - time.monotonic(), 0.001))
-        with endpoint.context.wrap_socket(raw, server_hostname=endpoint.server_name) as connection:
-            connection.settimeout(max(end - time.monotonic(), 0.001))
-            request = f"GET {endpoint.path} HTTP/1.1\r\nHost: {endpoint.server_name}\r\nConnection: close\r\n\r\n"
-            connection.sendall(request.encode())
-            code = connection.recv(64).decode("latin-1").partition(" ")[2][:3]
-    if not code.isdigit():
-        raise ConnectionError("closed without an answer")
-    return code
+ARGUMENT_SPEC = {
+    "host": {"type": "str", "required": True},
+    "port": {"type": "int", "required": True},
+    "more_ports": {"type": "list", "elements": "int", "default": []},
+    "ca_path": {"type": "path"},
+    "server_name": {"type": "str", "default": "kubernetes"},
+    "path": {"type": "str", "default": "/readyz"},
+    "seconds": {"type": "float", "default": 10},
+    "until": {"type": "path"},
+    "timeout": {"type": "float", "default": 0.15},
+    "interval": {"type": "float", "default": 0.02},
+}
 
 
 class Watch:
     """Counts attempts on an endpoint and remembers when there was an answer."""
 
-    def __init__(self, endpoints: list[Endpoint], interval: float) -> None:
+    def __init__(self, clock: Clock, endpoints: list[HttpClient], path: str, timeout: float, interval: float) -> None:
+        self.clock = clock
+        self.path = path
+        self.timeout = timeout
         self.endpoints = endpoints
         self.interval = interval
         self.answered: list[float] = []
@@ -173,38 +149,40 @@ class Watch:
     def attempt(self) -> None:
         """One connection; on failure the next endpoint of the list is the first to be tried from then on."""
         try:
-            self.answers[ask(self.endpoints[0])] += 1
-            self.answered.append(time.monotonic())
+            status, dummy = self.endpoints[0].probe(self.path, self.timeout)
+            if status is None:
+                raise ConnectionError("closed without an answer")
+            self.answers[str(status)] += 1
+            self.answered.append(self.clock.monotonic())
         except OSError as error:
             self.errors[error.strerror or str(error) or type(error).__name__] += 1
             self.endpoints.append(self.endpoints.pop(0))
 
     def run(self, go_on: Callable[[], bool]) -> Gap:
         """Attempts as long as it may go on; the longest gap of that time."""
-        start = time.monotonic()
+        start = self.clock.monotonic()
         while go_on():
             self.attempt()
-            time.sleep(self.interval)
-        return longest(start, self.answered, time.monotonic())
+            self.clock.sleep(self.interval)
+        return longest(start, self.answered, self.clock.monotonic())
 
 
-def ports_of(options: Mapping[str, Any]) -> list[int]:
+def ports_of(params: Params) -> list[int]:
     """The ports in the order in which they are tried; raises InputError with every number that cannot be meant."""
-    more = {f"more_ports[{number}]": port for number, port in enumerate(options["more_ports"])}
-    problems = out_of_range({**options, **more}, {**RANGES, **dict.fromkeys(more, PORTS)})
+    more = {f"more_ports[{number}]": port for number, port in enumerate(params["more_ports"])}
+    problems = out_of_range({**params, **more}, {**RANGES, **dict.fromkeys(more, PORTS)})
     if problems:
         raise InputError(problems)
-    return [options["port"], *more.values()]
+    return [params["port"], *more.values()]
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    options = module.params
-    ports = ports_of(options)
-    tls = context(options["ca_path"])
-    name, path, timeout = options["server_name"], options["path"], options["timeout"]
-    watch = Watch([Endpoint(options["host"], port, name, path, timeout, tls) for port in ports], options["interval"])
-    end, until = time.monotonic() + options["seconds"], options["until"]
-    gap = watch.run(lambda: time.monotonic() < end and not (until and os.path.exists(until)))
+def work(host: Host, params: Params) -> Result:
+    ports = ports_of(params)
+    tls = tls_context(host.path(params["ca_path"]) if params["ca_path"] else None)
+    clients = [HttpClient(params["host"], port, tls, params["server_name"]) for port in ports]
+    watch = Watch(host.clock, clients, params["path"], params["timeout"], params["interval"])
+    end, until = host.clock.monotonic() + params["seconds"], params["until"]
+    gap = watch.run(lambda: host.clock.monotonic() < end and not (until and host.exists(until)))
     failed = sum(watch.errors.values())
     return {
         "gap": round(gap.seconds, 3),
@@ -217,21 +195,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "host": {"type": "str", "required": True},
-            "port": {"type": "int", "required": True},
-            "more_ports": {"type": "list", "elements": "int", "default": []},
-            "ca_path": {"type": "path"},
-            "server_name": {"type": "str", "default": "kubernetes"},
-            "path": {"type": "str", "default": "/readyz"},
-            "seconds": {"type": "float", "default": 10},
-            "until": {"type": "path"},
-            "timeout": {"type": "float", "default": 0.15},
-            "interval": {"type": "float", "default": 0.02},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -161,13 +161,9 @@ text:
   sample: "12 of 12 answer"
 """
 
-import os
-import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.endpoint import (
     Address,
@@ -177,14 +173,15 @@ from ..module_utils._clients.endpoint import (
     certificate_of,
     probe_backend,
     resolve_or_say,
-    tls_context,
 )
+from ..module_utils._clients.http import tls_context
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 from ..module_utils._net.endpoint import FINE, RESOLVE, UNREADY, Attempt, Backend, errors, judge, latency
 from ..module_utils._net.parameters import PORTS, out_of_range
 
-ARGUMENTS: dict[str, Any] = {
+ARGUMENT_SPEC: dict[str, Any] = {
     "host": {"type": "str", "required": True},
     "port": {"type": "int", "default": 6443},
     "server_name": {"type": "str"},
@@ -211,54 +208,53 @@ ARGUMENTS: dict[str, Any] = {
 }
 RANGES = {"port": PORTS, "attempts": (1, 1000), "parallel": (1, 64), "timeout": (0.01, 60), "wait": (0, 3600)}
 
+CONSTRAINTS = {"required_by": {"client_key": ["client_certificate"]}}
 
-def check(options: Mapping[str, Any]) -> None:
+
+def check(params: Params) -> None:
     """Raises InputError with every option that is out of its range."""
-    problems = out_of_range(options, RANGES)
-    if not options["path"].startswith("/"):
-        problems.append(Problem("path", repr(options["path"]), "a path that begins with /"))
+    problems = out_of_range(params, RANGES)
+    if not params["path"].startswith("/"):
+        problems.append(Problem("path", repr(params["path"]), "a path that begins with /"))
     if problems:
         raise InputError(problems)
 
 
-def question_of(options: Mapping[str, Any], server_name: str) -> ProbeRequest:
+def question_of(host: Host, params: Params, server_name: str) -> ProbeRequest:
     """What is asked on every connection of this run."""
-    ca_path = options["ca_path"] if options["ca_path"] and os.path.exists(options["ca_path"]) else None
+    ca_path = host.path(params["ca_path"]) if params["ca_path"] and host.exists(params["ca_path"]) else None
     try:
-        context = tls_context(ca_path, options["client_certificate"], options["client_key"])
+        # `covered` compares the names instead, so that a mismatch can list those of the certificate.
+        context = tls_context(ca_path, params["client_certificate"], params["client_key"], check_hostname=False)
     except OSError as error:
         place = "ca_path, client_certificate, client_key"
         raise InputError([Problem(place, str(error), "readable PEM files")]) from error
-    return ProbeRequest(server_name, options["path"], options["status"], options["timeout"], context)
+    return ProbeRequest(server_name, params["path"], params["status"], params["timeout"], context)
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
+def work(host: Host, params: Params) -> Result:
     """Asks the endpoint and its backends, and says what the answers mean."""
-    options = module.params
-    check(options)
-    server_name = options["server_name"] or options["host"]
-    question = question_of(options, server_name)
-    end = time.monotonic() + options["wait"]
-    while True:
-        result = count(options, question)
-        if result["verdict"] in (FINE, UNREADY) or time.monotonic() >= end:
-            return result
-        time.sleep(1)
+    check(params)
+    server_name = params["server_name"] or params["host"]
+    question = question_of(host, params, server_name)
+    return host.poll(
+        lambda: count(params, question), lambda result: result["verdict"] in (FINE, UNREADY), params["wait"], interval=1
+    )
 
 
-def count(options: Mapping[str, Any], question: ProbeRequest) -> dict[str, Any]:
+def count(params: Params, question: ProbeRequest) -> dict[str, Any]:
     """Opens all connections once."""
-    places, reason = resolve_or_say(options["host"], options["port"])
-    with ThreadPoolExecutor(max_workers=options["parallel"]) as pool:
-        direct = [pool.submit(probe_backend, backend, question) for backend in options["backends"]]
+    places, reason = resolve_or_say(params["host"], params["port"])
+    with ThreadPoolExecutor(max_workers=params["parallel"]) as pool:
+        direct = [pool.submit(probe_backend, backend, question) for backend in params["backends"]]
         tries = [
             pool.submit(ask, places[index % len(places)], question)
-            for index in range(options["attempts"] if places else 0)
+            for index in range(params["attempts"] if places else 0)
         ]
         backends = [future.result() for future in direct]
         replies = [future.result() for future in tries]
-    replies = replies or [Reply(Attempt(RESOLVE, 0.0, None, reason))] * options["attempts"]
-    return report(replies, backends, places, [question.server_name, *options["names"]])
+    replies = replies or [Reply(Attempt(RESOLVE, 0.0, None, reason))] * params["attempts"]
+    return report(replies, backends, places, [question.server_name, *params["names"]])
 
 
 def report(
@@ -290,7 +286,7 @@ def report(
 
 def main() -> None:
     """Runs the module."""
-    run(work, ARGUMENTS, required_by={"client_key": ["client_certificate"]})
+    run(work, ARGUMENT_SPEC, **CONSTRAINTS)
 
 
 if __name__ == "__main__":

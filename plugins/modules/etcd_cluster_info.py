@@ -126,25 +126,27 @@ standing:
 """
 
 import os
-import time
-from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.etcd_cluster import OPTIONS, facts, own_peer_url, read
 from ..module_utils._etcd.member_state import standing
-from ..module_utils._module import run
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
+
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "data_dir": {"type": "path", "default": "/var/lib/etcd"},
+    "recorded": {"type": "str", "default": ""},
+    "wait": {"type": "float", "default": 0.0},
+    "seconds": {"type": "float", "default": 3.0},
+}
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
-    end = time.monotonic() + params["wait"]
-    cluster = read(params, params["seconds"])
-    while not facts(cluster)["healthy"] and time.monotonic() < end:
-        time.sleep(0.3)
-        cluster = read(params, params["seconds"])
+def work(host: Host, params: Params) -> Result:
+    cluster = host.poll(
+        lambda: read(params, params["seconds"]), lambda cluster: facts(cluster)["healthy"], params["wait"], interval=0.3
+    )
     url = own_peer_url(params)
-    has_data = os.path.isdir(os.path.join(params["data_dir"], "member"))
+    has_data = os.path.isdir(host.path(os.path.join(params["data_dir"], "member")))
     return {
         **facts(cluster),
         "standing": standing(cluster.members, url, has_data, params["recorded"]) if url else "",
@@ -152,16 +154,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "data_dir": {"type": "path", "default": "/var/lib/etcd"},
-            "recorded": {"type": "str", "default": ""},
-            "wait": {"type": "float", "default": 0.0},
-            "seconds": {"type": "float", "default": 3.0},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

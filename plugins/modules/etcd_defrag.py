@@ -65,22 +65,26 @@ sizes:
     master-1: {before: 16044032, after: 1327104}
 """
 
-import time
-from collections.abc import Mapping
 from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.etcd import Endpoint, NoAnswerError, RefusedError
 from ..module_utils._clients.etcd_cluster import OPTIONS, EtcdCluster, MemberStatus, credentials, label, read
 from ..module_utils._etcd.defrag import COMPACT, DEFRAGMENT, DISARM, Room, Step, steps
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 ALARM = "/v3/maintenance/alarm"
 COMPACTION = "/v3/kv/compaction"
 DEFRAGMENTATION = "/v3/maintenance/defragment"
 NOSPACE = "NOSPACE"
+
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "unused": {"type": "int", "default": 50},
+    "least_size": {"type": "int", "default": 16 << 20},
+    "timeout": {"type": "int", "default": 300},
+}
 
 
 class SpaceError(Exception):
@@ -119,7 +123,7 @@ def rooms(cluster: EtcdCluster) -> list[Room]:
     ]
 
 
-def endpoint(params: Mapping[str, Any], cluster: EtcdCluster, identity: str) -> Endpoint:
+def endpoint(params: Params, cluster: EtcdCluster, identity: str) -> Endpoint:
     member = next(one.member for one in cluster.told if one.member.id == identity)
     return Endpoint(member.client_urls[0], credentials(params), seconds=params["timeout"])
 
@@ -133,7 +137,7 @@ def compact(where: Endpoint) -> None:
             raise
 
 
-def carry_out(params: Mapping[str, Any], cluster: EtcdCluster, step: Step) -> None:
+def carry_out(params: Params, cluster: EtcdCluster, step: Step) -> None:
     where = endpoint(params, cluster, step.member.id)
     if step.verb == COMPACT:
         compact(where)
@@ -143,23 +147,17 @@ def carry_out(params: Mapping[str, Any], cluster: EtcdCluster, step: Step) -> No
         where.call(ALARM, {"action": "DEACTIVATE", "memberID": str(int(step.member.id, 16)), "alarm": NOSPACE})
 
 
-def recovered(params: Mapping[str, Any]) -> None:
-    end = time.monotonic() + params["timeout"]
-    while True:
-        against = well(read(params))
-        if not against:
-            return
-        if time.monotonic() > end:
-            raise SpaceError("; ".join(against) + " (expected every member in health before the next one)")
-        time.sleep(0.3)
+def recovered(host: Host, params: Params) -> None:
+    against = host.poll(lambda: well(read(params)), lambda errors: not errors, params["timeout"], interval=0.3)
+    if against:
+        raise SpaceError("; ".join(against) + " (expected every member in health before the next one)")
 
 
 def text(step: Step) -> str:
     return step.verb if step.verb == COMPACT else f"{step.verb} {step.member.name}"
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
+def work(host: Host, params: Params) -> Result:
     cluster = read(params)
     against = well(cluster)
     if against:
@@ -169,9 +167,9 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     result: dict[str, Any] = {"changed": bool(wanted), "steps": [text(step) for step in wanted]}
     done: list[str] = []
     try:
-        for step in wanted if not module.check_mode else []:
+        for step in wanted if not host.check_mode else []:
             carry_out(params, cluster, step)
-            recovered(params)
+            recovered(host, params)
             done.append(text(step))
     except (SpaceError, NoAnswerError, RefusedError) as error:
         said = f"{text(wanted[len(done)])}: {error}; done before: {', '.join(done) or 'nothing'}"
@@ -182,15 +180,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "unused": {"type": "int", "default": 50},
-            "least_size": {"type": "int", "default": 16 << 20},
-            "timeout": {"type": "int", "default": 300},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -107,40 +107,50 @@ obstacles:
   sample: ["port 2379 is taken by etcd, pid 311 (expected free)"]
 """
 
-import glob
 import os
 import re
-from typing import Any, Optional
-
-from ansible.module_utils.basic import AnsibleModule
+from typing import Optional
 
 from ..module_utils._etcd.certificates import foreign
 from ..module_utils._etcd.host_problems import EtcdHostState, obstacles
 from ..module_utils._etcd.wal import Owner, owner
-from ..module_utils._host.info import listening, text_of
-from ..module_utils._module import run
+from ..module_utils._host.host import Host
+from ..module_utils._host.info import listening
+from ..module_utils._module import Params, Result, run
 
 PROGRAMS = ("etcd", "etcdctl", "etcdutl")
 PACKAGED = "/usr/bin/etcd"
 WAL_START = 4096
 
+ARGUMENT_SPEC = {
+    "version": {"type": "str", "required": True},
+    "program_dir": {"type": "path", "default": "/usr/local/bin"},
+    "data_dir": {"type": "path", "default": "/var/lib/etcd"},
+    "wal_dir": {"type": "str", "default": ""},
+    "unit_path": {"type": "path", "default": "/etc/systemd/system/etcd.service"},
+    "initial_path": {"type": "path", "default": "/etc/etcd/initial.env"},
+    "authority": {"type": "str"},
+    "ca_path": {"type": "path", "default": "/etc/etcd/pki/ca.crt"},
+    "upgrade_allowed": {"type": "bool", "default": False},
+}
 
-def version_of(module: AnsibleModule, path: str) -> str:
+
+def version_of(host: Host, path: str) -> str:
     """The version that a program tells; empty when it tells none."""
     command = [path, "version"] if path.endswith(("ctl", "utl")) else [path, "--version"]
-    code, out, dummy = module.run_command(command)
+    code, out, dummy = host.run(command)
     found = re.search(r"version: *v?(\d+\.\d+\.\d+)", out, re.IGNORECASE)
     return found.group(1) if found and not code else ""
 
 
-def programs(module: AnsibleModule, folder: str) -> dict[str, str]:
+def programs(host: Host, folder: str) -> dict[str, str]:
     paths = {name: os.path.join(folder, name) for name in PROGRAMS}
-    return {name: version_of(module, path) for name, path in paths.items() if os.access(path, os.X_OK)}
+    return {name: version_of(host, path) for name, path in paths.items() if host.which(path)}
 
 
-def unit(module: AnsibleModule) -> tuple[str, int]:
+def unit(host: Host) -> tuple[str, int]:
     """Where the unit comes from, and its main process."""
-    dummy, out, dummy = module.run_command(["systemctl", "show", "etcd", "--property=FragmentPath,MainPID"])
+    dummy, out, dummy = host.run(["systemctl", "show", "etcd", "--property=FragmentPath,MainPID"])
     told = dict(line.partition("=")[::2] for line in out.splitlines())
     return told.get("FragmentPath", ""), int(told.get("MainPID") or 0)
 
@@ -151,44 +161,43 @@ def unit_log(text: str) -> str:
     return found.group(1) if found else ""
 
 
-def log_owner(folder: str) -> Optional[Owner]:
+def log_owner(host: Host, folder: str) -> Optional[Owner]:
     """Whose log is in a data directory, in the place where etcd puts it or where Debian's package puts it."""
     for pattern in ("member/wal/*.wal", "*/member/wal/*.wal"):
-        for path in sorted(glob.glob(os.path.join(folder, pattern))):
-            with open(path, "rb") as file:
+        for path in host.glob(os.path.join(folder, pattern)):
+            with open(host.path(path), "rb") as file:
                 found = owner(file.read(WAL_START))
             if found:
                 return found
     return None
 
 
-def entries(folder: str) -> list[str]:
+def entries(host: Host, folder: str) -> list[str]:
     """What is in a folder, but for what a file system has in its root and what was moved aside there."""
-    names = os.listdir(folder) if os.path.isdir(folder) else []
+    names = os.listdir(host.path(folder)) if os.path.isdir(host.path(folder)) else []
     return sorted(name for name in names if name != "lost+found" and not name.startswith("."))
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
-    own = programs(module, params["program_dir"])
+def work(host: Host, params: Params) -> Result:
+    own = programs(host, params["program_dir"])
     packaged = params["program_dir"] == os.path.dirname(PACKAGED)
-    others = {PACKAGED: version_of(module, PACKAGED)} if os.access(PACKAGED, os.X_OK) and not packaged else {}
-    path, pid = unit(module)
-    data = entries(params["data_dir"])
-    found = log_owner(params["data_dir"])
+    others = {PACKAGED: version_of(host, PACKAGED)} if host.which(PACKAGED) and not packaged else {}
+    path, pid = unit(host)
+    data = entries(host, params["data_dir"])
+    found = log_owner(host, params["data_dir"])
     look = EtcdHostState(
-        ours=os.path.exists(params["initial_path"]),
+        ours=host.exists(params["initial_path"]),
         packaged=packaged,
         unit_path=path,
         unit_pid=pid,
         data=data,
         owner=f"member {found.member} of cluster {found.cluster}" if found else "",
-        log=bool(params["wal_dir"] and glob.glob(os.path.join(params["wal_dir"], "*.wal"))),
-        unit_log=unit_log(text_of(params["unit_path"])),
+        log=bool(params["wal_dir"] and host.glob(os.path.join(params["wal_dir"], "*.wal"))),
+        unit_log=unit_log(host.read(params["unit_path"])),
         others=others,
-        listening=listening(),
+        listening=listening(host),
         running=own.get("etcd", ""),
-        foreign=params["authority"] is not None and foreign(text_of(params["ca_path"]), params["authority"]),
+        foreign=params["authority"] is not None and foreign(host.read(params["ca_path"]), params["authority"]),
     )
     return {
         "programs": own,
@@ -196,26 +205,13 @@ def work(module: AnsibleModule) -> dict[str, Any]:
         "has_data": "member" in data,
         "owner": found._asdict() if found else {},
         "machine": os.uname().machine,
-        "apt": os.path.exists("/usr/bin/apt-get"),
+        "apt": host.exists("/usr/bin/apt-get"),
         "obstacles": obstacles(look, params),
     }
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "version": {"type": "str", "required": True},
-            "program_dir": {"type": "path", "default": "/usr/local/bin"},
-            "data_dir": {"type": "path", "default": "/var/lib/etcd"},
-            "wal_dir": {"type": "str", "default": ""},
-            "unit_path": {"type": "path", "default": "/etc/systemd/system/etcd.service"},
-            "initial_path": {"type": "path", "default": "/etc/etcd/initial.env"},
-            "authority": {"type": "str"},
-            "ca_path": {"type": "path", "default": "/etc/etcd/pki/ca.crt"},
-            "upgrade_allowed": {"type": "bool", "default": False},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

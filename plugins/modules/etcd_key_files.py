@@ -86,61 +86,80 @@ ca:
 """
 
 import os
-from typing import Any
+import pwd
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.files import write_managed_file
-from ..module_utils._host.info import text_of
+from ..module_utils._host.files import set_permissions
+from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_keygen import new_key
-from ..module_utils._module import run
+from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._module import Params, Result, run
 
 KIND = ["-t", "ecdsa", "-b", "256", "-m", "PEM"]
 
+ARGUMENT_SPEC = {
+    "files": {
+        "type": "list",
+        "elements": "dict",
+        "required": True,
+        "options": {
+            "certificate": {"type": "path", "required": True},
+            "key": {"type": "path", "required": True, "no_log": False},
+            "owner": {"type": "str", "default": "root"},
+        },
+    },
+    "certificates": {"type": "dict", "default": {}},
+    "ca_path": {"type": "path", "required": True},
+    "ca": {"type": "str", "default": ""},
+}
 
-def public_key(module: AnsibleModule, key: str) -> str:
+
+def public_key(host: Host, key: str) -> str:
     """The public half of a key; empty when the file holds no key."""
-    if not os.path.exists(key):
+    if not host.exists(key):
         return ""
-    code, out, dummy = module.run_command(["ssh-keygen", "-e", "-m", "PKCS8", "-P", "", "-f", key])
+    code, out, dummy = host.run(["ssh-keygen", "-e", "-m", "PKCS8", "-P", "", "-f", host.path(key)])
     return "" if code else str(out)
 
 
-def make_key(module: AnsibleModule, key: str, owner: str) -> None:
+def make_key(host: Host, key: str, owner: str) -> None:
     """A new key is in its place, whole and readable for its owner alone."""
-    os.makedirs(os.path.dirname(key), mode=0o755, exist_ok=True)
-    with new_key(module, key, *KIND) as made:
-        protect(module, made, owner)
-        os.replace(made, key)
+    os.makedirs(host.path(os.path.dirname(key)), mode=0o755, exist_ok=True)
+    with new_key(host, key, *KIND) as made:
+        protect(host, made, owner)
+        os.replace(host.path(made), host.path(key))
 
 
-def protect(module: AnsibleModule, key: str, owner: str) -> bool:
-    changed = module.set_mode_if_different(key, 0o600, False)
-    return bool(module.set_owner_if_different(key, owner, changed))
+def protect(host: Host, key: str, owner: str) -> bool:
+    try:
+        uid = int(owner) if owner.isdecimal() else pwd.getpwnam(owner).pw_uid
+    except KeyError:
+        if host.check_mode:  # the role creates the user first
+            return True
+        raise InputError([Problem("owner", repr(owner), "a user of this host")]) from None
+    return set_permissions(host, key, 0o600, uid)
 
 
-def pair(module: AnsibleModule, file: dict[str, str]) -> tuple[bool, dict[str, str]]:
+def pair(host: Host, file: dict[str, str]) -> tuple[bool, dict[str, str]]:
     """Whether the key changed, or would; and the pair. ssh-keygen reads no key of ours that others could read."""
-    changed = os.path.exists(file["key"]) and protect(module, file["key"], file["owner"])
-    public = public_key(module, file["key"])
+    changed = host.exists(file["key"]) and protect(host, file["key"], file["owner"])
+    public = public_key(host, file["key"])
     if not public:
         changed = True
-        if not module.check_mode:
-            make_key(module, file["key"], file["owner"])
-            public = public_key(module, file["key"])
-    return changed, {"certificate": text_of(file["certificate"]), "public_key": public}
+        if not host.check_mode:
+            make_key(host, file["key"], file["owner"])
+            public = public_key(host, file["key"])
+    return changed, {"certificate": host.read(file["certificate"]), "public_key": public}
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
+def work(host: Host, params: Params) -> Result:
     new = dict(params["certificates"])
     if params["ca"]:
         new[params["ca_path"]] = params["ca"]
-    before = text_of(params["ca_path"])
-    found = [pair(module, file) for file in params["files"]]
-    if not module.check_mode:
+    before = host.read(params["ca_path"])
+    found = [pair(host, file) for file in params["files"]]
+    if not host.check_mode:
         for path, text in new.items():
-            write_managed_file(path, text)
+            host.write(path, text)
     return {
         "changed": bool(new) or any(changed for changed, dummy in found),
         "files": [there for dummy, there in found],
@@ -149,24 +168,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "files": {
-                "type": "list",
-                "elements": "dict",
-                "required": True,
-                "options": {
-                    "certificate": {"type": "path", "required": True},
-                    "key": {"type": "path", "required": True, "no_log": False},
-                    "owner": {"type": "str", "default": "root"},
-                },
-            },
-            "certificates": {"type": "dict", "default": {}},
-            "ca_path": {"type": "path", "required": True},
-            "ca": {"type": "str", "default": ""},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -98,11 +98,8 @@ log:
 """
 
 import os
-import time
 from collections.abc import Mapping
 from typing import Any, NamedTuple
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.etcd import Endpoint, NoAnswerError, RefusedError
 from ..module_utils._clients.etcd_cluster import OPTIONS, EtcdCluster, credentials, own_peer_url, read
@@ -110,17 +107,26 @@ from ..module_utils._etcd.members import Members, by_peer_url
 from ..module_utils._etcd.membership import MembershipChange, MembershipView, initial_cluster, plan_join, plan_removal
 from ..module_utils._etcd.versions import parse_version
 from ..module_utils._host.etcd_restart import LINES, RestartError, Watch, begin, hand_over
-from ..module_utils._host.files import write_managed_file
-from ..module_utils._host.services import last_lines, record_of, run_systemctl, save_fingerprint
-from ..module_utils._host.services import read as file_of
+from ..module_utils._host.host import Host
+from ..module_utils._host.services import Service, fingerprint_files
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
-from ..module_utils._net.unit_state import fingerprint
+from ..module_utils._module import Params, Result, run
 
 ADD = "/v3/cluster/member/add"
 REMOVE = "/v3/cluster/member/remove"
 PROMOTE = "/v3/cluster/member/promote"
 NOT_YET = ("unhealthy cluster", "not enough started members", "in sync with leader", "leader changed", "no leader")
+
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "member": {"type": "str", "default": ""},
+    "data_dir": {"type": "path", "default": "/var/lib/etcd"},
+    "initial_file": {"type": "path", "default": "/etc/etcd/initial.env"},
+    "name": {"type": "str", "default": "etcd"},
+    "files": {"type": "list", "elements": "path", "default": []},
+    "timeout": {"type": "int", "default": 120},
+}
 
 
 class Joining(NamedTuple):
@@ -142,7 +148,7 @@ def view(cluster: EtcdCluster) -> MembershipView:
     return MembershipView(cluster.members, healthy, set(statuses), min(versions, default=None))
 
 
-def endpoint(params: Mapping[str, Any], cluster: EtcdCluster, but: str = "") -> Endpoint:
+def endpoint(params: Params, cluster: EtcdCluster, but: str = "") -> Endpoint:
     """A voting member in health, the leader if possible: it knows of every change at once."""
     well = [
         one
@@ -155,135 +161,123 @@ def endpoint(params: Mapping[str, Any], cluster: EtcdCluster, but: str = "") -> 
     return Endpoint(chosen.member.client_urls[0], credentials(params), seconds=10)
 
 
-def insist(where: Endpoint, path: str, body: Mapping[str, Any], seconds: float) -> dict[str, Any]:
+def insist(host: Host, where: Endpoint, path: str, body: Mapping[str, Any], seconds: float) -> dict[str, Any]:
     """The answer, once the cluster agrees: for some seconds after a change or a start it does not yet."""
-    end = time.monotonic() + seconds
+    end = host.clock.monotonic() + seconds
     while True:
         try:
             return where.call(path, body)
         except RefusedError as error:
-            if time.monotonic() > end or not any(reason in str(error) for reason in NOT_YET):
+            if host.clock.monotonic() > end or not any(reason in str(error) for reason in NOT_YET):
                 raise RestartError(str(error)) from error
         except NoAnswerError as error:
-            if time.monotonic() > end:
+            if host.clock.monotonic() > end:
                 raise RestartError(str(error)) from error
-        time.sleep(0.5)
+        host.clock.sleep(0.5)
 
 
-def add(module: AnsibleModule, host: Joining, cluster: EtcdCluster) -> None:
+def add(host: Host, params: Params, joiner: Joining, cluster: EtcdCluster) -> None:
     """The cluster knows the host as a learner, and the host knows the cluster it starts into."""
-    if cluster.members and by_peer_url(cluster.members.members, host.url) is None:
-        where = endpoint(module.params, cluster)
-        insist(where, ADD, {"peerURLs": [host.url], "isLearner": True}, module.params["timeout"])
+    if cluster.members and by_peer_url(cluster.members.members, joiner.url) is None:
+        where = endpoint(params, cluster)
+        insist(host, where, ADD, {"peerURLs": [joiner.url], "isLearner": True}, params["timeout"])
 
 
-def initial_settings(known: Members, host: Joining) -> str:
+def initial_settings(known: Members, joiner: Joining) -> str:
     """The variables of etcd's environment that let a new member look for the cluster, not found one."""
     return (
-        f"ETCD_INITIAL_ADVERTISE_PEER_URLS={host.url}\n"
-        f"ETCD_INITIAL_CLUSTER={initial_cluster(known.members, host.name, host.url)}\n"
+        f"ETCD_INITIAL_ADVERTISE_PEER_URLS={joiner.url}\n"
+        f"ETCD_INITIAL_CLUSTER={initial_cluster(known.members, joiner.name, joiner.url)}\n"
         "ETCD_INITIAL_CLUSTER_STATE=existing\n"
     )
 
 
-def start(module: AnsibleModule, host: Joining, cluster: EtcdCluster) -> None:
-    found = endpoint(module.params, cluster).members(linearizable=True)
-    write_managed_file(module.params["initial_file"], initial_settings(found, host))
-    name = module.params["name"]
-    complaint = run_systemctl(module, name, ["daemon-reload", "enable"])
+def start(host: Host, params: Params, joiner: Joining, cluster: EtcdCluster) -> None:
+    found = endpoint(params, cluster).members(linearizable=True)
+    host.write(params["initial_file"], initial_settings(found, joiner))
+    name = params["name"]
+    complaint = Service(host, name).systemctl(["daemon-reload", "enable"])
     if complaint:
         raise RestartError(complaint)
-    files = fingerprint([file_of(path) for path in module.params["files"] if os.path.exists(path)])
-    begin(module, name, "start")
-    missing = Watch(module, name).healthy(module.params["timeout"])
+    files = fingerprint_files(host, params["files"])
+    begin(host, name, "start")
+    missing = Watch(host, params, name).healthy(params["timeout"])
     if missing:
         raise RestartError(f"it waits for {', '.join(missing)}")
-    save_fingerprint(record_of(name), files)
+    Service(host, name).save_fingerprint(files)
 
 
-def promote(module: AnsibleModule, host: Joining, cluster: EtcdCluster) -> None:
-    where = endpoint(module.params, cluster)
-    own = by_peer_url(where.members(linearizable=True).members, host.url)
+def promote(host: Host, params: Params, joiner: Joining, cluster: EtcdCluster) -> None:
+    where = endpoint(params, cluster)
+    own = by_peer_url(where.members(linearizable=True).members, joiner.url)
     if own is None:
-        raise RestartError(f"the cluster does not know {host.url} any more")
-    insist(where, PROMOTE, {"ID": str(int(own.id, 16))}, module.params["timeout"])
+        raise RestartError(f"the cluster does not know {joiner.url} any more")
+    insist(host, where, PROMOTE, {"ID": str(int(own.id, 16))}, params["timeout"])
 
 
-def remove(module: AnsibleModule, identity: str, cluster: EtcdCluster) -> str:
+def remove(host: Host, params: Params, identity: str, cluster: EtcdCluster) -> str:
     """Nobody has this identity any more; returns who leads instead when it led."""
-    params = module.params
     leaver = next((one for one in cluster.told if one.member.id == identity), None)
-    heir = hand_over(params, cluster, leaver) if leaver else ""
+    heir = hand_over(host, params, cluster, leaver) if leaver else ""
     try:
-        insist(endpoint(params, cluster, but=identity), REMOVE, {"ID": str(int(identity, 16))}, params["timeout"])
+        insist(host, endpoint(params, cluster, but=identity), REMOVE, {"ID": str(int(identity, 16))}, params["timeout"])
     except RestartError as error:
         if "member not found" not in str(error):
             raise
     return heir
 
 
-def carried_out(module: AnsibleModule, steps: list[MembershipChange], host: Joining) -> str:
+def carried_out(host: Host, params: Params, steps: list[MembershipChange], joiner: Joining) -> str:
     """Every step is done; the cluster is asked anew before each, since the one before has changed it."""
     heir = ""
     for step in steps:
-        cluster = read(module.params)
+        cluster = read(params)
         if step.verb == "remove":
-            heir = remove(module, step.what, cluster) or heir
+            heir = remove(host, params, step.what, cluster) or heir
         elif step.verb == "add":
-            add(module, host, cluster)
+            add(host, params, joiner, cluster)
         elif step.verb == "start":
-            start(module, host, cluster)
+            start(host, params, joiner, cluster)
         else:
-            promote(module, host, cluster)
+            promote(host, params, joiner, cluster)
     return heir
 
 
-def planned(params: Mapping[str, Any], host: Joining) -> list[MembershipChange]:
+def planned(params: Params, joiner: Joining) -> list[MembershipChange]:
     if params["state"] == "present":
-        return plan_join(view(read(params)), host.name, host.url, host.has_data)
+        return plan_join(view(read(params)), joiner.name, joiner.url, joiner.has_data)
     return plan_removal(view(read(params)), params["member"])
 
 
-def mistakes(params: Mapping[str, Any], host: Joining) -> list[Problem]:
+def mistakes(params: Params, joiner: Joining) -> list[Problem]:
     if params["state"] == "absent" and not params["member"]:
         return [Problem("member", "empty", "the name, the peer URL or the identity of the member that leaves")]
-    if params["state"] == "present" and not host.url:
+    if params["state"] == "present" and not joiner.url:
         return [Problem("own", repr(params["own"]), "the name of one of the members")]
     return []
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
-    host = Joining(params["own"], own_peer_url(params), os.path.isdir(os.path.join(params["data_dir"], "member")))
-    problems = mistakes(params, host)
+def work(host: Host, params: Params) -> Result:
+    joiner = Joining(
+        params["own"], own_peer_url(params), os.path.isdir(host.path(os.path.join(params["data_dir"], "member")))
+    )
+    problems = mistakes(params, joiner)
     if problems:
         raise InputError(problems)
-    steps = planned(params, host)
+    steps = planned(params, joiner)
     result: dict[str, Any] = {"changed": bool(steps), "steps": [" ".join(step) for step in steps]}
-    if module.check_mode or not steps:
+    if host.check_mode or not steps:
         return result
     try:
-        return {**result, "led_by": carried_out(module, steps, host)}
+        return {**result, "led_by": carried_out(host, params, steps, joiner)}
     except RestartError as error:
-        log = last_lines(module, params["name"], LINES) if params["state"] == "present" else []
+        log = Service(host, params["name"]).journal(LINES) if params["state"] == "present" else []
         said = f"{params['own'] or params['member']}: {error}"
         return {**result, "failed": True, "msg": "\n".join([said, *log]), "log": log}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-            "member": {"type": "str", "default": ""},
-            "data_dir": {"type": "path", "default": "/var/lib/etcd"},
-            "initial_file": {"type": "path", "default": "/etc/etcd/initial.env"},
-            "name": {"type": "str", "default": "etcd"},
-            "files": {"type": "list", "elements": "path", "default": []},
-            "timeout": {"type": "int", "default": 120},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -99,109 +99,102 @@ log:
   elements: str
 """
 
-import os
 from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.etcd_cluster import OPTIONS, own_peer_url, read
 from ..module_utils._host.etcd_restart import LINES, RestartError, Watch, begin, gate, hand_over
-from ..module_utils._host.files import write_managed_file
-from ..module_utils._host.info import text_of
-from ..module_utils._host.services import last_lines, record, record_of, run_systemctl, save_fingerprint, show_unit
-from ..module_utils._host.services import read as file_of
+from ..module_utils._host.host import Host
+from ..module_utils._host.services import Service, fingerprint_files
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
-from ..module_utils._net.unit_state import Unit, fingerprint, steps
+from ..module_utils._module import Params, Result, run
+from ..module_utils._net.unit_state import Unit, required_verbs
 
 MOVING = ("restart", "start")
 
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "name": {"type": "str", "default": "etcd"},
+    "unit": {"type": "path", "default": "/etc/systemd/system/etcd.service"},
+    "staged": {"type": "path", "default": ""},
+    "files": {"type": "list", "elements": "path", "default": []},
+    "timeout": {"type": "int", "default": 120},
+}
 
-def pending(params: dict[str, Any]) -> bool:
+
+def pending(host: Host, params: Params) -> bool:
     """Whether another text of the unit is laid ready."""
-    return bool(params["staged"]) and text_of(params["staged"]) not in ("", text_of(params["unit"]))
+    return bool(params["staged"]) and host.read(params["staged"]) not in ("", host.read(params["unit"]))
 
 
-def fingerprint_of(params: dict[str, Any]) -> str:
+def fingerprint_of(host: Host, params: Params) -> str:
     paths = {params["unit"], *params["files"]}
-    return fingerprint([file_of(path) for path in paths if os.path.exists(path)])
+    return fingerprint_files(host, paths)
 
 
-def steps_of(module: AnsibleModule, unit: Unit) -> list[str]:
+def steps_of(host: Host, params: Params, unit: Unit) -> list[str]:
     """The verbs that are needed, as if the unit that is laid ready had taken its place already."""
-    params = module.params
-    files = "laid ready" if pending(params) else fingerprint_of(params)
-    verbs = steps(unit, files, record(record_of(params["name"])), "restart", [params["unit"]])
-    if pending(params) and "daemon-reload" not in verbs:
+    files = "laid ready" if pending(host, params) else fingerprint_of(host, params)
+    verbs = required_verbs(unit, files, Service(host, params["name"]).loaded_fingerprint(), "restart", [params["unit"]])
+    if pending(host, params) and "daemon-reload" not in verbs:
         verbs.insert(0, "daemon-reload")
     return [verb for verb in verbs if not (verb == "start" and "restart" in verbs)]
 
 
-def make_way(params: dict[str, Any], unit: Unit, verbs: list[str]) -> str:
+def make_way(host: Host, params: Params, unit: Unit, verbs: list[str]) -> str:
     """The cluster can do without this member after the call; returns who leads in its place, when it led."""
     if "restart" not in verbs or unit.active != "active":
         return ""
     cluster = read(params)
-    return hand_over(params, cluster, gate(cluster, own_peer_url(params), len(params["members"])))
+    return hand_over(host, params, cluster, gate(cluster, own_peer_url(params), len(params["members"])))
 
 
-def roll(module: AnsibleModule, verbs: list[str]) -> list[str]:
+def roll(host: Host, params: Params, verbs: list[str]) -> list[str]:
     """The verbs are carried out and the member is in health; returns those that a first member waits for."""
-    params = module.params
-    name, taken = params["name"], record_of(params["name"])
-    if pending(params):
-        write_managed_file(params["unit"], text_of(params["staged"]))
-    complaint = run_systemctl(module, name, [verb for verb in verbs if verb not in MOVING])
+    name = params["name"]
+    service = Service(host, name)
+    if pending(host, params):
+        host.write(params["unit"], host.read(params["staged"]))
+    complaint = service.systemctl([verb for verb in verbs if verb not in MOVING])
     if complaint:
         raise RestartError(complaint)
     missing = []
     moving = [verb for verb in verbs if verb in MOVING]
     for verb in moving:
-        watch = Watch(module, name)
-        save_fingerprint(taken, "")
-        begin(module, name, verb)
+        watch = Watch(host, params, name)
+        service.save_fingerprint("")
+        begin(host, name, verb)
         missing = watch.healthy(params["timeout"])
         if verb == "restart" and not missing:
             watch.whole(params["timeout"])
     if moving:
-        save_fingerprint(taken, fingerprint_of(params))
+        service.save_fingerprint(fingerprint_of(host, params))
     return missing
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    name, params = module.params["name"], module.params
+def work(host: Host, params: Params) -> Result:
+    name = params["name"]
     if not own_peer_url(params):
         raise InputError([Problem("own", repr(params["own"]), "the name of one of the members")])
-    unit = show_unit(module, name)
-    verbs = steps_of(module, unit)
+    unit = Service(host, name).show()
+    verbs = steps_of(host, params, unit)
     result: dict[str, Any] = {"steps": verbs, "pid": unit.pid, "led_by": "", "waiting_for": []}
-    if module.check_mode or not verbs:
+    if host.check_mode or not verbs:
         return {"changed": bool(verbs), **result}
     said = f"{params['own']}: {name} {verbs[-1]}"
     try:
-        result["led_by"] = make_way(params, unit, verbs)
+        result["led_by"] = make_way(host, params, unit, verbs)
     except RestartError as error:
         return {"failed": True, "msg": f"{said}: not begun: {error}", "log": [], **result, "steps": []}
     try:
-        result["waiting_for"] = roll(module, verbs)
+        result["waiting_for"] = roll(host, params, verbs)
     except RestartError as error:
-        log = last_lines(module, name, LINES)
+        log = Service(host, name).journal(LINES)
         return {"changed": True, "failed": True, "msg": "\n".join([f"{said}: {error}", *log]), "log": log, **result}
-    return {"changed": True, **result, "pid": show_unit(module, name).pid}
+    return {"changed": True, **result, "pid": Service(host, name).show().pid}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "name": {"type": "str", "default": "etcd"},
-            "unit": {"type": "path", "default": "/etc/systemd/system/etcd.service"},
-            "staged": {"type": "path", "default": ""},
-            "files": {"type": "list", "elements": "path", "default": []},
-            "timeout": {"type": "int", "default": 120},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -52,21 +52,21 @@ v2_entries:
 """
 
 from pathlib import Path
-from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._etcd.raft_log import newest_snapshot, v2_entries
-from ..module_utils._module import run
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
+
+ARGUMENT_SPEC = {"data_dir": {"type": "path", "default": "/var/lib/etcd"}, "wal_dir": {"type": "str", "default": ""}}
 
 
 def names(folder: Path) -> list[str]:
     return sorted(path.name for path in folder.iterdir()) if folder.is_dir() else []
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    member = Path(module.params["data_dir"]) / "member"
-    wal = Path(module.params["wal_dir"] or member / "wal")
+def work(host: Host, params: Params) -> Result:
+    member = Path(host.path(params["data_dir"])) / "member"
+    wal = Path(host.path(params["wal_dir"]) or member / "wal")
     index = newest_snapshot(names(member / "snap"))
     found = [
         entry
@@ -78,7 +78,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(work, {"data_dir": {"type": "path", "default": "/var/lib/etcd"}, "wal_dir": {"type": "str", "default": ""}})
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -220,8 +220,7 @@ unreadable:
 
 from typing import Any, Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._host.host import Host
 from ..module_utils._input.manifest_options import byte_option
 from ..module_utils._input.manifests import load
 from ..module_utils._kube.api.errors import Problem
@@ -235,7 +234,7 @@ from ..module_utils._kube.kubelet.thresholds import (
     parse_threshold,
 )
 from ..module_utils._kube.results.eviction import Running
-from ..module_utils._module import run
+from ..module_utils._module import Params, run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "pods": {
@@ -265,8 +264,7 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 }
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
+def work(host: Host, params: Params) -> dict[str, Any]:
     running = Running(parse_feature_gates(params["kubernetes_version"], params["feature_gates"]), params["namespace"])
     running.add_stated(params["pods"])
     loaded = load(params["src"], params["definition"], lambda document: document.get("kind") == "Pod")

@@ -68,16 +68,20 @@ servers:
 """
 
 import socket
-import time
-from typing import Any, Optional
+from typing import Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._module import run
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
 from ..module_utils._net.haproxy_stats import Server, servers
 
 SECONDS = 5
 CHUNK = 65536
+
+ARGUMENT_SPEC = {
+    "socket": {"type": "path", "default": "/run/haproxy/admin.sock"},
+    "backends": {"type": "list", "elements": "str", "default": []},
+    "wait": {"type": "int", "default": 0},
+}
 
 
 def answer(path: str, command: str) -> str:
@@ -98,12 +102,13 @@ def told(path: str, wanted: list[str]) -> Optional[list[Server]]:
     return [entry for entry in servers(text) if not wanted or entry.backend in wanted]
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    end = time.monotonic() + module.params["wait"]
-    found = told(module.params["socket"], module.params["backends"])
-    while (found is None or not all(entry.judged for entry in found)) and time.monotonic() < end:
-        time.sleep(0.2)
-        found = told(module.params["socket"], module.params["backends"])
+def work(host: Host, params: Params) -> Result:
+    found = host.poll(
+        lambda: told(host.path(params["socket"]), params["backends"]),
+        lambda found: found is not None and all(entry.judged for entry in found),
+        params["wait"],
+        interval=0.2,
+    )
     return {
         "running": found is not None,
         "servers": [{**entry._asdict(), "up": entry.up} for entry in found or []],
@@ -111,14 +116,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "socket": {"type": "path", "default": "/run/haproxy/admin.sock"},
-            "backends": {"type": "list", "elements": "str", "default": []},
-            "wait": {"type": "int", "default": 0},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

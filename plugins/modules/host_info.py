@@ -219,11 +219,11 @@ connections:
 
 import socket
 import threading
-import time
 
 from ..module_utils._host import info, network_probe
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 from ..module_utils._net import host_facts
 from ..module_utils._net.parameters import PORTS, not_addresses, out_of_range
 
@@ -234,6 +234,14 @@ ROUTER = {
     "seconds": {"type": "float", "required": True},
 }
 TARGET = {"address": {"type": "str", "required": True}, "port": {"type": "int", "required": True}}
+
+ARGUMENT_SPEC = {
+    "neighbours": {"type": "list", "elements": "str", "default": []},
+    "vrrp_seconds": {"type": "float", "default": 0},
+    "vrrp_own": {"type": "dict", "options": ROUTER},
+    "connect": {"type": "list", "elements": "dict", "default": [], "options": TARGET},
+    "connect_seconds": {"type": "float", "default": 1.5},
+}
 
 
 def check(params):
@@ -246,13 +254,12 @@ def check(params):
         raise InputError(problems)
 
 
-def work(module):
-    params = module.params
-    started = time.time()
+def work(host: Host, params: Params) -> Result:
+    started = host.clock.time()
     check(params)
     interfaces = info.interfaces()
     heard = []
-    seconds = listening_seconds(module)
+    seconds = listening_seconds(host, params)
     listening = threading.Thread(
         target=lambda: heard.extend(network_probe.adverts_heard(interfaces, seconds)), daemon=True
     )
@@ -262,40 +269,31 @@ def work(module):
     resolved = info.resolved([hostname, "localhost"], RESOLVE_SECONDS)
     result = {
         "hostname": hostname,
-        **info.system(),
+        **info.system(host),
         "interfaces": interfaces,
-        "listening": info.listening(),
+        "listening": info.listening(host),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
-        "set_up": info.set_up(),
-        "sshd": info.sshd(module),
-        "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_texts()),
+        "set_up": info.set_up(host),
+        "sshd": info.sshd(host),
+        "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_texts(host)),
         "neighbours": network_probe.neighbours_of(params["neighbours"], interfaces),
         "connections": network_probe.connected(params["connect"], params["connect_seconds"]),
     }
     if seconds > 0:
         listening.join()
-    clock = {"started": started, "ended": time.time(), "synchronised": info.clock_synchronised()}
+    clock = {"started": started, "ended": host.clock.time(), "synchronised": info.clock_synchronised()}
     return {**result, "vrrp": heard, "clock": clock}
 
 
-def listening_seconds(module):
+def listening_seconds(host: Host, params: Params):
     """How long to listen for routers: where our keepalived is that router already, its number was heard to be free."""
-    own = module.params["vrrp_own"]
-    known = own is not None and info.runs_router(module, own["vrid"], own["address"])
-    return own["seconds"] if known else module.params["vrrp_seconds"]
+    own = params["vrrp_own"]
+    known = own is not None and info.runs_router(host, own["vrid"], own["address"])
+    return own["seconds"] if known else params["vrrp_seconds"]
 
 
 def main():
-    run(
-        work,
-        {
-            "neighbours": {"type": "list", "elements": "str", "default": []},
-            "vrrp_seconds": {"type": "float", "default": 0},
-            "vrrp_own": {"type": "dict", "options": ROUTER},
-            "connect": {"type": "list", "elements": "dict", "default": [], "options": TARGET},
-            "connect_seconds": {"type": "float", "default": 1.5},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -144,50 +144,67 @@ cloud_init:
 """
 
 import socket
-from glob import glob
 from typing import Any, Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.files import FileChanges, read_text
+from ..module_utils._host.files import FileChanges, read_exact
+from ..module_utils._host.host import Host
 from ..module_utils._hosts import cloud_init
 from ..module_utils._hosts.entries import HostsEntry, parse_entries, with_hostname
 from ..module_utils._hosts.hosts_text import with_block, without_block
 from ..module_utils._hosts.managed_block import lines_of, owned
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 CLOUD_DIR = "/etc/cloud"
 PLATFORM_DATA = ("/var/lib/cloud/instance/vendor-cloud-config.txt", "/var/lib/cloud/instance/cloud-config.txt")
 
+ENTRY_OPTIONS = {
+    "name": {"type": "str", "required": True},
+    "addresses": {"type": "list", "elements": "str", "required": True},
+    "aliases": {"type": "list", "elements": "str", "default": []},
+    "type": {"type": "str", "choices": ["endpoint", "host"], "default": "host"},
+}
+ARGUMENT_SPEC = {
+    "path": {"type": "path", "default": "/etc/hosts"},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "marker": {"type": "str", "default": "hosts"},
+    "entries": {"type": "list", "elements": "dict", "options": ENTRY_OPTIONS, "default": []},
+    "domain": {"type": "str", "default": ""},
+    "own": {"type": "str", "default": ""},
+    "conflicts": {"type": "str", "choices": ["comment", "fail"], "default": "fail"},
+    "cloud_init": {"type": "bool", "default": True},
+}
 
-def cloud_sources() -> list[cloud_init.Source]:
+
+def cloud_sources(host: Host) -> list[cloud_init.Source]:
     """What cloud-init reads, in its order: its file, its folder, then what the platform hands over."""
-    own = [f"{CLOUD_DIR}/cloud.cfg", *sorted(glob(f"{CLOUD_DIR}/cloud.cfg.d/*.cfg"))]
+    own = [f"{CLOUD_DIR}/cloud.cfg", *host.glob(f"{CLOUD_DIR}/cloud.cfg.d/*.cfg")]
     files = [(path, False) for path in own] + [(path, True) for path in PLATFORM_DATA]
-    texts = [(path, read_text(path), overrides) for path, overrides in files]
+    texts = [(path, read_exact(host, path), overrides) for path, overrides in files]
     return [cloud_init.Source(path, text, overrides) for path, text, overrides in texts if text]
 
 
 def keep_cloud_init_off(
-    module: AnsibleModule, edits: FileChanges, entries: list[HostsEntry]
+    host: Host, params: Params, edits: FileChanges, entries: list[HostsEntry]
 ) -> Optional[dict[str, Any]]:
     """Notes the drop-in that turns cloud-init's managing off, and its templates where a drop-in does not decide."""
-    marker = module.params["marker"]
+    marker = params["marker"]
     drop_in = f"{CLOUD_DIR}/cloud.cfg.d/{cloud_init.DROP_IN}"
     found = [
-        setting for setting in cloud_init.settings(cloud_sources()) if setting.path != drop_in and setting.mode != "off"
+        setting
+        for setting in cloud_init.settings(cloud_sources(host))
+        if setting.path != drop_in and setting.mode != "off"
     ]
     if not found:
         return None
-    edits.want(drop_in, cloud_init.DROP_IN_TEXT)
+    edits.stage(drop_in, cloud_init.DROP_IN_TEXT)
     above = [setting for setting in found if setting.overrides or setting.path > drop_in]
-    templates = sorted(glob(f"{CLOUD_DIR}/templates/hosts.*.tmpl")) if above else []
+    templates = host.glob(f"{CLOUD_DIR}/templates/hosts.*.tmpl") if above else []
     for template in templates:
-        text, own = read_text(template) or "", module.params["own"]
+        text, own = read_exact(host, template) or "", params["own"]
         outcome = with_block(text, marker, entries, own, template, True, cloud_init.PLACEHOLDERS if own else ())
-        edits.want(template, outcome.text)
+        edits.stage(template, outcome.text)
     if above and above[-1].mode == "localhost":
-        module.warn(
+        host.warn(
             f"{above[-1].path}:{above[-1].line}: cloud-init puts the host's own name back on 127.0.1.1 at each boot;"
             " set manage_etc_hosts: false in the platform's user data"
         )
@@ -199,63 +216,44 @@ def keep_cloud_init_off(
     }
 
 
-def release_cloud_init(edits: FileChanges, marker: str, rest: str) -> None:
+def release_cloud_init(host: Host, edits: FileChanges, marker: str, rest: str) -> None:
     """Notes cloud-init's files without what the block brought; the drop-in stays while other blocks need it."""
-    for template in sorted(glob(f"{CLOUD_DIR}/templates/hosts.*.tmpl")):
-        edits.want(template, without_block(read_text(template) or "", marker, template))
+    for template in host.glob(f"{CLOUD_DIR}/templates/hosts.*.tmpl"):
+        edits.stage(template, without_block(read_exact(host, template) or "", marker, template))
     drop_in = f"{CLOUD_DIR}/cloud.cfg.d/{cloud_init.DROP_IN}"
-    if read_text(drop_in) is not None and not owned(lines_of(rest)):
-        edits.want(drop_in, None)
+    if read_exact(host, drop_in) is not None and not owned(lines_of(rest)):
+        edits.stage(drop_in, None)
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
+def work(host: Host, params: Params) -> Result:
     """The block is in the file, or gone from it; nothing is written when the input or the file is wrong."""
-    options = module.params
-    path, marker = options["path"], options["marker"]
-    text = read_text(path)
-    edits = FileChanges(module)
+    path, marker = params["path"], params["marker"]
+    text = read_exact(host, path)
+    edits = FileChanges(host)
     result: dict[str, Any] = {"touched": []}
-    if options["state"] == "present":
-        entries = parse_entries(options["entries"], options["domain"])
-        if options["own"]:
-            entries = with_hostname(entries, options["own"], socket.gethostname())
-        outcome = with_block(text or "", marker, entries, options["own"], path, options["conflicts"] == "comment")
+    if params["state"] == "present":
+        entries = parse_entries(params["entries"], params["domain"])
+        if params["own"]:
+            entries = with_hostname(entries, params["own"], socket.gethostname())
+        outcome = with_block(text or "", marker, entries, params["own"], path, params["conflicts"] == "comment")
         result["touched"] = [touched._asdict() for touched in outcome.touched]
         for warning in outcome.warnings:
-            module.warn(warning)
-        managed = keep_cloud_init_off(module, edits, list(entries)) if options["cloud_init"] else None
+            host.warn(warning)
+        managed = keep_cloud_init_off(host, params, edits, list(entries)) if params["cloud_init"] else None
         result.update({"cloud_init": managed} if managed else {})
-        edits.want(path, outcome.text)
+        edits.stage(path, outcome.text)
     elif text is not None:
         rest = without_block(text, marker, path)
-        edits.want(path, rest)
-        if options["cloud_init"]:
-            release_cloud_init(edits, marker, rest)
+        edits.stage(path, rest)
+        if params["cloud_init"]:
+            release_cloud_init(host, edits, marker, rest)
     written = edits.apply()
     result.update({"written": written} if written else {})
     return {**result, "changed": bool(edits.changed), "diff": edits.diff}
 
 
 def main() -> None:
-    entry = {
-        "name": {"type": "str", "required": True},
-        "addresses": {"type": "list", "elements": "str", "required": True},
-        "aliases": {"type": "list", "elements": "str", "default": []},
-        "type": {"type": "str", "choices": ["endpoint", "host"], "default": "host"},
-    }
-    run(
-        work,
-        {
-            "path": {"type": "path", "default": "/etc/hosts"},
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-            "marker": {"type": "str", "default": "hosts"},
-            "entries": {"type": "list", "elements": "dict", "options": entry, "default": []},
-            "domain": {"type": "str", "default": ""},
-            "own": {"type": "str", "default": ""},
-            "conflicts": {"type": "str", "choices": ["comment", "fail"], "default": "fail"},
-            "cloud_init": {"type": "bool", "default": True},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

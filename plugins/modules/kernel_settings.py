@@ -7,186 +7,128 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kernel_settings
-short_description: Modules and settings of the kernel, now and after the next boot
+short_description: "Internal: load kernel modules and set sysctls, now and at boot"
 description:
-  - Loads modules that are neither loaded nor built in, gives settings their values, and writes both down for the next
-    boot. What this kernel does not have, or does not let this host change, is told and is no failure.
+  - Returns the modules and sysctls that the kernel lacks or does not allow in RV(unavailable), and does not fail.
+  - With O(state=absent), removes the files for the next boot and leaves the running kernel unchanged.
 options:
-  name:
-    description: The file name without its ending, below C(/etc/modules-load.d) and C(/etc/sysctl.d).
-    type: str
-    required: true
-  modules:
-    description: The modules.
-    type: list
-    elements: str
-    default: []
-  settings:
-    description: The settings and their values, such as V(1) for C(net.ipv4.ip_forward).
-    type: dict
-    default: {}
-  state:
-    description: V(absent) removes both files. What the kernel does now stays as it is until the next boot.
-    type: str
-    choices: [present, absent]
-    default: present
+  name: {type: str, required: true, description: Base name of the files in C(/etc/modules-load.d) and C(/etc/sysctl.d).}
+  modules: {type: list, elements: str, default: [], description: Kernel modules to load.}
+  sysctls: {type: dict, default: {}, description: Names and values of sysctls.}
+  state: {type: str, choices: [present, absent], default: present, description: Whether the settings apply.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
 attributes:
   diff_mode:
     support: none
-    details:
-      - RV(steps) tells what is done.
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Let bridged packets be filtered and routed
+- name: Enable filtering of bridged packets
   quorum.kube.kernel_settings:
     name: 90-bridges
     modules: [br_netfilter]
-    settings:
+    sysctls:
       net.bridge.bridge-nf-call-iptables: 1
 """
 
 RETURN = r"""
-steps:
-  description: What was done, or would be.
-  returned: always
-  type: list
-  elements: str
-  sample: [load br_netfilter, net.ipv4.ip_forward 0 -> 1]
-unavailable:
-  description: What this kernel does not have, or does not let this host change, each with its reason.
-  returned: always
-  type: list
-  elements: str
-  sample: ["kernel module br_netfilter: modprobe: FATAL: Module br_netfilter not found in directory /lib/modules/6.1.0"]
+steps: {type: list, elements: str, returned: success, description: The changes., sample: [load br_netfilter]}
+unavailable: {type: list, elements: str, returned: success, description: Each failed module or sysctl with its error.}
 """
 
 import os
 import re
-from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.files import write_managed_file
-from ..module_utils._host.info import text_of
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
-FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
+ARGUMENT_SPEC = {
+    "name": {"type": "str", "required": True},
+    "modules": {"type": "list", "elements": "str", "default": []},
+    "sysctls": {"type": "dict", "default": {}},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+}
 HEADER = "# Written by quorum.kube.kernel_settings\n"
 
 
-def is_there(name: str) -> bool:
-    """Whether the module is loaded, or a part of this kernel."""
-    if os.path.isdir(f"/sys/module/{name.replace('-', '_')}"):
-        return True
-    if name in {line.split()[-1] for line in text_of("/proc/filesystems").splitlines() if line.strip()}:
-        return True
-    # br_netfilter has no parameters, and shows itself by its settings alone where it is built in.
-    if name == "br_netfilter" and os.path.isdir("/proc/sys/net/bridge"):
-        return True
-    builtin = text_of(f"/lib/modules/{os.uname().release}/modules.builtin").splitlines()
-    return f"{name.replace('-', '_')}.ko" in {os.path.basename(line).replace("-", "_") for line in builtin}
+def is_loaded(host: Host, module: str) -> bool:
+    """Return whether the kernel module is loaded or built in."""
+    name = module.replace("-", "_")
+    return (
+        host.exists(f"/sys/module/{name}")
+        or module in host.read("/proc/filesystems").split()
+        # A built-in br_netfilter has no parameters and thus no entry in /sys/module.
+        or (name == "br_netfilter" and host.exists("/proc/sys/net/bridge"))
+        or f"/{name}.ko" in host.read(f"/lib/modules/{os.uname().release}/modules.builtin").replace("-", "_")
+    )
 
 
-def load(module: AnsibleModule, name: str) -> str:
-    """Why the module could not be loaded; nothing when it is."""
-    program = module.get_bin_path("modprobe", opt_dirs=["/usr/sbin", "/sbin"])
-    if program is None:
-        return "there is no modprobe"
-    code, out, err = module.run_command([program, name])
-    return (err or out).strip() if code else ""
-
-
-def setting_path(name: str) -> str:
-    return "/proc/sys/" + name.replace(".", "/")
-
-
-def give(name: str, value: str) -> str:
-    """Why the setting did not take the value; nothing when it did."""
+def write_sysctl(host: Host, path: str, value: str) -> str:
+    """Return the error message, or "" on success."""
+    if not host.exists(path):
+        return "the kernel has no such sysctl"
     try:
-        with open(setting_path(name), "w", encoding="ascii") as file:
+        with open(host.path(path), "w", encoding="ascii") as file:
             file.write(value)
     except OSError as error:
         return str(error.strerror)
     return ""
 
 
-def keep(path: str, text: str, check_mode: bool) -> bool:
-    """Whether the file was, or would be, written; an empty text means no file."""
-    if text_of(path) == text:
-        return False
-    if not check_mode:
-        if text:
-            write_managed_file(path, text)
-        else:
-            os.unlink(path)
-    return True
-
-
-def load_all(module: AnsibleModule, steps: list[str], unavailable: list[str]) -> None:
-    for name in module.params["modules"]:
-        if is_there(name):
+def update_kernel(host: Host, modules: list[str], sysctls: Params) -> tuple[list[str], list[str]]:
+    """Return the changes and the errors. Modules come first, because they add sysctls."""
+    steps, errors = [], []
+    for name in modules:
+        if is_loaded(host, name):
             continue
-        reason = "" if module.check_mode else load(module, name)
-        if reason:
-            unavailable.append(f"kernel module {name}: {reason}")
+        if not host.check_mode and (error := host.run(["modprobe", name]).error):
+            errors.append(f"kernel module {name}: {error}")
         else:
             steps.append(f"load {name}")
-
-
-def give_all(module: AnsibleModule, steps: list[str], unavailable: list[str]) -> None:
-    for name, wanted in module.params["settings"].items():
-        path = setting_path(name)
-        found, value = text_of(path).strip(), str(wanted)
-        if found == value:
+    for name, value in sysctls.items():
+        path = "/proc/sys/" + name.replace(".", "/")
+        current = host.read(path).strip()
+        if current == str(value):
             continue
-        if not os.path.exists(path):
-            # In check mode a module that has it may only not be loaded yet.
-            reason = "" if module.check_mode else "the kernel does not know it"
+        if not host.check_mode and (error := write_sysctl(host, path, str(value))):
+            errors.append(f"{name}: {error}")
         else:
-            reason = "" if module.check_mode else give(name, value)
-        if reason:
-            unavailable.append(f"{name}: {reason}")
-        else:
-            steps.append(f"{name} {found or '(unset)'} -> {value}")
+            steps.append(f"{name} {current or '(unset)'} -> {value}")
+    return steps, errors
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    steps: list[str] = []
-    unavailable: list[str] = []
-    name, modules, settings = module.params["name"], module.params["modules"], module.params["settings"]
-    if not FILE_NAME.fullmatch(name):
+def update_file(host: Host, path: str, lines: list[str]) -> list[str]:
+    """Write the lines, or remove the file if there are none. Return the changes."""
+    text = HEADER + "\n".join(lines) + "\n" if lines else ""
+    if host.read(path) == text:
+        return []
+    if not host.check_mode:
+        if text:
+            host.write(path, text)
+        else:
+            host.remove(path)
+    return [f"{'write' if text else 'remove'} {path}"]
+
+
+def work(host: Host, params: Params) -> Result:
+    name = params["name"]
+    if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]*", name):
         raise InputError([Problem("name", repr(name), "the name of a file, such as 90-bridges")])
-    present = module.params["state"] == "present"
-    if present:
-        load_all(module, steps, unavailable)
-        give_all(module, steps, unavailable)
-    texts = {
-        f"/etc/modules-load.d/{name}.conf": "".join(f"{name}\n" for name in modules),
-        f"/etc/sysctl.d/{name}.conf": "".join(f"-{name} = {settings[name]}\n" for name in settings),
-    }
-    for path, text in texts.items():
-        if keep(path, HEADER + text if present and text else "", module.check_mode):
-            steps.append(f"{'write' if present else 'remove'} {path}")
+    modules, sysctls = (params["modules"], params["sysctls"]) if params["state"] == "present" else ([], {})
+    steps, unavailable = update_kernel(host, modules, sysctls)
+    steps += update_file(host, f"/etc/modules-load.d/{name}.conf", modules)
+    # The leading dash ignores a failure at boot (sysctl.d(5)).
+    steps += update_file(host, f"/etc/sysctl.d/{name}.conf", [f"-{key} = {value}" for key, value in sysctls.items()])
     return {"changed": bool(steps), "steps": steps, "unavailable": unavailable}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "name": {"type": "str", "required": True},
-            "modules": {"type": "list", "elements": "str", "default": []},
-            "settings": {"type": "dict", "default": {}},
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

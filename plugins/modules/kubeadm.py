@@ -157,138 +157,135 @@ import os
 import secrets
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._cluster.kubeadm_config import with_secrets
 from ..module_utils._host.cluster_state import alone, begin, forget_record, found, read_record, write_record
-from ..module_utils._host.files import write_managed_file
+from ..module_utils._host.host import Host
 from ..module_utils._host.kubeadm import Endpoint, left_by_init, obstacles, run_kubeadm, take_back
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 VERBS = {"init": ["init", "--skip-token-print"], "join": ["join"]}
 
+ARGUMENT_SPEC = {
+    "action": {"type": "str", "choices": ["init", "join", "take_back"], "required": True},
+    "documents": {"type": "list", "elements": "dict"},
+    "endpoint": {"type": "str"},
+    "endpoint_port": {"type": "int", "default": 6443},
+    "endpoint_required": {"type": "bool", "default": False},
+    "pod_network": {
+        "type": "dict",
+        "options": {
+            "service": {"type": "str", "required": True},
+            "bridge": {"type": "str", "required": True},
+            "files": {"type": "list", "elements": "path", "required": True},
+        },
+    },
+    "token": {"type": "str", "no_log": True},
+    "authority": {"type": "str"},
+    "shared_files": {
+        "type": "list",
+        "elements": "dict",
+        "default": [],
+        "options": {
+            "path": {"type": "path", "required": True},
+            "content": {"type": "str", "required": True, "no_log": True},
+            "mode": {"type": "str", "required": True},
+        },
+    },
+    "cluster_name": {"type": "str", "default": "kubernetes"},
+    "ignored_errors": {"type": "list", "elements": "str", "default": []},
+    "cri_socket": {"type": "str", "default": ""},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
+    "timeout": {"type": "int", "default": 300},
+}
+CONSTRAINTS = {
+    "required_if": [
+        ("action", "init", ("documents", "endpoint")),
+        ("action", "join", ("documents", "endpoint", "token", "authority")),
+    ]
+}
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    options = module.params
-    with alone():
-        record = read_record()
-        settled = record is None if options["action"] == "take_back" else record is not None and record.get("done")
-        if settled or module.check_mode:
+
+def work(host: Host, params: Params) -> Result:
+    with alone(host):
+        record = read_record(host)
+        settled = record is None if params["action"] == "take_back" else record is not None and record.get("done")
+        if settled or host.check_mode:
             return {"changed": not settled, "repaired": False}
-        if options["action"] == "take_back":
-            return undo(module)
+        if params["action"] == "take_back":
+            return undo(host, params)
         half = record is not None
-        ignored = list(options["ignored_errors"])
-        if options["action"] == "init":
-            problems = obstacles(options["documents"], endpoint(module), options["endpoint_required"], half)
+        ignored = list(params["ignored_errors"])
+        if params["action"] == "init":
+            problems = obstacles(host, params["documents"], endpoint(params), params["endpoint_required"], half)
             if problems:
                 raise InputError(problems)
-            ignored += what_init_left(module, ignored) if half else []
+            ignored += what_init_left(host, params, ignored) if half else []
         elif half:
-            reset(module, "the half done join to be taken back")
-        return carry_out(module, ignored, half)
+            reset(host, params, "the half done join to be taken back")
+        return carry_out(host, params, ignored, half)
 
 
-def undo(module: AnsibleModule) -> dict[str, Any]:
+def undo(host: Host, params: Params) -> dict[str, Any]:
     """From here until the end the host is half taken back, and no member any more."""
-    begin(module.params["cluster_name"], "take_back")
-    reset(module, "the host to be taken back")
-    forget_record()
+    begin(host, params["cluster_name"], "take_back")
+    reset(host, params, "the host to be taken back")
+    forget_record(host)
     return {"changed": True, "repaired": False}
 
 
-def reset(module: AnsibleModule, expected: str) -> None:
-    refusal = take_back(program(module), module.params["pod_network"], module.params["cri_socket"])
+def reset(host: Host, params: Params, expected: str) -> None:
+    refusal = take_back(host, program(params), params["pod_network"], params["cri_socket"])
     if refusal:
         raise InputError([Problem("kubeadm reset", refusal, expected)])
 
 
-def what_init_left(module: AnsibleModule, ignored: list[str]) -> list[str]:
-    arguments = ["init", "phase", "preflight", "--config", written(module, module.params["documents"])]
-    return left_by_init(command(module, arguments, ignored), endpoint(module))
+def what_init_left(host: Host, params: Params, ignored: list[str]) -> list[str]:
+    arguments = ["init", "phase", "preflight", "--config", host.path(written(host, params["documents"]))]
+    return left_by_init(host, command(params, arguments, ignored), endpoint(params))
 
 
-def carry_out(module: AnsibleModule, ignored: list[str], half: bool) -> dict[str, Any]:
-    options = module.params
-    record = begin(options["cluster_name"], options["action"])
-    for file in options["shared_files"]:
-        write_managed_file(file["path"], file["content"], int(file["mode"], 8))
+def carry_out(host: Host, params: Params, ignored: list[str], half: bool) -> dict[str, Any]:
+    record = begin(host, params["cluster_name"], params["action"])
+    for file in params["shared_files"]:
+        host.write(file["path"], file["content"], int(file["mode"], 8))
     # Without one kubeadm would make a token that lives for a day.
-    token = options["token"] or f"{secrets.token_hex(3)}.{secrets.token_hex(8)}"
-    path = written(module, with_secrets(options["documents"], token, options["authority"]))
-    arguments = command(module, [*VERBS[options["action"]], "--config", path], ignored)
-    outcome = run_kubeadm(arguments, endpoint(module), options["timeout"])
-    os.unlink(path)
+    token = params["token"] or f"{secrets.token_hex(3)}.{secrets.token_hex(8)}"
+    path = written(host, with_secrets(params["documents"], token, params["authority"]))
+    arguments = command(params, [*VERBS[params["action"]], "--config", host.path(path)], ignored)
+    outcome = run_kubeadm(host, arguments, endpoint(params), params["timeout"])
+    host.remove(path)
     if outcome.failure:
         cause, log_name, log = outcome.failure
         told = "\n".join(f"  {line}" for line in log)
-        msg = f"kubeadm {options['action']}: {cause}\n{log_name}:\n{told}"
+        msg = f"kubeadm {params['action']}: {cause}\n{log_name}:\n{told}"
         return {"failed": True, "changed": True, "msg": msg, "cause": cause, "log_name": log_name, "log": log}
-    write_record({**record, "done": True, "authority": found().authority})
+    write_record(host, {**record, "done": True, "authority": found(host).authority})
     return {"changed": True, "repaired": half}
 
 
-def written(module: AnsibleModule, documents: list[dict[str, Any]]) -> str:
+def written(host: Host, documents: list[dict[str, Any]]) -> str:
     """A file that root alone reads, in a folder that goes with the module."""
-    path = os.path.join(module.tmpdir, "kubeadm.yaml")
-    write_managed_file(path, "\n---\n".join(json.dumps(document) for document in documents), 0o600)
+    path = os.path.join(host.tmpdir(), "kubeadm.yaml")
+    host.write(path, "\n---\n".join(json.dumps(document) for document in documents), 0o600)
     return path
 
 
-def command(module: AnsibleModule, arguments: list[str], ignored: list[str]) -> list[str]:
+def command(params: Params, arguments: list[str], ignored: list[str]) -> list[str]:
     more = [f"--ignore-preflight-errors={','.join(ignored)}"] if ignored else []
-    return [program(module), *arguments, *more]
+    return [program(params), *arguments, *more]
 
 
-def program(module: AnsibleModule) -> str:
-    return os.path.join(module.params["bin_dir"], "kubeadm")
+def program(params: Params) -> str:
+    return os.path.join(params["bin_dir"], "kubeadm")
 
 
-def endpoint(module: AnsibleModule) -> Endpoint:
-    return Endpoint(module.params["endpoint"], module.params["endpoint_port"])
+def endpoint(params: Params) -> Endpoint:
+    return Endpoint(params["endpoint"], params["endpoint_port"])
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "action": {"type": "str", "choices": ["init", "join", "take_back"], "required": True},
-            "documents": {"type": "list", "elements": "dict"},
-            "endpoint": {"type": "str"},
-            "endpoint_port": {"type": "int", "default": 6443},
-            "endpoint_required": {"type": "bool", "default": False},
-            "pod_network": {
-                "type": "dict",
-                "options": {
-                    "service": {"type": "str", "required": True},
-                    "bridge": {"type": "str", "required": True},
-                    "files": {"type": "list", "elements": "path", "required": True},
-                },
-            },
-            "token": {"type": "str", "no_log": True},
-            "authority": {"type": "str"},
-            "shared_files": {
-                "type": "list",
-                "elements": "dict",
-                "default": [],
-                "options": {
-                    "path": {"type": "path", "required": True},
-                    "content": {"type": "str", "required": True, "no_log": True},
-                    "mode": {"type": "str", "required": True},
-                },
-            },
-            "cluster_name": {"type": "str", "default": "kubernetes"},
-            "ignored_errors": {"type": "list", "elements": "str", "default": []},
-            "cri_socket": {"type": "str", "default": ""},
-            "bin_dir": {"type": "path", "default": "/usr/local/bin"},
-            "timeout": {"type": "int", "default": 300},
-        },
-        required_if=[
-            ("action", "init", ("documents", "endpoint")),
-            ("action", "join", ("documents", "endpoint", "token", "authority")),
-        ],
-    )
+    run(work, ARGUMENT_SPEC, **CONSTRAINTS)
 
 
 if __name__ == "__main__":

@@ -139,99 +139,92 @@ problems:
 
 import os
 import re
-import time
 from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._cluster.next_step import WAIT, next_step
 from ..module_utils._cluster.versions import parse_release, skew_problems
 from ..module_utils._cluster.x509 import alternative_names
 from ..module_utils._host.cluster_state import SERVING_CERTIFICATE, found_at_rest, serving
-from ..module_utils._host.info import text_of
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 PROGRAMS = {"kubeadm": ["version", "-o", "short"], "kubelet": ["--version"], "kubectl": ["version", "--client"]}
 
+ARGUMENT_SPEC = {
+    "name": {"type": "str", "required": True},
+    "control_plane": {
+        "type": "list",
+        "elements": "dict",
+        "required": True,
+        "options": {"name": {"type": "str", "required": True}, "address": {"type": "str", "required": True}},
+    },
+    "api_port": {"type": "int", "default": 6443},
+    "endpoint": {"type": "str", "required": True},
+    "endpoint_port": {"type": "int", "default": 6443},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
+    "version": {"type": "str"},
+    "wait": {"type": "int", "default": 0},
+}
 
-def version_of(module: AnsibleModule, program: str, arguments: list[str]) -> str:
+
+def version_of(host: Host, params: Params, program: str, arguments: list[str]) -> str:
     """The version that a program tells of itself; empty when it is not there."""
-    path = os.path.join(module.params["bin_dir"], program)
-    if not os.access(path, os.X_OK):
+    path = os.path.join(params["bin_dir"], program)
+    if not host.which(path):
         return ""
-    dummy, out, dummy = module.run_command([path, *arguments])
+    dummy, out, dummy = host.run([path, *arguments])
     match = re.search(r"v(\d+\.\d+\.\d+\S*)", out)
     return match.group(1) if match else ""
 
 
-def kernel() -> dict[str, Any]:
-    bridge = text_of("/proc/sys/net/bridge/bridge-nf-call-iptables").strip()
+def kernel(host: Host) -> dict[str, Any]:
+    bridge = host.read("/proc/sys/net/bridge/bridge-nf-call-iptables").strip()
     return {
         "release": os.uname().release,
         "machine": os.uname().machine,
-        "debian": os.path.exists("/etc/debian_version"),
-        "forwarding": text_of("/proc/sys/net/ipv4/ip_forward").strip() == "1",
+        "debian": host.exists("/etc/debian_version"),
+        "forwarding": host.read("/proc/sys/net/ipv4/ip_forward").strip() == "1",
         "bridge_netfilter": bridge == "1" if bridge else None,
-        "swap": len(text_of("/proc/swaps").splitlines()) > 1,
+        "swap": len(host.read("/proc/swaps").splitlines()) > 1,
     }
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    options = module.params
-    names = [one["name"] for one in options["control_plane"]]
+def work(host: Host, params: Params) -> Result:
+    names = [one["name"] for one in params["control_plane"]]
     if not names:
         raise InputError([Problem("control_plane", "nothing", "at least one host")])
-    end = time.monotonic() + options["wait"]
+    end = host.clock.monotonic() + params["wait"]
     while True:
-        host = found_at_rest()
-        answering = serving(
-            options["control_plane"], options["api_port"], options["endpoint"], options["endpoint_port"]
-        )
-        step = next_step(options["name"], names, host, answering)
-        if step.action != WAIT or time.monotonic() >= end:
+        state = found_at_rest(host)
+        answering = serving(params["control_plane"], params["api_port"], params["endpoint"], params["endpoint_port"])
+        step = next_step(params["name"], names, state, answering)
+        if step.action != WAIT or host.clock.monotonic() >= end:
             break
-        time.sleep(1)
-    programs = {name: version_of(module, name, arguments) for name, arguments in PROGRAMS.items()}
-    certificate = text_of(str(SERVING_CERTIFICATE))
+        host.clock.sleep(1)
+    programs = {name: version_of(host, params, name, arguments) for name, arguments in PROGRAMS.items()}
+    certificate = host.read(SERVING_CERTIFICATE)
     return {
         **step._asdict(),
         "serving": [one._asdict() for one in answering],
         "programs": programs,
         "certificate_names": alternative_names(certificate) if certificate else [],
-        "kernel": kernel(),
-        "nftables": os.access("/usr/sbin/nft", os.X_OK),
-        "problems": problems(options, names, programs["kubelet"], answering),
+        "kernel": kernel(host),
+        "nftables": host.which("/usr/sbin/nft") is not None,
+        "problems": problems(params, names, programs["kubelet"], answering),
     }
 
 
-def problems(options: Any, names: list[str], kubelet: str, answering: list[Any]) -> list[str]:
-    wanted = parse_release(options["version"] or "")
+def problems(params: Params, names: list[str], kubelet: str, answering: list[Any]) -> list[str]:
+    wanted = parse_release(params["version"] or "")
     if wanted is None:
         return []
     version = answering[0].version if answering else ""
-    return [str(problem) for problem in skew_problems(wanted, kubelet, version, options["name"] in names)]
+    return [str(problem) for problem in skew_problems(wanted, kubelet, version, params["name"] in names)]
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "name": {"type": "str", "required": True},
-            "control_plane": {
-                "type": "list",
-                "elements": "dict",
-                "required": True,
-                "options": {"name": {"type": "str", "required": True}, "address": {"type": "str", "required": True}},
-            },
-            "api_port": {"type": "int", "default": 6443},
-            "endpoint": {"type": "str", "required": True},
-            "endpoint_port": {"type": "int", "default": 6443},
-            "bin_dir": {"type": "path", "default": "/usr/local/bin"},
-            "version": {"type": "str"},
-            "wait": {"type": "int", "default": 0},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

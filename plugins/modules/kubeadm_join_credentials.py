@@ -84,41 +84,50 @@ files:
 
 import json
 import os
-from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._host.cluster_state import AUTHORITY, pin
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 ADMIN = "/etc/kubernetes/admin.conf"
 PKI = "/etc/kubernetes/pki"
 SHARED = ("ca", "front-proxy-ca", "etcd/ca")
 """Authorities that every control plane holds; etcd's is there only with members of kubeadm's own."""
 
+ARGUMENT_SPEC = {
+    "name": {"type": "str", "required": True},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "control_plane": {"type": "bool", "default": False},
+    "forget_node": {"type": "bool", "default": False},
+    "lifetime": {"type": "int", "default": 30},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
+}
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    mark = f"quorum.kube: {module.params['name']}"
-    if module.check_mode:
-        return {"changed": True, "token": "", "authority": pin(AUTHORITY), "files": []}
-    if module.params["state"] == "absent":
-        return {"changed": take_back(module, mark)}
-    if module.params["forget_node"]:
-        called(module, ["kubectl", "delete", "node", module.params["name"], "--ignore-not-found", "--wait=false"])
-    lifetime = f"--ttl={module.params['lifetime']}m"
-    token = called(module, ["kubeadm", "token", "create", lifetime, "--description", mark]).strip().splitlines()[-1]
+
+def work(host: Host, params: Params) -> Result:
+    mark = f"quorum.kube: {params['name']}"
+    if host.check_mode:
+        return {"changed": True, "token": "", "authority": pin(host, AUTHORITY), "files": []}
+    if params["state"] == "absent":
+        return {"changed": take_back(host, params, mark)}
+    if params["forget_node"]:
+        called(host, params, ["kubectl", "delete", "node", params["name"], "--ignore-not-found", "--wait=false"])
+    lifetime = f"--ttl={params['lifetime']}m"
+    token = (
+        called(host, params, ["kubeadm", "token", "create", lifetime, "--description", mark]).strip().splitlines()[-1]
+    )
     return {
         "changed": True,
         "token": token,
-        "authority": pin(AUTHORITY),
-        "files": shared_files() if module.params["control_plane"] else [],
+        "authority": pin(host, AUTHORITY),
+        "files": shared_files(host) if params["control_plane"] else [],
     }
 
 
-def take_back(module: AnsibleModule, mark: str) -> bool:
+def take_back(host: Host, params: Params, mark: str) -> bool:
     """Whether there were tokens for the host."""
-    texts = called(module, ["kubeadm", "token", "list", "-o", "json"])
+    texts = called(host, params, ["kubeadm", "token", "list", "-o", "json"])
     decoder, position, tokens = json.JSONDecoder(), 0, []
     while texts[position:].strip():
         entry, length = decoder.raw_decode(texts[position:].lstrip())
@@ -126,26 +135,26 @@ def take_back(module: AnsibleModule, mark: str) -> bool:
         if entry.get("description") == mark:
             tokens.append(entry["token"].split(".")[0])
     if tokens:
-        called(module, ["kubeadm", "token", "delete", *tokens])
+        called(host, params, ["kubeadm", "token", "delete", *tokens])
     return bool(tokens)
 
 
-def shared_files() -> list[dict[str, str]]:
+def shared_files(host: Host) -> list[dict[str, str]]:
     """What kubeadm's own upload would encrypt into the cluster, handed over the connection instead."""
     names = [f"{name}.{kind}" for name in SHARED for kind in ("crt", "key")] + ["sa.key", "sa.pub"]
     files = []
     for name in names:
         path = os.path.join(PKI, name)
-        if os.path.exists(path):
-            with open(path, encoding="ascii") as file:
+        if host.exists(path):
+            with open(host.path(path), encoding="ascii") as file:
                 files.append({"path": path, "content": file.read(), "mode": "0600" if name.endswith("key") else "0644"})
     return files
 
 
-def called(module: AnsibleModule, command: list[str]) -> str:
+def called(host: Host, params: Params, command: list[str]) -> str:
     """What the program says, run as the cluster's administrator."""
-    path = os.path.join(module.params["bin_dir"], command[0])
-    code, out, err = module.run_command([path, *command[1:], "--kubeconfig", ADMIN])
+    path = os.path.join(params["bin_dir"], command[0])
+    code, out, err = host.run([path, *command[1:], "--kubeconfig", ADMIN])
     if code:
         raise InputError(
             [Problem(" ".join(command[:3]), (err or out).strip(), "the cluster to answer its administrator")]
@@ -154,17 +163,7 @@ def called(module: AnsibleModule, command: list[str]) -> str:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "name": {"type": "str", "required": True},
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-            "control_plane": {"type": "bool", "default": False},
-            "forget_node": {"type": "bool", "default": False},
-            "lifetime": {"type": "int", "default": 30},
-            "bin_dir": {"type": "path", "default": "/usr/local/bin"},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

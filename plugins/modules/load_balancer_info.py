@@ -53,39 +53,36 @@ units:
   sample: {"haproxy": {"active": "active", "sub": "running", "text": "active (running)"}}
 """
 
-from typing import Any
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.endpoint import is_local
-from ..module_utils._host.services import show_unit
+from ..module_utils._host.host import Host
+from ..module_utils._host.services import Service
 from ..module_utils._kube.api.errors import InputError
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 from ..module_utils._net.parameters import not_addresses
 
+ARGUMENT_SPEC = {
+    "address": {"type": "str", "required": True},
+    "units": {"type": "list", "elements": "str", "default": ["haproxy", "keepalived"]},
+}
 
-def work(module: AnsibleModule) -> dict[str, Any]:
+
+def work(host: Host, params: Params) -> Result:
     """Asks the kernel for the address and systemd for the units."""
-    problems = not_addresses({"address": module.params["address"]})
+    problems = not_addresses({"address": params["address"]})
     if problems:
         raise InputError(problems)
     units = {}
-    for name in module.params["units"]:
-        unit = show_unit(module, name)
+    for name in params["units"]:
+        unit = Service(host, name).show()
         if unit.loaded:
             units[name] = {"active": unit.active, "sub": unit.sub, "text": str(unit)}
-    return {"held": is_local(module.params["address"]), "units": units}
+    return {"held": is_local(params["address"]), "units": units}
 
 
 def main() -> None:
     """Runs the module."""
-    run(
-        work,
-        {
-            "address": {"type": "str", "required": True},
-            "units": {"type": "list", "elements": "str", "default": ["haproxy", "keepalived"]},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

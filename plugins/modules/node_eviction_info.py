@@ -112,15 +112,14 @@ release:
 
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._clients.kubelet import KubeletStats, read_kubelet_stats
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.quantity import parse_quantity
 from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ..module_utils._kube.kubelet.eviction import DiskLayout
 from ..module_utils._kube.results.eviction import Running
-from ..module_utils._module import run
+from ..module_utils._module import Params, run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     **ACCESS_ARGUMENT_SPEC,
@@ -133,9 +132,7 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 }
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    params = module.params
-    module.no_log_values |= ClusterAccess.from_params(params).secrets()
+def work(host: Host, params: Params) -> dict[str, Any]:
     layout = DiskLayout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
     kubelets = read_kubelet_stats(params, params["nodes"])
     gates = parse_feature_gates(params["kubernetes_version"] or kubelets.release or None, params["feature_gates"])
@@ -156,7 +153,7 @@ def told(state: KubeletStats, gates: FeatureGates, signal: str, layout: DiskLayo
 
 
 def main() -> None:
-    run(work, ARGUMENT_SPEC)
+    run(work, ARGUMENT_SPEC, secrets=lambda params: ClusterAccess.from_params(params).secrets())
 
 
 if __name__ == "__main__":

@@ -191,23 +191,28 @@ unjoined:
   sample: []
 """
 
-from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils._clients.kube_api import ClusterAccess
 from ..module_utils._clients.node_labels import ARGUMENT_SPEC, MUTUALLY_EXCLUSIVE, REQUIRED_BY, label
-from ..module_utils._module import Result, run
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
 
 
-def work(module: AnsibleModule) -> Result:
-    module.no_log_values |= ClusterAccess.from_params(module.params).secrets()
-    told = label(module.params, module.check_mode)
+def work(host: Host, params: Params) -> Result:
+    told = label(params, host.check_mode)
     for warning in told.warnings:
-        module.warn(warning)
-    return {**told.result, **({"diff": told.diff} if module._diff else {})}
+        host.warn(warning)
+    return {**told.result, **({"diff": told.diff} if host.diff_mode else {})}
 
 
 def main() -> None:
-    run(work, ARGUMENT_SPEC, mutually_exclusive=MUTUALLY_EXCLUSIVE, required_by=REQUIRED_BY)
+    run(
+        work,
+        ARGUMENT_SPEC,
+        mutually_exclusive=MUTUALLY_EXCLUSIVE,
+        required_by=REQUIRED_BY,
+        secrets=lambda params: ClusterAccess.from_params(params).secrets(),
+    )
 
 
 if __name__ == "__main__":

@@ -7,124 +7,87 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: package_record
-short_description: What the installation of packages brings to a host, so that it can be taken back
+short_description: "Internal: record installed packages, so that uninstall removes only those"
 description:
-  - Before packages that are not there are installed, it remembers them, and with apt those that they bring along.
-  - Before they are removed, it tells which are to go. What came along goes unless another package needs it by now, or
-    somebody has asked for it (C(apt-mark manual)).
-  - It installs and removes nothing itself. dnf removes what came along by itself.
+  - With O(state=present), records the packages and the dependencies that apt will add. dnf tracks those by itself.
+  - With O(state=absent), returns the recorded packages, except dependencies that are now needed or marked as manual.
+  - Never installs or removes a package, and never deletes the record.
 options:
-  path:
-    description: The folder in which a file for each package stands.
-    type: path
-    required: true
-  packages:
-    description: The packages that are about to be installed, with a version where one is asked for.
-    type: list
-    elements: str
-    default: []
-  state:
-    description: V(present) remembers; V(absent) tells what is to be removed, and leaves the record in its place.
-    type: str
-    choices: [present, absent]
-    default: present
+  path: {type: path, required: true, description: Directory of the record. It has one file per package.}
+  packages: {type: list, elements: str, default: [], description: Packages about to be installed. May include versions.}
+  state: {type: str, choices: [present, absent], default: present, description: Whether to write or read the record.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
 attributes:
   diff_mode:
     support: none
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Remember what the package of crun brings
+- name: Save the list of packages that crun adds
   quorum.kube.package_record:
     path: /var/lib/example/packages
     packages: [crun]
-
-- name: Ask what is to be removed
-  quorum.kube.package_record:
-    path: /var/lib/example/packages
-    state: absent
-  register: brought
 """
 
 RETURN = r"""
-packages:
-  description: The packages that come, or those that are to go.
-  returned: success
-  type: list
-  elements: str
-  sample: [crun, libyajl2]
-apt:
-  description: Whether apt keeps the host's packages, which removes their configuration when it is told to purge them.
-  returned: success
-  type: bool
-  sample: true
+packages: {type: list, elements: str, returned: success, description: Packages to be installed or removed.}
+apt: {type: bool, returned: success, description: Whether the host uses apt and can therefore purge packages.}
 """
 
 import os
 import re
-from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
 
-from ..module_utils._host.files import write_managed_file
-from ..module_utils._host.info import text_of
-from ..module_utils._module import run
-
-ASKED_FOR = "installed by quorum.kube\n"
-CAME_ALONG = "came along\n"
-NEW = re.compile(r"^Inst ([^\s:]+)\S* \(", re.MULTILINE)
-GONE = re.compile(r"^Remv ([^\s:]+)", re.MULTILINE)
-# A suggestion is no need, but apt by itself keeps what another package merely suggests: perl, for the sake of debconf.
-NEEDED_ALONE = ["--option", "APT::AutoRemove::SuggestsImportant=false", "--autoremove"]
-
-
-def simulated(module: AnsibleModule, *arguments: str) -> str:
-    """What apt would do; nothing where there is no apt, or where it refuses, which the installation itself tells."""
-    program = module.get_bin_path("apt-get")
-    if program is None:
-        return ""
-    code, out, dummy = module.run_command([program, "--simulate", *arguments], environ_update={"LC_ALL": "C"})
-    return out if code == 0 else ""
+ARGUMENT_SPEC = {
+    "path": {"type": "path", "required": True},
+    "packages": {"type": "list", "elements": "str", "default": []},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+}
+# The contents of the record's files.
+REQUESTED = "installed by quorum.kube\n"
+DEPENDENCY = "came along\n"
+# By default, apt keeps packages that are only suggested, such as perl for debconf.
+AUTOREMOVE = ["--option", "APT::AutoRemove::SuggestsImportant=false", "--autoremove", "remove"]
 
 
-def remember(module: AnsibleModule, path: str) -> dict[str, Any]:
-    wanted = {re.split("[=:]", package)[0]: package for package in module.params["packages"]}
-    coming = set(NEW.findall(simulated(module, "install", *wanted.values()))) if wanted else set()
-    texts = {**dict.fromkeys(coming, CAME_ALONG), **dict.fromkeys(wanted, ASKED_FOR)}
-    unknown = {name: text for name, text in texts.items() if text_of(os.path.join(path, name)) not in (text, ASKED_FOR)}
-    if unknown and not module.check_mode:
-        for name, text in unknown.items():
-            write_managed_file(os.path.join(path, name), text)
-    return {"changed": bool(unknown), "packages": sorted(texts)}
+def simulate_apt(host: Host, arguments: list[str], pattern: str) -> set[str]:
+    """Return the matches in a dry run of apt-get; none if it is missing or fails, which the real run reports."""
+    result = host.run(["apt-get", "--simulate", *arguments], env={"LC_ALL": "C"})
+    return set() if result.rc else set(re.findall(pattern, result.stdout, re.MULTILINE))
 
 
-def removable(module: AnsibleModule, path: str) -> dict[str, Any]:
-    known = sorted(os.listdir(path)) if os.path.isdir(path) else []
-    own = [name for name in known if text_of(os.path.join(path, name)) == ASKED_FOR]
-    gone = set(GONE.findall(simulated(module, *NEEDED_ALONE, "remove", *own))) if own else set()
-    return {"packages": sorted({*own, *gone.intersection(known)})}
+def record(host: Host, directory: str, packages: list[str]) -> Result:
+    requested = [re.split("[=:]", package)[0] for package in packages]
+    added = simulate_apt(host, ["install", *packages], r"^Inst ([^\s:]+)\S* \(") if packages else set()
+    reasons = {**dict.fromkeys(added, DEPENDENCY), **dict.fromkeys(requested, REQUESTED)}
+    missing = [name for name, reason in reasons.items() if host.read(f"{directory}/{name}") not in (reason, REQUESTED)]
+    if not host.check_mode:
+        for name in missing:
+            host.write(f"{directory}/{name}", reasons[name])
+    return {"changed": bool(missing), "packages": sorted(reasons)}
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    path = module.params["path"]
-    told = remember(module, path) if module.params["state"] == "present" else removable(module, path)
-    return {**told, "apt": module.get_bin_path("apt-get") is not None}
+def removable(host: Host, directory: str) -> Result:
+    reasons = {os.path.basename(path): host.read(path) for path in host.glob(f"{directory}/*")}
+    requested = [name for name, reason in reasons.items() if reason == REQUESTED]
+    unneeded = simulate_apt(host, [*AUTOREMOVE, *requested], r"^Remv ([^\s:]+)") if requested else set()
+    return {"packages": sorted({*requested, *unneeded.intersection(reasons)})}
+
+
+def work(host: Host, params: Params) -> Result:
+    path = params["path"]
+    result = record(host, path, params["packages"]) if params["state"] == "present" else removable(host, path)
+    return {**result, "apt": host.which("apt-get") is not None}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "path": {"type": "path", "required": True},
-            "packages": {"type": "list", "elements": "str", "default": []},
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

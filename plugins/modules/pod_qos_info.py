@@ -207,18 +207,17 @@ unreadable:
 
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._host.host import Host
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, byte_option, read_input
 from ..module_utils._kube.kubelet.cgroups import NodeMemory
 from ..module_utils._kube.resources.limit_ranges import is_limit_range
 from ..module_utils._kube.results.qos import told_documents
-from ..module_utils._module import run
+from ..module_utils._module import Params, run
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    found = read_input(module.params, is_limit_range)
-    node = NodeMemory(*(byte_option(module.params, name) for name in ("node_memory", "node_swap")))
+def work(host: Host, params: Params) -> dict[str, Any]:
+    found = read_input(params, is_limit_range)
+    node = NodeMemory(*(byte_option(params, name) for name in ("node_memory", "node_swap")))
     return told_documents(found.documents, found.gates, found.template_paths, found.namespace, node)
 
 

@@ -7,59 +7,41 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: release_binaries
-short_description: Programs of releases, taken from folders or archives on the host
+short_description: "Internal: install binaries from a release archive or directory"
 description:
-  - The programs are in their folders with the contents that the releases have. Each takes its place by a rename, so
-    that one that runs goes on with the old file, and no reader ever sees half a program.
-  - Nothing is installed when a program is missing in any of the releases.
+  - Replaces each changed binary atomically, so a running process keeps its old file.
+  - Installs nothing if any binary is missing.
 options:
   releases:
-    description: The releases.
+    description: Sources to install from.
     type: list
     elements: dict
     required: true
     suboptions:
-      source:
-        description: A folder on the host, or a tar archive there, compressed or not.
-        type: path
-        required: true
-      programs:
-        description: The programs, by their path in the source. Each keeps its file name.
-        type: list
-        elements: str
-        required: true
-      dest:
-        description: The folder of the programs. It is made when it is not there.
-        type: path
-        required: true
+      source: {type: path, required: true, description: Directory or tar archive on the host.}
+      binaries: {type: list, elements: str, required: true, description: Paths of the binaries in the source.}
+      dest: {type: path, required: true, description: Directory to install into. It is created if needed.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
 attributes:
   diff_mode:
     support: none
-    details:
-      - Programs are no text.
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Install containerd from its archive
+- name: Install containerd
   quorum.kube.release_binaries:
     releases:
       - source: /var/cache/containerd-2.4.2-linux-amd64.tar.gz
-        programs: [bin/containerd, bin/containerd-shim-runc-v2, bin/ctr]
+        binaries: [bin/containerd, bin/containerd-shim-runc-v2, bin/ctr]
         dest: /usr/local/bin
 """
 
 RETURN = r"""
-installed:
-  description: The programs that were not there with these contents.
-  returned: always
-  type: list
-  elements: str
-  sample: [containerd]
+installed: {type: list, elements: str, returned: success, description: Names of the new or changed binaries.}
 """
 
 import filecmp
@@ -68,98 +50,69 @@ import shutil
 import tarfile
 import tempfile
 import zlib
-from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.files import replacing
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
+
+RELEASE_OPTIONS = {
+    "source": {"type": "path", "required": True},
+    "binaries": {"type": "list", "elements": "str", "required": True},
+    "dest": {"type": "path", "required": True},
+}
+ARGUMENT_SPEC = {"releases": {"type": "list", "elements": "dict", "required": True, "options": RELEASE_OPTIONS}}
 
 
-def unpacked(archive: str, programs: list[str], folder: str) -> dict[str, str]:
-    """Program → its file in the folder; those that the archive does not hold are left out."""
-    found = {}
-    with tarfile.open(archive) as content:
-        members = {member.name.removeprefix("./"): member for member in content if member.isfile()}
-        for program in programs:
-            source = content.extractfile(members[program]) if program in members else None
-            if source is not None:
-                found[program] = os.path.join(folder, str(len(found)))
-                with open(found[program], "wb") as file:
-                    shutil.copyfileobj(source, file)
-    return found
-
-
-def in_folder(source: str, programs: list[str]) -> dict[str, str]:
-    paths = {program: os.path.join(source, program) for program in programs}
-    return {program: path for program, path in paths.items() if os.path.isfile(path)}
-
-
-def is_installed(source: str, path: str) -> bool:
-    return os.access(path, os.X_OK) and filecmp.cmp(source, path, shallow=False)
-
-
-def install(source: str, path: str) -> None:
-    with replacing(path, 0o755) as file, open(source, "rb") as content:
-        shutil.copyfileobj(content, file)
-
-
-def looked_up(release: dict[str, Any], folder: str) -> dict[str, str]:
-    """Program of the release → a file with its contents."""
-    source, programs = release["source"], release["programs"]
-    if os.path.isdir(source):
-        return in_folder(source, programs)
+def locate(host: Host, source: str, binaries: list[str], scratch: str) -> dict[str, str]:
+    """Return the file of each binary that the source contains. Extract those of an archive into `scratch`."""
+    if os.path.isdir(host.path(source)):
+        files = {binary: host.path(os.path.join(source, binary)) for binary in binaries}
+        return {binary: path for binary, path in files.items() if os.path.isfile(path)}
+    files = {}
     try:
-        return unpacked(source, programs, folder) if os.path.exists(source) else {}
+        with tarfile.open(host.path(source)) as archive:
+            members = {member.name.removeprefix("./"): member for member in archive if member.isfile()}
+            for binary in filter(members.get, binaries):
+                with tempfile.NamedTemporaryFile(dir=scratch, delete=False) as file:
+                    shutil.copyfileobj(archive.extractfile(members[binary]), file)
+                files[binary] = file.name
     except (EOFError, tarfile.TarError, zlib.error) as error:
-        raise InputError([Problem("source", f"{source}: {error}", "a whole archive")]) from error
+        raise InputError([Problem("source", f"{source}: {error}", "a complete archive")]) from error
+    return files
 
 
-def problems_of(release: dict[str, Any], found: dict[str, str]) -> list[Problem]:
-    source = release["source"]
-    if not os.path.exists(source):
-        return [Problem("source", f"{source} is not on the host", "a folder or an archive")]
-    missing = [program for program in release["programs"] if program not in found]
-    return [Problem("programs", f"{program} is not in {source}", "a program of it") for program in missing]
+def plan_copies(host: Host, releases: list[Params], scratch: str) -> dict[str, str]:
+    """Return the source file of each outdated destination. Raise InputError with everything that is missing."""
+    copies, problems = {}, []
+    for release in releases:
+        source = release["source"]
+        if not host.exists(source):
+            problems.append(Problem("source", f"{source} is not on the host", "a directory or an archive"))
+            continue
+        files = locate(host, source, release["binaries"], scratch)
+        for binary in release["binaries"]:
+            dest = os.path.join(release["dest"], os.path.basename(binary))
+            if binary not in files:
+                problems.append(Problem("binaries", f"{binary} is not in {source}", "a file in the source"))
+            elif not (host.which(dest) and filecmp.cmp(files[binary], host.path(dest), shallow=False)):
+                copies[dest] = files[binary]
+    if problems:
+        raise InputError(problems)
+    return copies
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    releases = module.params["releases"]
-    with tempfile.TemporaryDirectory(dir=module.tmpdir) as folder:
-        wanted: dict[str, str] = {}
-        problems: list[Problem] = []
-        for number, release in enumerate(releases):
-            own_folder = os.path.join(folder, str(number))
-            os.mkdir(own_folder)
-            found = looked_up(release, own_folder)
-            problems += problems_of(release, found)
-            paths = {program: os.path.join(release["dest"], os.path.basename(program)) for program in found}
-            wanted.update({path: found[name] for name, path in paths.items() if not is_installed(found[name], path)})
-        if problems:
-            raise InputError(problems)
-        if not module.check_mode:
-            for path, source in wanted.items():
-                install(source, path)
-    return {"changed": bool(wanted), "installed": [os.path.basename(path) for path in wanted]}
+def work(host: Host, params: Params) -> Result:
+    with tempfile.TemporaryDirectory(dir=host.path(host.tmpdir())) as scratch:
+        copies = plan_copies(host, params["releases"], scratch)
+        if not host.check_mode:
+            for dest, source in copies.items():
+                with open(source, "rb") as content, host.open_atomic(dest, 0o755) as file:
+                    shutil.copyfileobj(content, file)
+    return {"changed": bool(copies), "installed": [os.path.basename(dest) for dest in copies]}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "releases": {
-                "type": "list",
-                "elements": "dict",
-                "required": True,
-                "options": {
-                    "source": {"type": "path", "required": True},
-                    "programs": {"type": "list", "elements": "str", "required": True},
-                    "dest": {"type": "path", "required": True},
-                },
-            },
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -272,17 +272,15 @@ unreadable:
 
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._clients.kube_api import ClusterAccess
+from ..module_utils._host.host import Host
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC
 from ..module_utils._input.schedule_options import REQUIRED_ONE_OF, SCHEDULE_ARGUMENT_SPEC, schedule
-from ..module_utils._module import run
+from ..module_utils._module import Params, run
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    module.no_log_values |= ClusterAccess.from_params(module.params).secrets()
-    return schedule(module.params)
+def work(host: Host, params: Params) -> dict[str, Any]:
+    return schedule(params)
 
 
 def main() -> None:
@@ -290,6 +288,7 @@ def main() -> None:
         work,
         {**ARGUMENT_SPEC, **SCHEDULE_ARGUMENT_SPEC},
         required_one_of=REQUIRED_ONE_OF,
+        secrets=lambda params: ClusterAccess.from_params(params).secrets(),
     )
 
 

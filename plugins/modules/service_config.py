@@ -7,187 +7,110 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: service_config
-short_description: A systemd service that runs with the files that are on disk
+short_description: "Internal: write the configuration of a service, and reload or restart it if needed"
 description:
-  - The service is enabled, active, and has taken in its files as they are on disk.
-  - What is to be done follows from the state of the host, not from what other tasks of the same run have changed.
-    A run that was killed between writing a file and reloading the service is therefore made good by the next run.
-  - When the service has taken its files in, a fingerprint of them is kept in C(/var/lib/quorum.kube/NAME.taken).
-    A running service whose fingerprint is not there, or differs from the files, takes them in. No clock is asked.
-  - The module ends only when systemd says that the unit is active.
-    A unit whose start was skipped by a condition is a failure, although C(systemctl start) calls it a success.
-  - With O(config) it also writes the files that the service reads, as M(quorum.kube.config_files) does, in one call.
+  - Enables and starts a systemd service. Fails unless it becomes active, even if a condition skipped the start.
+  - Reloads or restarts it if O(files) differ from the fingerprint in C(/var/lib/quorum.kube/NAME.taken).
+    Unlike a handler, this repairs a run that was interrupted between the write and the reload.
 options:
-  name:
-    description: Name of the unit, such as V(haproxy) or V(keepalived.service).
-    type: str
-    required: true
-  files:
-    description: Files that the service reads when it is started or reloaded. A file that does not exist is passed over.
-    type: list
-    elements: path
-    default: []
+  name: {type: str, required: true, description: Name of the unit.}
+  files: {type: list, elements: path, default: [], description: Files that the service reads. They need not exist.}
   config:
-    description:
-      - Files that are written before, each accepted by its program first. Those that the service reads belong to
-        O(files) as well.
+    description: Files to write first, as in M(quorum.kube.config_files). Only those in O(files) cause a reload.
     type: list
     elements: dict
     default: []
     suboptions:
-      path:
-        description: Where the file belongs.
-        type: path
-        required: true
-      content:
-        description: The whole text of the file.
-        type: str
-        required: true
-      mode:
-        description: Permissions in octal digits.
-        type: str
-        default: "0644"
-      validate:
-        description: The command that must end with 0 before the file takes its place; V(%s) stands for a copy.
-        type: str
-  settings:
-    description: Drop-ins of the unit. systemd reads its settings anew when it does not know one of those that exist.
-    type: list
-    elements: path
-    default: []
-  apply:
-    description: How a running service takes its files in.
-    type: str
-    choices: [reload, restart]
-    default: reload
-  timeout:
-    description: Seconds to wait until the unit is active.
-    type: int
-    default: 30
-notes:
-  - In check mode on a host that does not have the unit yet, the module tells V(start) and nothing more.
+      path: {type: path, required: true, description: Path of the file.}
+      content: {type: str, required: true, description: Text of the file.}
+      mode: {type: str, default: "0644", description: Permissions in octal digits.}
+      validate: {type: str, description: Command that must accept changed content. V(%s) is a temporary copy.}
+  drop_ins: {type: list, elements: path, default: [], description: Drop-ins that systemd must load if they exist.}
+  apply: {type: str, choices: [reload, restart], default: reload, description: How to apply changed files.}
+  timeout: {type: int, default: 30, description: Seconds to wait until the unit is active.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
 attributes:
   diff_mode:
     support: partial
-    details:
-      - Of O(config). A service has no text to compare; RV(steps) tells what is done.
-author:
-  - The quorum.kube authors (@quorum-kube)
+    details: Shows only the files of O(config).
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Run haproxy with the configuration that is on disk
+- name: Start or reload haproxy
   quorum.kube.service_config:
     name: haproxy
-    files:
-      - /etc/haproxy/haproxy.cfg
+    files: [/etc/haproxy/haproxy.cfg]
 """
 
 RETURN = r"""
-written:
-  description: Those of O(config) whose text or permissions changed.
-  returned: O(config) is given
-  type: list
-  elements: str
-  sample: [/etc/haproxy/haproxy.cfg]
-steps:
-  description: The verbs of systemctl that were needed, in their order.
-  returned: always
-  type: list
-  elements: str
-  sample: [enable, reload]
-state:
-  description: State and sub-state of the unit after the call.
-  returned: always
-  type: str
-  sample: active (running)
-pid:
-  description: The main process.
-  returned: always
-  type: int
-  sample: 812
-log:
-  description: The unit's last lines in the journal.
-  returned: failure
-  type: list
-  elements: str
+written: {type: list, elements: str, returned: with O(config), description: Files whose content or permissions changed.}
+steps: {type: list, elements: str, returned: always, description: Required systemctl verbs., sample: [enable, reload]}
+state: {type: str, returned: always, description: Resulting state of the unit., sample: active (running)}
+pid: {type: int, returned: always, description: ID of the main process.}
+log: {type: list, elements: str, returned: failure, description: Last lines of the unit's journal.}
 """
 
-import os
-from typing import Any
+from ..module_utils._host.config_files import FILE_OPTIONS, write_config_files
+from ..module_utils._host.host import Host
+from ..module_utils._host.services import Service, fingerprint_files
+from ..module_utils._module import Params, Result, run
+from ..module_utils._net.unit_state import required_verbs
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.config_files import FILE, write_all
-from ..module_utils._host.services import (
-    last_lines,
-    read,
-    record,
-    record_of,
-    run_systemctl,
-    save_fingerprint,
-    settled,
-    show_unit,
-)
-from ..module_utils._module import run
-from ..module_utils._net.unit_state import fingerprint, steps
+ARGUMENT_SPEC = {
+    "name": {"type": "str", "required": True},
+    "files": {"type": "list", "elements": "path", "default": []},
+    "config": {"type": "list", "elements": "dict", "default": [], "options": FILE_OPTIONS},
+    "drop_ins": {"type": "list", "elements": "path", "default": []},
+    "apply": {"type": "str", "choices": ["reload", "restart"], "default": "reload"},
+    "timeout": {"type": "int", "default": 30},
+}
+TRANSITIONS = ("activating", "reloading", "deactivating")
+NOTIFY_SECONDS = 0.3  # a service may take this long to notify systemd that its reload has begun
 
 
-def apply(module: AnsibleModule, name: str, verbs: list[str]) -> dict[str, Any]:
-    """The result after the verbs; a failure when the unit is not active then."""
+def apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int) -> Result:
+    """Run the verbs and wait for the unit. The result is a failure unless the unit is healthy."""
     if "start" in verbs:
-        module.run_command(["systemctl", "reset-failed", name])
-    complaint = run_systemctl(module, name, verbs)
-    unit = settled(module, name, module.params["timeout"])
-    result = {"changed": True, "steps": verbs, "state": str(unit), "pid": unit.pid}
-    if complaint or not unit.sound:
-        msg = f"{name} is {result['state']} (expected active). {complaint}".strip()
-        return {**result, "failed": True, "msg": msg, "log": last_lines(module, name, 15)}
+        service.systemctl(["reset-failed"])
+    error = service.systemctl(verbs)
+    host.clock.sleep(NOTIFY_SECONDS)
+    unit = host.poll(service.show, lambda unit: unit.active not in TRANSITIONS, timeout, interval=0.1)
+    result = {"steps": verbs, "state": str(unit), "pid": unit.pid}
+    if error or not unit.healthy:
+        message = f"{service.name} is {unit} (expected active). {error}".strip()
+        return {**result, "failed": True, "msg": message, "log": service.journal(15)}
     return result
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    if not module.params["config"]:
-        return serve(module)
-    written = write_all(module, module.params["config"])
-    result = serve(module)
-    changed = bool(written.paths) or result["changed"]
-    return {**result, "changed": changed, "written": written.paths, "diff": written.diff}
-
-
-def serve(module: AnsibleModule) -> dict[str, Any]:
-    """The service runs with what is on disk."""
-    name = module.params["name"]
-    taken = record_of(name)
-    unit = show_unit(module, name)
-    files = fingerprint([read(path) for path in module.params["files"] if os.path.exists(path)])
-    settings = [path for path in module.params["settings"] if os.path.exists(path)]
-    verbs = steps(unit, files, record(taken), module.params["apply"], settings)
-    if module.check_mode or not verbs:
-        return {"changed": bool(verbs), "steps": verbs, "state": str(unit), "pid": unit.pid}
-    if files:
-        save_fingerprint(taken, "")
-    result = apply(module, name, verbs)
-    if files and not result.get("failed"):
-        save_fingerprint(taken, files)
+def converge(host: Host, params: Params) -> Result:
+    """Make the service run with the files on disk."""
+    service = Service(host, params["name"])
+    unit = service.show()
+    on_disk = fingerprint_files(host, params["files"])
+    drop_ins = [path for path in params["drop_ins"] if host.exists(path)]
+    verbs = required_verbs(unit, on_disk, service.loaded_fingerprint(), params["apply"], drop_ins)
+    if host.check_mode or not verbs:
+        return {"steps": verbs, "state": str(unit), "pid": unit.pid}
+    if on_disk:
+        service.save_fingerprint("")  # if this run is interrupted, the next one reloads again
+    result = apply_verbs(host, service, verbs, params["timeout"])
+    if on_disk and not result.get("failed"):
+        service.save_fingerprint(on_disk)
     return result
+
+
+def work(host: Host, params: Params) -> Result:
+    config = write_config_files(host, params["config"]) if params["config"] else {}
+    result = converge(host, params)
+    return {**config, **result, "changed": bool(config.get("changed") or result["steps"])}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "name": {"type": "str", "required": True},
-            "files": {"type": "list", "elements": "path", "default": []},
-            "config": {"type": "list", "elements": "dict", "default": [], "options": FILE},
-            "settings": {"type": "list", "elements": "path", "default": []},
-            "apply": {"type": "str", "choices": ["reload", "restart"], "default": "reload"},
-            "timeout": {"type": "int", "default": 30},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -74,21 +74,20 @@ size:
   sample: 48213
 """
 
+import filecmp
 import os
 import tempfile
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
 from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._clients.snapshot_writer import save
+from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, run
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    module.no_log_values |= ClusterAccess.from_params(module.params).secrets()
-    path = module.params["path"]
+def work(host: Host, params: Params) -> dict[str, Any]:
+    path = params["path"]
     folder = os.path.dirname(path) or "."
     if not os.path.isdir(folder) or os.path.isdir(path):
         found = f"{path} is a folder" if os.path.isdir(path) else f"{folder} is no folder"
@@ -96,11 +95,11 @@ def work(module: AnsibleModule) -> dict[str, Any]:
     descriptor, fresh = tempfile.mkstemp(prefix=".snapshot-", dir=folder)
     try:
         with os.fdopen(descriptor, "wb") as file:
-            saved = save(module.params, file)
+            saved = save(params, file)
             size = file.tell()
-        changed = module.sha256(fresh) != (module.sha256(path) if os.path.exists(path) else None)
-        if changed and not module.check_mode:
-            module.atomic_move(fresh, path)
+        changed = not (os.path.exists(path) and filecmp.cmp(fresh, path, shallow=False))
+        if changed and not host.check_mode:
+            host.atomic_move(fresh, path)
     finally:
         if os.path.exists(fresh):
             os.remove(fresh)
@@ -109,7 +108,11 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(work, {**ACCESS_ARGUMENT_SPEC, "path": {"type": "path", "required": True}})
+    run(
+        work,
+        {**ACCESS_ARGUMENT_SPEC, "path": {"type": "path", "required": True}},
+        secrets=lambda params: ClusterAccess.from_params(params).secrets(),
+    )
 
 
 if __name__ == "__main__":

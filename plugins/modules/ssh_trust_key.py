@@ -92,32 +92,38 @@ identity:
 
 import os
 import pwd
-from glob import glob
 from typing import Any, Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.files import acting_as, read_text
+from ..module_utils._host.files import acting_as, read_exact
+from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_keygen import new_key
 from ..module_utils._host.ssh_trust import OPTIONS, key_path, require_root, sshd_settings, trust_of, user_of
 from ..module_utils._hosts.ssh_lines import key_owner, parse_key
 from ..module_utils._hosts.sshd import login_problems, port
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 NEXT = ".next"
 
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "stage": {"type": "str", "choices": ["keep", "next", "promote"], "default": "keep"},
+    "type": {"type": "str", "choices": ["ed25519", "rsa"], "default": "ed25519"},
+    "bits": {"type": "int", "default": 4096},
+}
 
-def host_keys(settings: Optional[dict[str, list[str]]]) -> list[str]:
+
+def host_keys(host: Host, settings: Optional[dict[str, list[str]]]) -> list[str]:
     """The public keys of the host's sshd, without comments."""
     named = [f"{path}.pub" for path in (settings or {}).get("hostkey", [])]
-    lines = [read_text(path) or "" for path in named or sorted(glob("/etc/ssh/ssh_host_*_key.pub"))]
+    lines = [read_exact(host, path) or "" for path in named or host.glob("/etc/ssh/ssh_host_*_key.pub")]
     return sorted(str(key) for key in map(parse_key, lines) if key is not None)
 
 
-def public_key(module: AnsibleModule, path: str) -> str:
+def public_key(host: Host, path: str) -> str:
     """The public key of a private one; one that is damaged or has a passphrase is refused, never replaced."""
-    code, output, error = module.run_command(["ssh-keygen", "-y", "-P", "", "-f", path])
+    code, output, error = host.run(["ssh-keygen", "-y", "-P", "", "-f", host.path(path)])
     key = parse_key(output) if code == 0 else None
     if key is None:
         found = (error.strip().splitlines() or ["no key in it"])[-1]
@@ -125,124 +131,114 @@ def public_key(module: AnsibleModule, path: str) -> str:
     return str(key)
 
 
-def ensure_folder(folder: str, user: pwd.struct_passwd, check_mode: bool) -> bool:
+def ensure_folder(host: Host, folder: str, user: pwd.struct_passwd, check_mode: bool) -> bool:
     """The folder of the key is the user's own and no one else can write to it, as sshd's StrictModes wants it."""
-    if not os.path.isdir(folder):
+    if not os.path.isdir(host.path(folder)):
         if not check_mode:
-            os.makedirs(folder, mode=0o700)
+            os.makedirs(host.path(folder), mode=0o700)
         return True
-    found = os.stat(folder)
+    found = os.stat(host.path(folder))
     if found.st_uid != user.pw_uid:
         raise InputError([Problem(folder, f"owned by the user id {found.st_uid}", f"owned by {user.pw_name}")])
     if not found.st_mode & 0o022:
         return False
     if not check_mode:
-        os.chmod(folder, found.st_mode & 0o7755)
+        os.chmod(host.path(folder), found.st_mode & 0o7755)
     return True
 
 
-def make_pair(module: AnsibleModule, path: str, comment: str) -> None:
+def make_pair(host: Host, params: Params, path: str, comment: str) -> None:
     """A new pair is at `path`, whole or not at all."""
-    kind, bits = module.params["type"], str(module.params["bits"])
-    with new_key(module, path, "-t", kind, *(["-b", bits] if kind == "rsa" else []), "-C", comment) as made:
-        os.replace(f"{made}.pub", f"{path}.pub")
-        os.replace(made, path)
+    kind, bits = params["type"], str(params["bits"])
+    with new_key(host, path, "-t", kind, *(["-b", bits] if kind == "rsa" else []), "-C", comment) as made:
+        os.replace(host.path(f"{made}.pub"), host.path(f"{path}.pub"))
+        os.replace(host.path(made), host.path(path))
 
 
-def tidy_pair(module: AnsibleModule, path: str, comment: str) -> tuple[str, bool]:
+def tidy_pair(host: Host, params: Params, path: str, comment: str) -> tuple[str, bool]:
     """The public key of an existing pair; its mode and its public file are put right when they are not."""
-    changed = bool(os.stat(path).st_mode & 0o077)
-    if changed and not module.check_mode:
-        os.chmod(path, 0o600)
-    key = public_key(module, path)
-    beside = parse_key(read_text(f"{path}.pub") or "")
+    changed = bool(os.stat(host.path(path)).st_mode & 0o077)
+    if changed and not host.check_mode:
+        os.chmod(host.path(path), 0o600)
+    key = public_key(host, path)
+    beside = parse_key(read_exact(host, f"{path}.pub") or "")
     if str(beside) != key:
         changed = True
-        if not module.check_mode:
-            with open(f"{path}.pub", "w", encoding="utf-8") as file:
+        if not host.check_mode:
+            with open(host.path(f"{path}.pub"), "w", encoding="utf-8") as file:
                 file.write(f"{key} {comment}\n")
-    if not key.startswith(f"ssh-{module.params['type']} "):
-        module.warn(f"{path} is a key of another type than {module.params['type']}; rotate the keys to change that")
+    if not key.startswith(f"ssh-{params['type']} "):
+        host.warn(f"{path} is a key of another type than {params['type']}; rotate the keys to change that")
     return key, changed
 
 
-def pair(module: AnsibleModule, path: str, comment: str, wanted: bool) -> tuple[list[str], bool]:
+def pair(host: Host, params: Params, path: str, comment: str, wanted: bool) -> tuple[list[str], bool]:
     """The public key at `path` as a list, made first when it is wanted and not there."""
-    if os.path.lexists(path):
-        key, changed = tidy_pair(module, path, comment)
+    if os.path.lexists(host.path(path)):
+        key, changed = tidy_pair(host, params, path, comment)
         return [key], changed
     if not wanted:
         return [], False
-    if module.check_mode:
+    if host.check_mode:
         return [], True
-    make_pair(module, path, comment)
-    return [public_key(module, path)], True
+    make_pair(host, params, path, comment)
+    return [public_key(host, path)], True
 
 
-def promote(module: AnsibleModule, path: str) -> bool:
+def promote(host: Host, path: str) -> bool:
     """The second pair is the first one; a run that was killed in between is completed by the next."""
-    if not os.path.lexists(path + NEXT):
+    if not os.path.lexists(host.path(path + NEXT)):
         return False
-    if not module.check_mode:
-        os.replace(path + NEXT, path)
-        if os.path.lexists(f"{path}{NEXT}.pub"):
-            os.replace(f"{path}{NEXT}.pub", f"{path}.pub")
+    if not host.check_mode:
+        os.replace(host.path(path + NEXT), host.path(path))
+        if os.path.lexists(host.path(f"{path}{NEXT}.pub")):
+            os.replace(host.path(f"{path}{NEXT}.pub"), host.path(f"{path}.pub"))
     return True
 
 
-def remove(module: AnsibleModule, user: pwd.struct_passwd) -> dict[str, Any]:
+def remove(host: Host, params: Params, user: pwd.struct_passwd) -> dict[str, Any]:
     """Every pair of ours is gone; they are known by the comment of their public keys."""
-    given = [key_path(module, user)] if module.params["key_file"] else []
-    candidates = [*given, *sorted(glob(os.path.join(user.pw_dir, ".ssh", "quorum_*")))]
-    ours = [path for path in candidates if key_owner(read_text(f"{path}.pub") or "")]
-    files = [name for path in ours for name in (path, f"{path}.pub") if os.path.lexists(name)]
-    for name in files if not module.check_mode else ():
-        os.unlink(name)
+    given = [key_path(params, user)] if params["key_file"] else []
+    candidates = [*given, *host.glob(os.path.join(user.pw_dir, ".ssh", "quorum_*"))]
+    ours = [path for path in candidates if key_owner(read_exact(host, f"{path}.pub") or "")]
+    files = [name for path in ours for name in (path, f"{path}.pub") if os.path.lexists(host.path(name))]
+    for name in files if not host.check_mode else ():
+        host.remove(name)
     return {"changed": bool(files)}
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
+def work(host: Host, params: Params) -> Result:
     """The pair is as asked for, and what the others must know of this host is told."""
-    params = module.params
     require_root()
-    user = user_of(module)
+    user = user_of(params)
     if params["state"] == "absent":
         with acting_as(user):
-            return remove(module, user)
-    trust, path = trust_of(module), key_path(module, user)
+            return remove(host, params, user)
+    trust, path = trust_of(params), key_path(params, user)
     if params["type"] == "rsa" and params["bits"] < 3072:
         raise InputError([Problem("bits", str(params["bits"]), "3072 or more")])
-    settings = sshd_settings(module, user.pw_name)
+    settings = sshd_settings(host, user.pw_name)
     problems = login_problems(settings, user.pw_name) if settings and trust.sources else []
     if problems:
         raise InputError(problems)
     comment, is_source = trust.comment(trust.own), bool(trust.targets)
     with acting_as(user):
-        changed = ensure_folder(os.path.dirname(path), user, module.check_mode) if is_source else False
-        changed = (promote(module, path) if params["stage"] == "promote" else False) or changed
-        current, made = pair(module, path, comment, is_source)
-        following, made_next = pair(module, path + NEXT, comment, is_source and params["stage"] == "next")
+        changed = ensure_folder(host, os.path.dirname(path), user, host.check_mode) if is_source else False
+        changed = (promote(host, path) if params["stage"] == "promote" else False) or changed
+        current, made = pair(host, params, path, comment, is_source)
+        following, made_next = pair(host, params, path + NEXT, comment, is_source and params["stage"] == "next")
     keys = current + following
     identity = {
         "name": trust.own,
         "public_keys": keys,
-        "host_keys": host_keys(settings),
+        "host_keys": host_keys(host, settings),
         "port": port(settings) if settings else None,
     }
     return {"identity": identity, "changed": changed or made or made_next}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-            "stage": {"type": "str", "choices": ["keep", "next", "promote"], "default": "keep"},
-            "type": {"type": "str", "choices": ["ed25519", "rsa"], "default": "ed25519"},
-            "bits": {"type": "int", "default": 4096},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -68,26 +68,30 @@ unreached:
   sample: [node-2]
 """
 
-import os
 import pwd
-import subprocess
-import time
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, Optional
+from typing import Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
+from ..module_utils._host.host import TIMED_OUT, Host
 from ..module_utils._host.ssh_trust import IDENTITIES, OPTIONS, key_path, trust_of, user_of
 from ..module_utils._hosts.ssh_lines import parse_identities
 from ..module_utils._hosts.trust import Peer, Trust
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 ATTEMPTS = 3
 # What a busy sshd says when too many log in at a time (sshd_config(5), MaxStartups).
 BUSY = ("kex_exchange_identification", "Connection closed by", "Connection reset by")
 
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "identities": IDENTITIES,
+    "stage": {"type": "str", "choices": ["keep", "next"], "default": "keep"},
+    "timeout": {"type": "int", "default": 5},
+    "parallel": {"type": "int", "default": 16},
+}
 
-def command(peer: Peer, port: Optional[int], key: str, params: dict[str, Any]) -> list[str]:
+
+def command(peer: Peer, port: Optional[int], key: str, params: Params) -> list[str]:
     options = [
         "BatchMode=yes",
         "StrictHostKeyChecking=yes",
@@ -106,29 +110,18 @@ def command(peer: Peer, port: Optional[int], key: str, params: dict[str, Any]) -
     return ["ssh", "-n", "-T", *alone, *flags, "-l", params["user"], destination, "true"]
 
 
-def login(words: list[str], user: pwd.struct_passwd, seconds: int) -> str:
+def login(host: Host, words: list[str], user: pwd.struct_passwd, seconds: int) -> str:
     """`ok`, or the last thing that ssh said; a busy sshd is asked again."""
-    identity = {"user": user.pw_uid, "group": user.pw_gid, "extra_groups": os.getgrouplist(user.pw_name, user.pw_gid)}
-    environment = {
-        "HOME": user.pw_dir,
-        "USER": user.pw_name,
-        "PATH": os.environ.get("PATH", "/usr/bin:/bin"),
-        "LC_ALL": "C",
-    }
     said = ""
     for attempt in range(ATTEMPTS):
-        time.sleep(attempt)
-        try:
-            # run_command can neither become a user nor be timed. The words are ours, and no shell reads them.
-            done = subprocess.run(  # noqa: S603  # pylint: disable=ansible-bad-function
-                words, capture_output=True, timeout=seconds, check=False, env=environment, cwd="/", **identity
-            )
-        except subprocess.TimeoutExpired:
+        host.clock.sleep(attempt)
+        done = host.run(words, timeout=seconds, user=user, env={"LC_ALL": "C"})
+        if done.rc == TIMED_OUT:
             return f"no login within {seconds} seconds"
-        if done.returncode == 0:
+        if done.rc == 0:
             return "ok"
-        lines = [line.strip() for line in done.stderr.decode("utf-8", "replace").splitlines() if line.strip()]
-        said = lines[-1] if lines else f"ssh ended with {done.returncode}"
+        lines = [line.strip() for line in done.stderr.splitlines() if line.strip()]
+        said = lines[-1] if lines else f"ssh ended with {done.rc}"
         if not any(word in said for word in BUSY):
             return said
     return said
@@ -141,17 +134,16 @@ def in_turn(trust: Trust) -> list[Peer]:
     return sorted(trust.targets, key=lambda peer: (names.index(peer.name) - own) % len(names))
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
+def work(host: Host, params: Params) -> Result:
     """Every login was tried once, and again where sshd was busy."""
-    params = module.params
-    trust, user = trust_of(module), user_of(module)
+    trust, user = trust_of(params), user_of(params)
     identities = parse_identities(params["identities"])
-    key = key_path(module, user)
+    key = key_path(params, user)
     ports = {name: identity.port for name, identity in identities.items()}
     targets = in_turn(trust)
 
     def try_login(peer: Peer) -> str:
-        return login(command(peer, peer.port or ports.get(peer.name), key, params), user, 3 * params["timeout"])
+        return login(host, command(peer, peer.port or ports.get(peer.name), key, params), user, 3 * params["timeout"])
 
     with ThreadPoolExecutor(max_workers=max(1, params["parallel"])) as pool:
         said = list(pool.map(try_login, targets))
@@ -167,16 +159,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "identities": IDENTITIES,
-            "stage": {"type": "str", "choices": ["keep", "next"], "default": "keep"},
-            "timeout": {"type": "int", "default": 5},
-            "parallel": {"type": "int", "default": 16},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -66,14 +66,12 @@ unheard:
   sample: [node-2]
 """
 
-import os
 import pwd
 import re
 from typing import Any, Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.files import FileChanges, acting_as, read_text
+from ..module_utils._host.files import FileChanges, acting_as, read_exact
+from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_trust import (
     IDENTITIES,
     MARKER,
@@ -95,7 +93,7 @@ from ..module_utils._hosts.ssh_lines import (
 )
 from ..module_utils._hosts.sshd import authorized_keys_path
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 KNOWN_HOSTS = "/etc/ssh/ssh_known_hosts"
 CLIENT_CONFIG = "/etc/ssh/ssh_config"
@@ -103,9 +101,17 @@ DROP_INS = "/etc/ssh/ssh_config.d"
 DROP_IN = f"{DROP_INS}/50-quorum-kube.conf"
 INCLUDE = f"Include {DROP_INS}/*.conf"
 
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "identities": IDENTITIES,
+    "authorized_options": {"type": "list", "elements": "str", "default": []},
+    "authorized_from_addresses": {"type": "bool", "default": False},
+}
 
-def fenced(path: str) -> Fenced:
-    return remove_block(lines_of(read_text(path) or ""), MARKER, path)
+
+def fenced(host: Host, path: str) -> Fenced:
+    return remove_block(lines_of(read_exact(host, path) or ""), MARKER, path)
 
 
 def with_content(found: Fenced, content: list[str]) -> Optional[str]:
@@ -116,29 +122,25 @@ def with_content(found: Fenced, content: list[str]) -> Optional[str]:
     return text_of(lines) or None
 
 
-def want_client_config(edits: FileChanges, lines: list[str]) -> None:
+def want_client_config(host: Host, edits: FileChanges, lines: list[str]) -> None:
     """Notes the drop-in, and the line that has ssh read drop-ins where the distribution's file has none."""
     head = ["# Ansible managed: quorum.kube ssh_trust"]
-    edits.want(DROP_IN, "\n".join([*head, *lines]) + "\n" if lines else None)
-    found = fenced(CLIENT_CONFIG)
+    edits.stage(DROP_IN, "\n".join([*head, *lines]) + "\n" if lines else None)
+    found = fenced(host, CLIENT_CONFIG)
     included = any(
         re.match(rf"\s*Include\s+.*{re.escape(DROP_INS)}/\*", line.text, re.IGNORECASE) for line in found.outside
     )
     needed = bool(lines) and not included
     text = text_of(insert_block(found.outside, MARKER, [INCLUDE], 0)) if needed else text_of(found.outside)
     if text:
-        edits.want(CLIENT_CONFIG, text)
+        edits.stage(CLIENT_CONFIG, text)
 
 
 def apply(system: FileChanges, personal: FileChanges, user: pwd.struct_passwd) -> dict[str, Any]:
     """Writes the files of the system as root and those of the user as that user."""
-    if system.changed and any(path.startswith(DROP_INS) for path in system.changed) and not os.path.isdir(DROP_INS):
-        system.make_folder(DROP_INS, 0o755)
-    written = system.apply()
+    written = system.apply(directory_mode=0o755)
     with acting_as(user):
-        for path in personal.changed:
-            personal.make_folder(os.path.dirname(path), 0o700)
-        written.update(personal.apply())
+        written.update(personal.apply(directory_mode=0o700))
     changed = [*system.changed, *personal.changed]
     return {
         "changed": bool(changed),
@@ -147,33 +149,32 @@ def apply(system: FileChanges, personal: FileChanges, user: pwd.struct_passwd) -
     }
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
+def work(host: Host, params: Params) -> Result:
     """The blocks hold what the mesh says, or are gone."""
-    params = module.params
     require_root()
-    present, user = params["state"] == "present", user_of(module)
-    trust = trust_of(module) if present else None
+    present, user = params["state"] == "present", user_of(params)
+    trust = trust_of(params) if present else None
     identities = parse_identities(params["identities"])
     check_options(params["authorized_options"])
-    settings = sshd_settings(module, user.pw_name) or {}
+    settings = sshd_settings(host, user.pw_name) or {}
     path = authorized_keys_path(settings, user.pw_name, user.pw_dir)
     if path is None:
         where = " ".join(settings["authorizedkeysfile"])
         raise InputError([Problem("sshd: AuthorizedKeysFile", where, f"a file in the home folder of {user.pw_name}")])
-    system, personal = FileChanges(module), FileChanges(module)
-    known = fenced(KNOWN_HOSTS)
+    system, personal = FileChanges(host), FileChanges(host)
+    known = fenced(host, KNOWN_HOSTS)
     targets = trust.targets if trust else ()
     recalled = remembered(targets, identities, [line.body for line in known.inside])
     lines = known_hosts(targets, recalled)
-    system.want(KNOWN_HOSTS, with_content(known, lines))
-    key_file = f"~/{relative_key_path(module)}"
-    want_client_config(system, client_config(trust, user.pw_name, key_file, recalled) if trust else [])
+    system.stage(KNOWN_HOSTS, with_content(known, lines))
+    key_file = f"~/{relative_key_path(params)}"
+    want_client_config(host, system, client_config(trust, user.pw_name, key_file, recalled) if trust else [])
     with acting_as(user):
-        authorized = fenced(path)
+        authorized = fenced(host, path)
         kept = [line.body for line in authorized.inside]
         options, from_addresses = params["authorized_options"], params["authorized_from_addresses"]
         lines = authorized_keys(trust, identities, kept, options, from_addresses) if trust else []
-        personal.want(path, with_content(authorized, lines), mode=0o600)
+        personal.stage(path, with_content(authorized, lines), mode=0o600)
     result = apply(system, personal, user)
     if trust is None:
         return result
@@ -181,16 +182,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-            "identities": IDENTITIES,
-            "authorized_options": {"type": "list", "elements": "str", "default": []},
-            "authorized_from_addresses": {"type": "bool", "default": False},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

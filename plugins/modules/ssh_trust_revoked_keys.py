@@ -63,28 +63,32 @@ reloaded:
 
 import os
 import re
-import shutil
-import time
-from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._host.files import FileChanges, acting_as, read_text
+from ..module_utils._host.files import FileChanges, acting_as, read_exact
+from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_trust import IDENTITIES, MARKER, OPTIONS, require_root, sshd_settings, trust_of, user_of
 from ..module_utils._hosts.managed_block import Fenced, insert_block, lines_of, remove_block, text_of
 from ..module_utils._hosts.ssh_lines import PublicKey, dropped_keys, parse_identities, parse_key
 from ..module_utils._hosts.sshd import authorized_keys_path, revoked_keys_path
 from ..module_utils._hosts.trust import Trust
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import run
+from ..module_utils._module import Params, Result, run
 
 SERVER_CONFIG = "/etc/ssh/sshd_config"
 DROP_INS = "/etc/ssh/sshd_config.d"
 DROP_IN = f"{DROP_INS}/00-quorum-kube.conf"
 
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "identities": IDENTITIES,
+    "keys": {"type": "list", "elements": "str", "default": [], "no_log": False},
+    "path": {"type": "path", "default": "/etc/ssh/quorum_kube_revoked_keys"},
+}
 
-def named_keys(module: AnsibleModule) -> list[PublicKey]:
-    lines = module.params["keys"]
+
+def named_keys(params: Params) -> list[PublicKey]:
+    lines = params["keys"]
     parsed = [(line, parse_key(line)) for line in lines]
     problems = [
         Problem(f"keys[{i}]", repr(line), "a public key") for i, (line, key) in enumerate(parsed) if key is None
@@ -94,100 +98,102 @@ def named_keys(module: AnsibleModule) -> list[PublicKey]:
     return [key for _line, key in parsed if key is not None]
 
 
-def gone_keys(module: AnsibleModule, trust: Trust, settings: dict[str, list[str]]) -> list[PublicKey]:
+def gone_keys(host: Host, params: Params, trust: Trust, settings: dict[str, list[str]]) -> list[PublicKey]:
     """The keys in our block of the authorized keys that no host has any more."""
-    user = user_of(module)
+    user = user_of(params)
     path = authorized_keys_path(settings, user.pw_name, user.pw_dir)
     with acting_as(user):
-        inside = remove_block(lines_of(read_text(path) or ""), MARKER, path).inside if path else ()
-    identities = parse_identities(module.params["identities"])
+        inside = remove_block(lines_of(read_exact(host, path) or ""), MARKER, path).inside if path else ()
+    identities = parse_identities(params["identities"])
     return dropped_keys(trust, identities, [line.body for line in inside])
 
 
-def revoked_lines(module: AnsibleModule, trust: Trust, settings: dict[str, list[str]], found: Fenced) -> list[str]:
+def revoked_lines(host: Host, params: Params, trust: Trust, settings: dict[str, list[str]], found: Fenced) -> list[str]:
     """What is revoked already and what is now, but no key that a host of this run has: that is in use again."""
-    used = {key for identity in parse_identities(module.params["identities"]).values() for key in identity.keys}
+    used = {key for identity in parse_identities(params["identities"]).values() for key in identity.keys}
     before = [key for key in (parse_key(line.body) for line in found.inside) if key is not None]
-    keys = {*before, *gone_keys(module, trust, settings)} - used
-    clash = used.intersection(named_keys(module))
+    keys = {*before, *gone_keys(host, params, trust, settings)} - used
+    clash = used.intersection(named_keys(params))
     if clash:
         places = [Problem("keys", str(key), "a key that no host of the mesh has") for key in sorted(clash)]
         raise InputError(places)
-    return sorted(map(str, {*keys, *named_keys(module)}))
+    return sorted(map(str, {*keys, *named_keys(params)}))
 
 
-def want_server_config(edits: FileChanges, path: str, settings: dict[str, list[str]], present: bool) -> None:
+def want_server_config(
+    host: Host, edits: FileChanges, path: str, settings: dict[str, list[str]], present: bool
+) -> None:
     """Notes the setting by which sshd reads the file, unless sshd reads it already on another's behalf."""
     line = f"RevokedKeys {path}"
-    main = remove_block(lines_of(read_text(SERVER_CONFIG) or ""), MARKER, SERVER_CONFIG)
+    main = remove_block(lines_of(read_exact(host, SERVER_CONFIG) or ""), MARKER, SERVER_CONFIG)
     reads_drop_ins = any(
         re.match(rf"\s*Include\s+.*{re.escape(DROP_INS)}/\*", row.text, re.IGNORECASE) for row in main.outside
     )
     foreign = revoked_keys_path(settings)
-    if present and foreign == path and not main.inside and read_text(DROP_IN) is None:
+    if present and foreign == path and not main.inside and read_exact(host, DROP_IN) is None:
         return
-    if present and foreign not in (None, path) and not main.inside and read_text(DROP_IN) is None:
+    if present and foreign not in (None, path) and not main.inside and read_exact(host, DROP_IN) is None:
         raise InputError([Problem("sshd: RevokedKeys", str(foreign), f"{path}; give that path, or remove the setting")])
-    edits.want(DROP_IN, f"# Ansible managed: quorum.kube ssh_trust\n{line}\n" if present and reads_drop_ins else None)
+    edits.stage(DROP_IN, f"# Ansible managed: quorum.kube ssh_trust\n{line}\n" if present and reads_drop_ins else None)
     in_main = present and not reads_drop_ins
     text = text_of(insert_block(main.outside, MARKER, [line], 0) if in_main else main.outside)
-    edits.want(SERVER_CONFIG, text)
+    edits.stage(SERVER_CONFIG, text)
 
 
-def reload_sshd(module: AnsibleModule) -> None:
+def reload_sshd(host: Host) -> None:
     """A running sshd reads its configuration again; one that systemd starts for each connection reads it anyway."""
-    systemctl = module.get_bin_path("systemctl")
+    systemctl = host.which("systemctl")
     for unit in ("ssh.service", "sshd.service") if systemctl else ():
-        if module.run_command([systemctl, "is-active", "--quiet", unit])[0] == 0:
-            module.run_command([systemctl, "reload", unit], check_rc=True)
-            time.sleep(1)
+        if host.run([systemctl, "is-active", "--quiet", unit])[0] == 0:
+            host.run([systemctl, "reload", unit], check=True)
+            host.clock.sleep(1)
             return
 
 
-def apply_server_config(module: AnsibleModule, edits: FileChanges) -> bool:
+def apply_server_config(host: Host, edits: FileChanges) -> bool:
     """The configuration is in place and sshd has read it; one that sshd refuses is taken back."""
-    if not edits.changed or module.check_mode:
+    if not edits.changed or host.check_mode:
         return bool(edits.changed)
-    before = {path: read_text(path) for path in edits.changed}
+    before = {path: read_exact(host, path) for path in edits.changed}
     edits.apply()
-    sshd = shutil.which("sshd", path="/usr/sbin:/usr/local/sbin:/usr/bin")
-    code, _output, error = module.run_command([sshd or "sshd", "-t"])
+    sshd = host.which("sshd", prefer=["/usr/sbin", "/usr/local/sbin"])
+    code, _output, error = host.run([sshd or "sshd", "-t"])
     if code != 0:
-        back = FileChanges(module)
+        back = FileChanges(host)
         for path, text in before.items():
-            back.want(path, text)
+            back.stage(path, text)
         back.apply()
         raise InputError([Problem("sshd -t", error.strip(), "a configuration that sshd takes; it is as it was before")])
-    reload_sshd(module)
+    reload_sshd(host)
     return True
 
 
-def readable(module: AnsibleModule, path: str) -> bool:
+def readable(host: Host, path: str) -> bool:
     """The file can be read by everyone and written by root alone; true when that had to be put right."""
-    if not os.path.exists(path) or os.stat(path).st_mode & 0o777 == 0o644:
+    if not host.exists(path) or os.stat(host.path(path)).st_mode & 0o777 == 0o644:
         return False
-    if not module.check_mode:
-        os.chmod(path, 0o644)
+    if not host.check_mode:
+        os.chmod(host.path(path), 0o644)
     return True
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
+def work(host: Host, params: Params) -> Result:
     """sshd refuses the revoked keys, or has nothing of ours in its configuration."""
-    path, present = module.params["path"], module.params["state"] == "present"
+    path, present = params["path"], params["state"] == "present"
     require_root()
-    trust = trust_of(module) if present else None
-    settings = sshd_settings(module, module.params["user"]) or {}
-    found = remove_block(lines_of(read_text(path) or ""), MARKER, path)
-    files, server = FileChanges(module), FileChanges(module)
-    lines = revoked_lines(module, trust, settings, found) if trust else []
-    files.want(
+    trust = trust_of(params) if present else None
+    settings = sshd_settings(host, params["user"]) or {}
+    found = remove_block(lines_of(read_exact(host, path) or ""), MARKER, path)
+    files, server = FileChanges(host), FileChanges(host)
+    lines = revoked_lines(host, params, trust, settings, found) if trust else []
+    files.stage(
         path, text_of(insert_block(found.outside, MARKER, lines, found.at) if present else found.outside) or None
     )
-    want_server_config(server, path, settings, present)
-    mended = readable(module, path) if present else False
+    want_server_config(host, server, path, settings, present)
+    mended = readable(host, path) if present else False
     if present:
         files.apply()
-    reloaded = apply_server_config(module, server)
+    reloaded = apply_server_config(host, server)
     if not present:
         files.apply()
     changed = mended or reloaded or bool(files.changed)
@@ -195,16 +201,7 @@ def work(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            **OPTIONS,
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
-            "identities": IDENTITIES,
-            "keys": {"type": "list", "elements": "str", "default": [], "no_log": False},
-            "path": {"type": "path", "default": "/etc/ssh/quorum_kube_revoked_keys"},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

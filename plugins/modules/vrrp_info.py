@@ -90,10 +90,9 @@ import struct
 import time
 from typing import Any
 
-from ansible.module_utils.basic import AnsibleModule
-
-from ..module_utils._module import run
-from ..module_utils._net.unit_state import PROPERTIES, parse
+from ..module_utils._host.host import Host
+from ..module_utils._host.services import Service
+from ..module_utils._module import Params, Result, run
 from ..module_utils._net.vrrp import PROTOCOL, Advert, ip4_payload, parse_advert
 from ..module_utils._net.vrrp_holders import Seen, problems, routers
 
@@ -105,6 +104,14 @@ SO_ATTACH_FILTER = 26
 LOAD_BYTE = 0x30
 JUMP_IF_EQUAL = 0x15
 RETURN_VALUE = 0x06
+
+ARGUMENT_SPEC = {
+    "address": {"type": "str", "required": True},
+    "interface": {"type": "str", "required": True},
+    "vrid": {"type": "int", "required": True},
+    "listen": {"type": "float", "default": 0.7},
+    "wait": {"type": "int", "default": 0},
+}
 
 
 def listener(interface: str, version: int) -> socket.socket:
@@ -142,40 +149,27 @@ def heard(interface: str, version: int, seconds: float) -> list[Advert]:
     return [one for one in found if one]
 
 
-def held(module: AnsibleModule, address: str) -> bool:
+def held(host: Host, address: str) -> bool:
     """Whether an interface of the host has the address."""
-    dummy, out, dummy = module.run_command(["ip", "-json", "address", "show"])
+    dummy, out, dummy = host.run(["ip", "-json", "address", "show"], check=True)
     wanted = socket.getaddrinfo(address, None, flags=socket.AI_NUMERICHOST)[0][4][0]
     return any(one.get("local") == wanted for link in json.loads(out or "[]") for one in link.get("addr_info", []))
 
 
-def seen(module: AnsibleModule) -> Seen:
-    address, interface = module.params["address"], module.params["interface"]
-    adverts = heard(interface, 6 if ":" in address else 4, module.params["listen"])
-    dummy, out, dummy = module.run_command(["systemctl", "show", "keepalived", "--property=" + ",".join(PROPERTIES)])
-    return Seen(parse(out).active, held(module, address), routers(adverts, module.params["vrid"]))
+def seen(host: Host, params: Params) -> Seen:
+    address, interface = params["address"], params["interface"]
+    adverts = heard(interface, 6 if ":" in address else 4, params["listen"])
+    return Seen(Service(host, "keepalived").show().active, held(host, address), routers(adverts, params["vrid"]))
 
 
-def work(module: AnsibleModule) -> dict[str, Any]:
-    address = module.params["address"]
-    end = time.monotonic() + module.params["wait"]
-    now = seen(module)
-    while problems(address, now) and time.monotonic() < end:
-        now = seen(module)
+def work(host: Host, params: Params) -> Result:
+    address = params["address"]
+    now = host.poll(lambda: seen(host, params), lambda now: not problems(address, now), params["wait"], interval=0)
     return {**now._asdict(), "problems": problems(address, now)}
 
 
 def main() -> None:
-    run(
-        work,
-        {
-            "address": {"type": "str", "required": True},
-            "interface": {"type": "str", "required": True},
-            "vrid": {"type": "int", "required": True},
-            "listen": {"type": "float", "default": 0.7},
-            "wait": {"type": "int", "default": 0},
-        },
-    )
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

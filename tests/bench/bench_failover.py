@@ -27,7 +27,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from adverts import Adverts
-from ansible_collections.quorum.kube.plugins.modules.endpoint_downtime import Endpoint, Watch, context
+from ansible_collections.quorum.kube.plugins.module_utils._clients.http import HttpClient, tls_context
+from ansible_collections.quorum.kube.plugins.modules.endpoint_downtime import Watch
 from quorum_lab.settings import read_settings
 
 LAB = Path(__file__).resolve().parents[2] / "molecule" / "lab" / "lab"
@@ -102,7 +103,7 @@ def settle(host: str) -> None:
 @contextmanager
 def watched() -> Iterator[Callable[[], float]]:
     """Watches the endpoint while the block runs; afterwards the value tells the longest gap."""
-    watch = Watch([Endpoint(ADDRESS, PORT, "kubernetes", "/readyz", 0.15, context(None))], 0.02)
+    watch = Watch(time, [HttpClient(ADDRESS, PORT, tls_context(), "kubernetes")], "/readyz", 0.15, 0.02)
     over = threading.Event()
     found: list[float] = []
     thread = threading.Thread(target=lambda: found.append(watch.run(lambda: not over.is_set()).seconds))

@@ -25,9 +25,8 @@ from .._net.endpoint import (
     Backend,
     covered,
     http_kind,
-    status_code,
 )
-from .._net.urls import bracketed
+from .http import HttpClient
 
 Address = tuple[int, tuple[Any, ...]]
 
@@ -56,21 +55,6 @@ class Reply(NamedTuple):
 
     attempt: Attempt
     certificate: Optional[dict[str, Any]] = None
-
-
-def tls_context(ca_path: Optional[str], certificate: Optional[str], key: Optional[str]) -> ssl.SSLContext:
-    """A client's context that verifies the chain against `ca_path`, or nothing when that is None.
-
-    Names are compared by `covered`, so that the names which the certificate does have can be told.
-    """
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_REQUIRED if ca_path else ssl.CERT_NONE
-    if ca_path:
-        context.load_verify_locations(cafile=ca_path)
-    if certificate:
-        context.load_cert_chain(certificate, key)
-    return context
 
 
 def resolve(host: str, port: int) -> list[Address]:
@@ -105,9 +89,11 @@ def names_of(certificate: Optional[dict[str, Any]]) -> list[str]:
 
 def ask(address: Address, question: ProbeRequest) -> Reply:
     """Opens a new connection and asks; every failure is a kind, none is raised."""
+    ip, port = address[1][:2]
+    client = HttpClient(ip, port, question.context, question.server_name)
     start = time.monotonic()
     try:
-        status, certificate = _exchange(address, question, start + question.timeout)
+        status, certificate = client.probe(question.path, question.timeout)
     except (OSError, ValueError) as error:
         return Reply(Attempt(_kind(error), _since(start), None, _detail(error)))
     return Reply(_judged(status, certificate, question, _since(start)), certificate)
@@ -147,45 +133,6 @@ def _judged(
     if status not in question.wanted:
         return Attempt(http_kind(status), took, status, f"HTTP {status} to {question.path}")
     return Attempt(OK, took, status)
-
-
-def _exchange(
-    address: Address, question: ProbeRequest, deadline: float
-) -> tuple[Optional[int], Optional[dict[str, Any]]]:
-    family, place = address
-    with socket.socket(family, socket.SOCK_STREAM) as plain:
-        plain.settimeout(_left(deadline))
-        plain.connect(place)
-        plain.settimeout(_left(deadline))
-        with question.context.wrap_socket(plain, server_hostname=question.server_name) as secure:
-            certificate = secure.getpeercert() or None
-            secure.settimeout(_left(deadline))
-            secure.sendall(_request(question))
-            return status_code(_head(secure, deadline)), certificate
-
-
-def _request(question: ProbeRequest) -> bytes:
-    named = f"Host: {bracketed(question.server_name)}"
-    lines = (f"GET {question.path} HTTP/1.1", named, "User-Agent: quorum.kube", "Connection: close", "", "")
-    return "\r\n".join(lines).encode("ascii")
-
-
-def _head(secure: ssl.SSLSocket, deadline: float) -> bytes:
-    head = b""
-    while b"\r\n" not in head and len(head) < 4096:
-        secure.settimeout(_left(deadline))
-        piece = secure.recv(1024)
-        if not piece:
-            break
-        head += piece
-    return head
-
-
-def _left(deadline: float) -> float:
-    left = deadline - time.monotonic()
-    if left <= 0:
-        raise socket.timeout("timed out")
-    return left
 
 
 def _since(start: float) -> float:

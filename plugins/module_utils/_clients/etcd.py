@@ -9,16 +9,15 @@ on the host, and each member's answer is its own.
 
 from __future__ import annotations
 
-import http.client
 import json
 import ssl
-import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, Optional
 from urllib.parse import urlsplit
 
 from .._etcd.members import EndpointStatus, Members, members, status
+from .http import HttpClient, tls_context
 
 MEMBER_LIST = "/v3/cluster/member/list"
 STATUS = "/v3/maintenance/status"
@@ -47,11 +46,9 @@ class Credentials(NamedTuple):
 
     def context(self) -> ssl.SSLContext:
         try:
-            context = ssl.create_default_context(cafile=self.ca)
-            context.load_cert_chain(self.certificate, self.key)
-        except (OSError, ssl.SSLError) as error:
+            return tls_context(self.ca, self.certificate, self.key)
+        except OSError as error:
             raise NoAnswerError(f"the client's certificate cannot be used: {error}") from error
-        return context
 
 
 class Endpoint:
@@ -70,23 +67,12 @@ class Endpoint:
             RefusedError: When etcd said no.
         """
         parts = urlsplit(self.url)
-        connection = http.client.HTTPSConnection(
-            parts.hostname or "",
-            parts.port or 443,
-            timeout=seconds or self.seconds,
-            context=self._credentials.context(),
-        )
+        client = HttpClient(parts.hostname or "", parts.port or 443, self._credentials.context())
         try:
-            connection.request("POST", path, json.dumps(body or {}), {"Content-Type": "application/json"})
-            answer = connection.getresponse()
-            text = answer.read().decode("utf-8", "replace")
-        except (OSError, http.client.HTTPException) as error:
-            raise NoAnswerError(
-                f"{self.url}: {getattr(error, 'strerror', None) or error or type(error).__name__}"
-            ) from error
-        finally:
-            connection.close()
-        return _parsed(self.url, answer.status, text)
+            code, response = client.request(path, seconds or self.seconds, json.dumps(body or {}))
+        except OSError as error:
+            raise NoAnswerError(f"{self.url}: {error.strerror or error}") from error
+        return _parsed(self.url, code, response.decode("utf-8", "replace"))
 
     def members(self, linearizable: bool = False) -> Members:
         """The members as this one knows them; `linearizable` asks the quorum, and fails without one."""
@@ -116,20 +102,6 @@ def ask_all(endpoints: Sequence[Endpoint]) -> list[StatusResponse]:
         return []
     with ThreadPoolExecutor(max_workers=len(endpoints)) as pool:
         return list(pool.map(ask, endpoints))
-
-
-def until(check: Callable[[], bool], seconds: float, pause: float = 0.1) -> bool:
-    """Whether the check came true within the time."""
-    end = time.monotonic() + seconds
-    while not check():
-        if time.monotonic() >= end:
-            return False
-        time.sleep(pause)
-    return True
-
-
-def _reason(error: Exception) -> str:
-    return str(getattr(error, "strerror", None) or error or type(error).__name__)
 
 
 def _parsed(url: str, code: int, text: str) -> dict[str, Any]:

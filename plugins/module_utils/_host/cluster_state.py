@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import base64
 import fcntl
-import http.client
 import json
 import re
 import socket
@@ -15,20 +14,21 @@ import ssl
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from pathlib import Path
 from typing import Any, Optional
 
+from .._clients.http import HttpClient, tls_context
 from .._cluster.next_step import ENDPOINT, ApiServer, HostState
 from .._cluster.x509 import public_key_hash
 from .._net.urls import host_port
-from .files import write_managed_file
+from .files import read_exact
+from .host import Host
 
 LOCK = "/run/lock/quorum.kube-kubeadm"
-RECORD = Path("/var/lib/quorum.kube/kubeadm.json")
-KUBERNETES = Path("/etc/kubernetes")
-AUTHORITY = KUBERNETES / "pki" / "ca.crt"
-SERVING_CERTIFICATE = KUBERNETES / "pki" / "apiserver.crt"
-NETWORKS = (Path("/etc/cni/net.d"), Path("/var/lib/cni/networks"))
+RECORD = "/var/lib/quorum.kube/kubeadm.json"
+KUBERNETES = "/etc/kubernetes"
+AUTHORITY = f"{KUBERNETES}/pki/ca.crt"
+SERVING_CERTIFICATE = f"{KUBERNETES}/pki/apiserver.crt"
+NETWORKS = ("/etc/cni/net.d", "/var/lib/cni/networks")
 """Where a network of pods, whoever brings it, writes what containerd reads and which addresses it has given."""
 TRACES = ("admin.conf", "bootstrap-kubelet.conf", "kubelet.conf", "manifests/kube-apiserver.yaml", "pki/ca.key")
 
@@ -37,70 +37,67 @@ _CLUSTER_INFO = "/api/v1/namespaces/kube-public/configmaps/cluster-info"
 
 
 @contextmanager
-def alone() -> Iterator[None]:
+def alone(host: Host) -> Iterator[None]:
     """Waits until no other run works on this host."""
-    with open(LOCK, "w", encoding="ascii") as file:
+    with open(host.path(LOCK), "w", encoding="ascii") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         yield
 
 
-def found() -> HostState:
+def found(host: Host) -> HostState:
     """The host as it is on disk."""
-    traces = [str(KUBERNETES / name) for name in TRACES if (KUBERNETES / name).exists()]
-    return HostState(traces, pin(AUTHORITY), read_record())
+    traces = [f"{KUBERNETES}/{name}" for name in TRACES if host.exists(f"{KUBERNETES}/{name}")]
+    return HostState(traces, pin(host, AUTHORITY), read_record(host))
 
 
-def found_at_rest() -> HostState:
+def found_at_rest(host: Host) -> HostState:
     """The host when nothing is at work there: what a run that was killed has begun goes on without it."""
-    host = found()
-    if host.record is None or host.record.get("done"):
-        return host
-    with alone():
-        return found()
+    state = found(host)
+    if state.record is None or state.record.get("done"):
+        return state
+    with alone(host):
+        return found(host)
 
 
-def read_record() -> Optional[dict[str, Any]]:
+def read_record(host: Host) -> Optional[dict[str, Any]]:
     """What this collection has kept of its own doing on this host."""
-    try:
-        record: dict[str, Any] = json.loads(RECORD.read_text(encoding="utf-8"))
-    except FileNotFoundError:
-        return None
-    return record
+    text = read_exact(host, RECORD)
+    return None if text is None else dict(json.loads(text))
 
 
-def write_record(record: Mapping[str, Any]) -> None:
+def write_record(host: Host, record: Mapping[str, Any]) -> None:
     """Keeps what has been begun or done."""
-    write_managed_file(str(RECORD), json.dumps(record))
+    host.write(RECORD, json.dumps(record))
 
 
-def begin(cluster: str, action: str) -> dict[str, Any]:
+def begin(host: Host, cluster: str, action: str) -> dict[str, Any]:
     """Keeps that something has begun, and which networks of pods were there before anything did; returns the record."""
-    networks = (read_record() or {}).get("networks", list(map(str, _networks())))
+    networks = (read_record(host) or {}).get("networks", _networks(host))
     record = {"cluster": cluster, "action": action, "done": False, "networks": networks}
-    write_record(record)
+    write_record(host, record)
     return record
 
 
-def new_networks() -> list[str]:
+def new_networks(host: Host) -> list[str]:
     """The files of networks of pods that have come to the host since it was begun with."""
-    before = (read_record() or {}).get("networks")
-    return [] if before is None else [str(path) for path in _networks() if str(path) not in before]
+    before = (read_record(host) or {}).get("networks")
+    return [] if before is None else [path for path in _networks(host) if path not in before]
 
 
-def _networks() -> list[Path]:
-    return sorted(path for folder in NETWORKS if folder.is_dir() for path in folder.iterdir())
+def _networks(host: Host) -> list[str]:
+    return sorted(path for folder in NETWORKS for pattern in ("*", ".*") for path in host.glob(f"{folder}/{pattern}"))
 
 
-def forget_record() -> None:
+def forget_record(host: Host) -> None:
     """Nothing of ours is on the host."""
-    RECORD.unlink(missing_ok=True)
+    host.remove(RECORD)
 
 
-def pin(path: Path) -> str:
+def pin(host: Host, path: str) -> str:
     """The hash of the certificate's public key; empty without one."""
     try:
-        return public_key_hash(path.read_text(encoding="ascii"))
-    except (FileNotFoundError, ValueError, IndexError):
+        return public_key_hash(read_exact(host, path) or "")
+    except (ValueError, IndexError):
         return ""
 
 
@@ -114,11 +111,11 @@ def serving(
         return [one for one in pool.map(lambda place: _served(*place), places) if one is not None]
 
 
-def _served(name: str, host: str, port: int) -> Optional[ApiServer]:
-    if get(host, port, "/readyz") is None:
+def _served(name: str, address: str, port: int) -> Optional[ApiServer]:
+    if get(address, port, "/readyz") is None:
         return None
-    version = json.loads(get(host, port, "/version") or b"{}").get("gitVersion", "")
-    return ApiServer(name, version, _told_authority(get(host, port, _CLUSTER_INFO) or b""))
+    version = json.loads(get(address, port, "/version") or b"{}").get("gitVersion", "")
+    return ApiServer(name, version, _told_authority(get(address, port, _CLUSTER_INFO) or b""))
 
 
 def _told_authority(cluster_info: bytes) -> str:
@@ -128,46 +125,34 @@ def _told_authority(cluster_info: bytes) -> str:
 
 
 def get(
-    host: str, port: int, path: str, context: Optional[ssl.SSLContext] = None, body: Optional[str] = None
+    address: str, port: int, path: str, context: Optional[ssl.SSLContext] = None, body: Optional[str] = None
 ) -> Optional[bytes]:
     """The body of an answer 200; None without one. Certificates are not verified unless the context does."""
-    connection = http.client.HTTPSConnection(host, port, timeout=_TIMEOUT, context=context or _unverified())
     try:
-        connection.request("POST" if body else "GET", path, body=body)
-        response = connection.getresponse()
-        return response.read() if response.status == 200 else None
-    except (OSError, http.client.HTTPException):
+        status, response = HttpClient(address, port, context or tls_context()).request(path, _TIMEOUT, body)
+    except OSError:
         return None
-    finally:
-        connection.close()
+    return response if status == 200 else None
 
 
-def unreached(host: str, port: int) -> str:
+def unreached(address: str, port: int) -> str:
     """Why no connection is made; empty when one is."""
     try:
-        with socket.create_connection((host, port), timeout=3.0):
+        with socket.create_connection((address, port), timeout=3.0):
             return ""
     except OSError as error:
-        place = host_port(host, port)
+        place = host_port(address, port)
         return f"{place}: {error.strerror or error}"
 
 
-def etcd_holds_cluster(endpoints: Sequence[str], files: Mapping[str, str]) -> bool:
+def etcd_holds_cluster(host: Host, endpoints: Sequence[str], files: Mapping[str, str]) -> bool:
     """Whether etcd has objects of Kubernetes: a cluster was made on it before. False when no member answers."""
-    context = ssl.create_default_context(cafile=files["caFile"])
-    context.load_cert_chain(files["certFile"], files["keyFile"])
+    context = tls_context(*(host.path(files[name]) for name in ("caFile", "certFile", "keyFile")))
     key, end = (base64.b64encode(text).decode() for text in (b"/registry/", b"/registry0"))
     question = json.dumps({"key": key, "range_end": end, "limit": 1, "keys_only": True})
     for endpoint in endpoints:
-        host, dummy, port = endpoint.rpartition("//")[2].rpartition(":")
-        answer = get(host.strip("[]"), int(port), "/v3/kv/range", context, question)
+        address, dummy, port = endpoint.rpartition("//")[2].rpartition(":")
+        answer = get(address.strip("[]"), int(port), "/v3/kv/range", context, question)
         if answer is not None:
             return bool(json.loads(answer).get("kvs"))
     return False
-
-
-def _unverified() -> ssl.SSLContext:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
-    return context

@@ -6,17 +6,15 @@
 from __future__ import annotations
 
 import socket
-import time
 from collections.abc import Mapping
 from typing import Any, Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
-from .._clients.etcd import Endpoint, NoAnswerError, RefusedError, ask, until
+from .._clients.etcd import Endpoint, NoAnswerError, RefusedError, ask
 from .._clients.etcd_cluster import EtcdCluster, MemberStatus, credentials, label, own_peer_url, read
 from .._etcd.members import ailment, behind
 from .._etcd.urls import PEER_PORT, client_url
-from .services import show_unit
+from .host import Host
+from .services import Service
 
 TRANSFER = "/v3/maintenance/transfer-leadership"
 LINES = 20
@@ -45,7 +43,7 @@ def gate(cluster: EtcdCluster, url: str, members: int) -> Optional[MemberStatus]
     return own
 
 
-def hand_over(params: Mapping[str, Any], cluster: EtcdCluster, own: Optional[MemberStatus]) -> str:
+def hand_over(host: Host, params: Mapping[str, Any], cluster: EtcdCluster, own: Optional[MemberStatus]) -> str:
     """Another member leads after the call; returns its name when it was this one that led.
 
     Raises:
@@ -60,7 +58,7 @@ def hand_over(params: Mapping[str, Any], cluster: EtcdCluster, own: Optional[Mem
         endpoint.call(TRANSFER, {"targetID": str(int(heir.member.id, 16))}, seconds=10)
     except (NoAnswerError, RefusedError) as error:
         raise RestartError(f"the leadership was not handed over to {label(heir.member)}: {error}") from error
-    if not until(lambda: _leader(endpoint) not in ("", own.member.id), 10):
+    if not host.poll(lambda: _leader(endpoint) not in ("", own.member.id), bool, timeout=10, interval=0.1):
         raise RestartError(f"{label(own.member)} still leads 10 s after the leadership was handed over")
     return label(heir.member)
 
@@ -70,10 +68,10 @@ def _leader(endpoint: Endpoint) -> str:
     return status.leader if status else ""
 
 
-def begin(module: AnsibleModule, name: str, verb: str) -> None:
+def begin(host: Host, name: str, verb: str) -> None:
     """Asks systemd to start or restart the unit, and does not wait: a first member is ready when a quorum is."""
-    module.run_command(["systemctl", "reset-failed", name])
-    code, out, err = module.run_command(["systemctl", verb, "--no-block", name])
+    host.run(["systemctl", "reset-failed", name])
+    code, out, err = host.run(["systemctl", verb, "--no-block", name])
     if code:
         raise RestartError(f"systemctl {verb}: {(err or out).strip()}")
 
@@ -81,10 +79,10 @@ def begin(module: AnsibleModule, name: str, verb: str) -> None:
 class Watch:
     """Follows a member from its start until it is in health."""
 
-    def __init__(self, module: AnsibleModule, name: str) -> None:
-        self._module = module
+    def __init__(self, host: Host, params: Mapping[str, Any], name: str) -> None:
+        self._host = host
         self._name = name
-        self._params = module.params
+        self._params = params
         own = next(member["address"] for member in self._params["members"] if member["name"] == self._params["own"])
         self._others = [member for member in self._params["members"] if member["name"] != self._params["own"]]
         self._endpoint = Endpoint(client_url(own), credentials(self._params))
@@ -95,23 +93,23 @@ class Watch:
         Raises:
             StepError: When the process ends, or the time is over.
         """
-        end = time.monotonic() + seconds
-        alone_since = time.monotonic()
+        end = self._host.clock.monotonic() + seconds
+        alone_since = self._host.clock.monotonic()
         while True:
             why = self._ailment()
             if not why:
                 return []
-            unit = show_unit(self._module, self._name)
-            if unit.ended:
+            unit = Service(self._host, self._name).show()
+            if unit.exited:
                 raise RestartError(f"the process ended: {unit}")
             missing = [member["name"] for member in self._others if not _listens(member["address"])]
             if not self._too_few(missing):
-                alone_since = time.monotonic()
-            elif time.monotonic() - alone_since > ALONE_SECONDS:
+                alone_since = self._host.clock.monotonic()
+            elif self._host.clock.monotonic() - alone_since > ALONE_SECONDS:
                 return missing
-            if time.monotonic() > end:
+            if self._host.clock.monotonic() > end:
                 raise RestartError(f"{why}, {seconds:.0f} s after its start")
-            time.sleep(0.2)
+            self._host.clock.sleep(0.2)
 
     def whole(self, seconds: float) -> None:
         """Waits until every member is in health and this one is in sync.
@@ -120,15 +118,15 @@ class Watch:
             StepError: With those that are not.
         """
         url = own_peer_url(self._params)
-        end = time.monotonic() + seconds
+        end = self._host.clock.monotonic() + seconds
         while True:
             cluster = read(self._params)
             ill = cluster.ill or _lag(cluster, url)
             if cluster.members is not None and not ill:
                 return
-            if time.monotonic() > end:
+            if self._host.clock.monotonic() > end:
                 raise RestartError("; ".join(ill or cluster.reasons) + " (expected every member in health)")
-            time.sleep(0.2)
+            self._host.clock.sleep(0.2)
 
     def _ailment(self) -> str:
         answer = ask(self._endpoint)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files of the host, replaced as a whole or not at all."""
+"""Edit files that the collection shares with others, such as /etc/hosts, and set permissions."""
 
 from __future__ import annotations
 
@@ -10,120 +10,97 @@ import pwd
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import IO, Optional
-
-from ansible.module_utils.basic import AnsibleModule
+from typing import Optional
 
 from .._hosts.managed_block import printable
+from .host import TEMP_PREFIX, Host
 
 
-def read_text(path: str) -> Optional[str]:
-    """The file's text, odd bytes as surrogate escapes; None when there is no such file."""
+def read_exact(host: Host, path: str) -> Optional[str]:
+    """Return the text with its line endings and invalid bytes preserved, or None if the file does not exist."""
     try:
-        with open(path, "rb") as file:
+        with open(host.path(path), "rb") as file:
             return file.read().decode("utf-8", "surrogateescape")
     except FileNotFoundError:
         return None
 
 
-@contextmanager
-def replacing(path: str, mode: int = 0o644) -> Iterator[IO[bytes]]:
-    """A new file in the place of one that is this collection's alone: there when the block ends well, else never.
-
-    It has its mode, and under `name` its path, from the start. The folder is made.
-    """
-    folder = os.path.dirname(path)
-    os.makedirs(folder, mode=0o755, exist_ok=True)
-    with tempfile.NamedTemporaryFile(dir=folder, prefix=".quorum-kube-", delete=False) as file:
-        try:
-            os.fchmod(file.fileno(), mode)
-            yield file
-            file.flush()
-            os.fsync(file.fileno())
-            os.replace(file.name, path)
-        finally:
-            with suppress(FileNotFoundError):
-                os.unlink(file.name)
+def file_diff(path: str, before: str, after: str) -> dict[str, str]:
+    """Return the diff of one file in Ansible's format."""
+    return {"before_header": path, "after_header": path, "before": printable(before), "after": printable(after)}
 
 
-def write_managed_file(path: str, text: str, mode: int = 0o644) -> None:
-    """The text in a file that is this collection's alone."""
-    with replacing(path, mode) as file:
-        file.write(text.encode("utf-8"))
-
-
-def write_text(module: AnsibleModule, path: str, text: str, mode: int = 0o644) -> str:
-    """Replaces a file that others write too, and says how.
-
-    `renamed`: over it in one step; `in_place`: written into it, because it is a mount point.
-    Mode, owner and SELinux context of a file that exists are kept; `mode` is that of a new one.
-    A symbolic link is followed.
-    """
-    target = os.path.realpath(path)
-    before = os.stat(target) if os.path.exists(target) else None
-    folder = os.path.dirname(target)
-    descriptor, temporary = tempfile.mkstemp(
-        dir=folder if os.access(folder, os.W_OK) else module.tmpdir, prefix=".quorum-kube-"
-    )
-    try:
-        with os.fdopen(descriptor, "wb") as file:
-            file.write(text.encode("utf-8", "surrogateescape"))
-            file.flush()
-            os.fsync(file.fileno())
-        os.chmod(temporary, mode if before is None else before.st_mode & 0o7777)
-        module.atomic_move(temporary, target, unsafe_writes=True)
-        if before is None:
-            os.chmod(target, mode)
-    finally:
-        if os.path.exists(temporary):
-            os.unlink(temporary)
-    return "in_place" if before is not None and os.stat(target).st_ino == before.st_ino else "renamed"
+def set_permissions(host: Host, path: str, mode: int, uid: int = -1, gid: int = -1) -> bool:
+    """Set the mode and, unless -1, the owner and group. Return whether they differed. Respect check mode."""
+    stat = os.stat(host.path(path))
+    changed = stat.st_mode & 0o7777 != mode or uid not in (-1, stat.st_uid) or gid not in (-1, stat.st_gid)
+    if changed and not host.check_mode:
+        os.chown(host.path(path), uid, gid, follow_symlinks=False)
+        os.chmod(host.path(path), mode)
+    return changed
 
 
 class FileChanges:
-    """Files on their way to a new text: what differs is told at once and written by `apply`."""
+    """Changes that are staged first and written later, so that an error in between changes nothing."""
 
-    def __init__(self, module: AnsibleModule) -> None:
-        self._module = module
-        self._wanted: dict[str, Optional[str]] = {}
-        self._modes: dict[str, int] = {}
+    def __init__(self, host: Host) -> None:
+        self._host = host
+        self._staged: dict[str, tuple[Optional[str], int]] = {}
         self.diff: list[dict[str, str]] = []
-
-    def want(self, path: str, text: Optional[str], mode: int = 0o644) -> bool:
-        """Notes the text that the file is to have (None: no file); true when that is a change."""
-        before = read_text(path)
-        if before == text:
-            return False
-        self._wanted[path] = text
-        self._modes[path] = mode
-        texts = {"before": printable(before or ""), "after": printable(text or "")}
-        self.diff.append({"before_header": path, "after_header": path, **texts})
-        return True
-
-    def make_folder(self, path: str, mode: int) -> None:
-        """A folder for the files to be written; none in check mode."""
-        if not self._module.check_mode and not os.path.isdir(path):
-            os.makedirs(path, mode=mode)
 
     @property
     def changed(self) -> list[str]:
-        return list(self._wanted)
+        """The paths with a staged change."""
+        return list(self._staged)
 
-    def apply(self) -> dict[str, str]:
-        """Writes what was noted, in that order, and says how each file was written; in check mode nothing is."""
-        written: dict[str, str] = {}
-        for path, text in self._wanted.items() if not self._module.check_mode else ():
-            if text is None:
-                os.unlink(path)
-                written[path] = "removed"
-            else:
-                written[path] = write_text(self._module, path, text, self._modes[path])
-        return written
+    def stage(self, path: str, text: Optional[str], mode: int = 0o644) -> None:
+        """Stage the text of a file, or its removal with None. `mode` applies only to a new file."""
+        before = read_exact(self._host, path)
+        if before != text:
+            self._staged[path] = (text, mode)
+            self.diff.append(file_diff(path, before or "", text or ""))
+
+    def apply(self, directory_mode: Optional[int] = None) -> dict[str, str]:
+        """Write the changes in order, except in check mode. With `directory_mode`, create missing directories.
+
+        Return the method for each path: `removed`, `renamed`, or `in_place` for a mount point.
+        """
+        if self._host.check_mode:
+            return {}
+        return {path: self._write(path, text, mode, directory_mode) for path, (text, mode) in self._staged.items()}
+
+    def _write(self, path: str, text: Optional[str], mode: int, directory_mode: Optional[int]) -> str:
+        """Follow a symbolic link, and preserve the mode, owner and SELinux context of an existing file."""
+        host = self._host
+        if text is None:
+            host.remove(path)
+            return "removed"
+        if directory_mode:
+            os.makedirs(os.path.dirname(host.path(path)), directory_mode, exist_ok=True)
+        target = os.path.realpath(host.path(path))
+        before = os.stat(target) if os.path.exists(target) else None
+        directory = os.path.dirname(target)
+        if not os.access(directory, os.W_OK):
+            directory = host.path(host.tmpdir())
+        descriptor, temporary = tempfile.mkstemp(dir=directory, prefix=TEMP_PREFIX)
+        try:
+            with os.fdopen(descriptor, "wb") as file:
+                file.write(text.encode("utf-8", "surrogateescape"))
+                file.flush()
+                os.fsync(descriptor)
+            os.chmod(temporary, mode if before is None else before.st_mode & 0o7777)
+            host.atomic_move(temporary, target, unsafe_writes=True)
+            if before is None:
+                os.chmod(target, mode)  # atomic_move resets the mode of a new file
+        finally:
+            with suppress(FileNotFoundError):
+                os.unlink(temporary)
+        return "in_place" if before and os.stat(target).st_ino == before.st_ino else "renamed"
 
 
 @contextmanager
 def acting_as(user: pwd.struct_passwd) -> Iterator[None]:
-    """Files are touched with the rights of `user` and belong to it; a link in its own folder leads root nowhere."""
+    """Access files as `user`, so that a symbolic link in the home directory cannot redirect a write by root."""
     if os.geteuid() == user.pw_uid:
         yield
         return

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import contextlib
 import ctypes
-import glob
 import os
 import platform
 import re
@@ -16,11 +15,10 @@ import struct
 import threading
 from typing import Any, Optional
 
-from ansible.module_utils.basic import AnsibleModule
-
 from .._net import host_facts, netlink
 from .._net.listeners import Listener, listeners
 from .._net.vrrp import is_configured
+from .host import Host
 
 _SET_UP = {
     "external_lb": "quorum-kube-lb-*.service",
@@ -34,50 +32,41 @@ _CLOCK_ERROR = 5
 _STATUS_OFFSET = 5 * ctypes.sizeof(ctypes.c_long)
 
 
-def text_of(path: str) -> str:
-    """The file's text, or an empty one when it is not there or not to be read."""
-    try:
-        with open(path, encoding="utf-8", errors="replace") as file:
-            return file.read()
-    except OSError:
-        return ""
-
-
-def set_up() -> list[str]:
+def set_up(host: Host) -> list[str]:
     """The roles of the endpoint that have something on the host; one way of external_lb is in /etc/hosts alone."""
-    by_name = _WAY_BY_NAME in text_of("/etc/hosts")
+    by_name = _WAY_BY_NAME in host.read("/etc/hosts")
     return [
         name
         for name, files in _SET_UP.items()
-        if glob.glob(f"/etc/systemd/system/{files}") or (by_name and name == "external_lb")
+        if host.glob(f"/etc/systemd/system/{files}") or (by_name and name == "external_lb")
     ]
 
 
-def runs_router(module: AnsibleModule, vrid: int, address: str) -> bool:
+def runs_router(host: Host, vrid: int, address: str) -> bool:
     """Whether keepalived runs here, set up by this collection as that virtual router with that address."""
-    ours = "keepalived" in set_up() and is_configured(text_of(_ROUTER), vrid, address)
-    return ours and module.run_command(["systemctl", "is-active", "--quiet", "keepalived"])[0] == 0
+    ours = "keepalived" in set_up(host) and is_configured(host.read(_ROUTER), vrid, address)
+    return ours and host.run(["systemctl", "is-active", "--quiet", "keepalived"])[0] == 0
 
 
-def system() -> dict[str, Any]:
+def system(host: Host) -> dict[str, Any]:
     """The distribution, Python, memory and processors, and what kubelet asks of a host."""
     return {
-        "os": host_facts.os_release(text_of("/etc/os-release") or text_of("/usr/lib/os-release")),
+        "os": host_facts.os_release(host.read("/etc/os-release") or host.read("/usr/lib/os-release")),
         "python": platform.python_version(),
-        "memory_bytes": host_facts.memory_bytes(text_of("/proc/meminfo")),
+        "memory_bytes": host_facts.memory_bytes(host.read("/proc/meminfo")),
         "processors": len(os.sched_getaffinity(0)),
-        "swap": len(text_of("/proc/swaps").splitlines()) > 1,
-        "cgroup": host_facts.cgroup_version(text_of("/proc/mounts")),
-        "cgroup_controllers": text_of("/sys/fs/cgroup/cgroup.controllers").split(),
+        "swap": len(host.read("/proc/swaps").splitlines()) > 1,
+        "cgroup": host_facts.cgroup_version(host.read("/proc/mounts")),
+        "cgroup_controllers": host.read("/sys/fs/cgroup/cgroup.controllers").split(),
     }
 
 
-def sshd(module: AnsibleModule) -> Optional[dict[str, Any]]:
+def sshd(host: Host) -> Optional[dict[str, Any]]:
     """What the running configuration says of root; None without sshd, or without the right to read its keys."""
-    program = module.get_bin_path("sshd", opt_dirs=["/usr/sbin", "/usr/local/sbin"])
+    program = host.which("sshd", prefer=["/usr/sbin", "/usr/local/sbin"])
     if program is None or os.geteuid() != 0:
         return None
-    code, text, dummy = module.run_command([program, "-T", "-C", "user=root,host=localhost,addr=127.0.0.1"])
+    code, text, dummy = host.run([program, "-T", "-C", "user=root,host=localhost,addr=127.0.0.1"])
     return host_facts.sshd_settings(text) if code == 0 else None
 
 
@@ -98,40 +87,40 @@ def _dump(kernel: socket.socket, kind: int) -> bytes:
             return parts
 
 
-def listening() -> list[dict[str, Any]]:
+def listening(host: Host) -> list[dict[str, Any]]:
     """Every waiting socket, with its process where this user may see it."""
-    found = _waiting()
-    owners = _owners({listener.inode for listener in found})
+    found = _waiting(host)
+    owners = _owners(host, {listener.inode for listener in found})
     # Such as kubeadm's, which tries a port by taking it for a moment.
-    closed = {listener for listener in found if listener.inode not in owners} - _waiting()
+    closed = {listener for listener in found if listener.inode not in owners} - _waiting(host)
     sockets = []
     for protocol, address, port, inode in sorted(found - closed, key=lambda one: (one.protocol, one.port, one.address)):
         pid = owners.get(inode)
-        process = text_of(f"/proc/{pid}/comm").strip() if pid else ""
+        process = host.read(f"/proc/{pid}/comm").strip() if pid else ""
         sockets.append({"protocol": protocol, "address": address, "port": port, "process": process, "pid": pid})
     return sockets
 
 
-def _waiting() -> set[Listener]:
+def _waiting(host: Host) -> set[Listener]:
     return {
         listener
         for protocol in ("tcp", "udp")
         for table in (protocol, f"{protocol}6")
-        for listener in listeners(protocol, text_of(f"/proc/net/{table}"))
+        for listener in listeners(protocol, host.read(f"/proc/net/{table}"))
     }
 
 
-def _owners(inodes: set[int]) -> dict[int, int]:
+def _owners(host: Host, inodes: set[int]) -> dict[int, int]:
     """The process that holds each socket: the one with the lowest number, which is the oldest in general."""
     found: dict[int, int] = {}
-    for pid in sorted(int(name) for name in os.listdir("/proc") if name.isdecimal()):
+    for pid in sorted(int(name) for name in os.listdir(host.path("/proc")) if name.isdecimal()):
         try:
-            entries = os.listdir(f"/proc/{pid}/fd")
+            entries = os.listdir(host.path(f"/proc/{pid}/fd"))
         except OSError:
             continue
         for entry in entries:
             try:
-                target = os.readlink(f"/proc/{pid}/fd/{entry}")
+                target = os.readlink(host.path(f"/proc/{pid}/fd/{entry}"))
             except OSError:
                 continue
             held = re.fullmatch(r"socket:\[(\d+)\]", target)
@@ -171,6 +160,6 @@ def resolved(names: list[str], seconds: float) -> dict[str, Optional[list[str]]]
     return dict(found)
 
 
-def cloud_init_texts() -> list[str]:
+def cloud_init_texts(host: Host) -> list[str]:
     """cloud-init's configuration in the order in which it is read; a later file wins."""
-    return [text_of(path) for path in ("/etc/cloud/cloud.cfg", *sorted(glob.glob("/etc/cloud/cloud.cfg.d/*.cfg")))]
+    return [host.read(path) for path in ("/etc/cloud/cloud.cfg", *host.glob("/etc/cloud/cloud.cfg.d/*.cfg"))]

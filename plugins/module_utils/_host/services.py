@@ -1,74 +1,58 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A systemd unit of this host, and the record of the files that it has taken in."""
+"""Control a systemd service, and record which configuration it has loaded."""
 
 from __future__ import annotations
 
 import os
-import time
-from pathlib import Path
+from collections.abc import Iterable
 
-from ansible.module_utils.basic import AnsibleModule
-
-from .._net.unit_state import PROPERTIES, File, Unit, parse
-from .files import write_managed_file
-
-RECORDS = Path("/var/lib/quorum.kube")
-REACTION = 0.3  # seconds that a program may take until it tells systemd that a reload has begun
+from .._net.unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit
+from .host import Host
 
 
-def show_unit(module: AnsibleModule, name: str) -> Unit:
-    dummy, out, dummy = module.run_command(["systemctl", "show", name, "--property=" + ",".join(PROPERTIES)])
-    return parse(out)
+class Service:
+    """A systemd unit. No method looks at check mode."""
+
+    def __init__(self, host: Host, name: str) -> None:
+        self._host = host
+        self._record = f"/var/lib/quorum.kube/{name.removesuffix('.service')}.taken"
+        self.name = name
+
+    def show(self) -> Unit:
+        """Return the current state."""
+        return parse_unit(self._host.run(["systemctl", "show", self.name, "--property=" + ",".join(PROPERTIES)]).stdout)
+
+    def systemctl(self, verbs: Iterable[str]) -> str:
+        """Run the verbs until one fails. Return its error message, or "" on success."""
+        for verb in verbs:
+            result = self._host.run(["systemctl", verb] + ([] if verb == "daemon-reload" else [self.name]))
+            if result.rc:
+                return f"systemctl {verb}: {result.error}"
+        return ""
+
+    def journal(self, lines: int) -> list[str]:
+        """Return the last lines of the journal."""
+        argv = ["journalctl", "-q", "--no-pager", "-o", "cat", "-n", str(lines), "-u", self.name]
+        return self._host.run(argv).stdout.splitlines()
+
+    def loaded_fingerprint(self) -> str:
+        """Return the fingerprint of the files that the service has loaded, or "" if it is unknown."""
+        return self._host.read(self._record)
+
+    def save_fingerprint(self, value: str) -> None:
+        """Record the fingerprint of the loaded files; "" deletes the record."""
+        if value:
+            self._host.write(self._record, value)
+        else:
+            self._host.remove(self._record)
 
 
-def read(path: str) -> File:
-    with open(path, "rb") as file:
-        return File(path, file.read(), os.fstat(file.fileno()).st_ctime_ns)
-
-
-def record_of(name: str) -> Path:
-    """Where the fingerprint of what a unit has taken in is kept."""
-    return RECORDS / f"{name.removesuffix('.service')}.taken"
-
-
-def record(path: Path) -> str:
-    """The fingerprint that was kept; nothing when there is none."""
-    return path.read_text(encoding="utf-8") if path.exists() else ""
-
-
-def save_fingerprint(path: Path, files: str) -> None:
-    """Keeps the fingerprint, or that nobody knows what the service has taken in."""
-    if not files:
-        path.unlink(missing_ok=True)
-    elif files != record(path):
-        write_managed_file(str(path), files)
-
-
-def settled(module: AnsibleModule, name: str, seconds: int) -> Unit:
-    """The unit as soon as it is neither on its way up nor being reloaded, or as it is when the time is over."""
-    end = time.monotonic() + seconds
-    time.sleep(REACTION)
-    unit = show_unit(module, name)
-    while unit.active in ("activating", "reloading", "deactivating") and time.monotonic() < end:
-        time.sleep(0.1)
-        unit = show_unit(module, name)
-    return unit
-
-
-def run_systemctl(module: AnsibleModule, name: str, verbs: list[str]) -> str:
-    """Runs the verbs and returns what systemctl said to the one that failed, or nothing."""
-    for verb in verbs:
-        code, out, err = module.run_command(["systemctl", verb] + ([] if verb == "daemon-reload" else [name]))
-        if code:
-            return f"systemctl {verb}: {(err or out).strip()}"
-    return ""
-
-
-def last_lines(module: AnsibleModule, name: str, count: int) -> list[str]:
-    """The unit's last lines in the journal."""
-    dummy, log, dummy = module.run_command(
-        ["journalctl", "-q", "--no-pager", "-o", "cat", "-n", str(count), "-u", name]
-    )
-    return str(log).splitlines()
+def fingerprint_files(host: Host, paths: Iterable[str]) -> str:
+    """Return the fingerprint of the files that exist."""
+    files = []
+    for path in filter(host.exists, paths):
+        with open(host.path(path), "rb") as file:
+            files.append(File(path, file.read(), os.fstat(file.fileno()).st_ctime_ns))
+    return fingerprint(files)

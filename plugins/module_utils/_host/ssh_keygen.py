@@ -10,13 +10,13 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from ansible.module_utils.basic import AnsibleModule
+from .host import Host
 
 
 @contextmanager
-def new_key(module: AnsibleModule, path: str, *kind: str) -> Iterator[str]:
+def new_key(host: Host, path: str, *kind: str) -> Iterator[str]:
     """The path of a new private key in a folder beside `path`, its public half in `.pub`; what stays there goes."""
-    with tempfile.TemporaryDirectory(dir=os.path.dirname(path), prefix=".quorum-kube-") as folder:
-        made = os.path.join(folder, "key")
-        module.run_command(["ssh-keygen", "-q", *kind, "-N", "", "-f", made], check_rc=True)
+    with tempfile.TemporaryDirectory(dir=host.path(os.path.dirname(path)), prefix=".quorum-kube-") as folder:
+        made = os.path.join(os.path.dirname(path), os.path.basename(folder), "key")
+        host.run(["ssh-keygen", "-q", *kind, "-N", "", "-f", host.path(made)], check=True)
         yield made

@@ -7,14 +7,13 @@ from __future__ import annotations
 
 import os
 import pwd
-import shutil
+from collections.abc import Mapping
 from typing import Any, Optional
-
-from ansible.module_utils.basic import AnsibleModule
 
 from .._hosts.sshd import parse_settings
 from .._hosts.trust import Trust, parse_trust
 from .._kube.api.errors import InputError, Problem
+from .host import Host
 
 MARKER = "ssh_trust"
 
@@ -49,42 +48,41 @@ def require_root() -> None:
         raise InputError([Problem("the user of the module", f"the user id {os.geteuid()}", "root (become: true)")])
 
 
-def trust_of(module: AnsibleModule) -> Trust:
+def trust_of(params: Mapping[str, Any]) -> Trust:
     """The mesh of the module's options."""
     require_root()
-    params = module.params
     return parse_trust(params["cluster"], params["hosts"], params["mesh"], params["pairs"], params["own"])
 
 
-def user_of(module: AnsibleModule) -> pwd.struct_passwd:
+def user_of(params: Mapping[str, Any]) -> pwd.struct_passwd:
     """The user whose login it is."""
-    name = module.params["user"]
+    name = params["user"]
     try:
         return pwd.getpwnam(name)
     except KeyError:
         raise InputError([Problem("user", f"no user {name!r} on this host", "a user that every host has")]) from None
 
 
-def key_path(module: AnsibleModule, user: pwd.struct_passwd) -> str:
+def key_path(params: Mapping[str, Any], user: pwd.struct_passwd) -> str:
     """The user's private key of this mesh."""
-    return os.path.join(user.pw_dir, relative_key_path(module))
+    return os.path.join(user.pw_dir, relative_key_path(params))
 
 
-def relative_key_path(module: AnsibleModule) -> str:
+def relative_key_path(params: Mapping[str, Any]) -> str:
     """The private key, below the user's home folder."""
-    given = module.params["key_file"] or f".ssh/quorum_{module.params['cluster']}"
+    given = params["key_file"] or f".ssh/quorum_{params['cluster']}"
     if os.path.isabs(given) or ".." in given.split("/"):
         raise InputError([Problem("key_file", repr(given), "a path below the user's home folder")])
     return str(given)
 
 
-def sshd_settings(module: AnsibleModule, user: str) -> Optional[dict[str, list[str]]]:
+def sshd_settings(host: Host, user: str) -> Optional[dict[str, list[str]]]:
     """What the host's sshd says of its settings for this user; None, with a warning, when it cannot say."""
-    sshd = shutil.which("sshd", path=f"{os.environ.get('PATH', '')}:/usr/sbin:/usr/local/sbin")
+    sshd = host.which("sshd")
     if sshd is None:
         raise InputError([Problem("sshd", "not installed on this host", "OpenSSH's server")])
-    code, output, error = module.run_command([sshd, "-T", "-C", f"user={user},host=localhost,addr=127.0.0.1"])
+    code, output, error = host.run([sshd, "-T", "-C", f"user={user},host=localhost,addr=127.0.0.1"])
     if code != 0:
-        module.warn(f"sshd does not tell its settings: {error.strip() or output.strip()}")
+        host.warn(f"sshd does not tell its settings: {error.strip() or output.strip()}")
         return None
     return parse_settings(output)

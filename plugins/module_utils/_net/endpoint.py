@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import ipaddress
-import re
 from collections.abc import Sequence
 from statistics import median
 from typing import Any, NamedTuple, Optional
@@ -25,8 +24,6 @@ HAIRPIN = "hairpin"
 PARTIAL = "partial"
 DOWN = "down"
 UNREADY = "unready"
-
-_STATUS_LINE = re.compile(r"HTTP/\d(?:\.\d)? (\d{3})(?: |$)")
 
 
 class Attempt(NamedTuple):
@@ -59,12 +56,6 @@ class ProbeResult(NamedTuple):
 def http_kind(status: int) -> str:
     """The kind of an answer with an unwanted HTTP code."""
     return f"http {status}"
-
-
-def status_code(head: bytes) -> Optional[int]:
-    """The code of an HTTP answer's first line, or None when these bytes are no HTTP answer."""
-    match = _STATUS_LINE.match(head.split(b"\r\n", 1)[0].decode("latin-1"))
-    return int(match.group(1)) if match else None
 
 
 def covered(names: Sequence[str], host: str) -> bool:

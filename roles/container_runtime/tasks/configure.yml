@@ -3,7 +3,7 @@
   quorum.kube.kernel_settings:
     name: "{{ __container_runtime_requirements }}"
     modules: "{{ container_runtime_kernel_modules }}"
-    settings: "{{ container_runtime_kernel_settings | combine(__container_runtime_ipv6_settings if container_runtime_ipv6 | bool else {}) }}"
+    sysctls: "{{ container_runtime_kernel_settings | combine(__container_runtime_ipv6_settings if container_runtime_ipv6 | bool else {}) }}"
   register: __container_runtime_kernel
 
 - name: Tell what this kernel does not give

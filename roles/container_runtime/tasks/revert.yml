@@ -55,7 +55,7 @@
     files: >-
       {{ ([] if __container_runtime_before in __container_runtime_found.stdout_lines else [__container_runtime_config])
          + __container_runtime_own_programs + __container_runtime_own }}
-    folders:
+    directories:
       - "{{ __container_runtime_config | dirname }}"
       - "{{ __container_runtime_drop_in | dirname }}"
       - "{{ __container_runtime_folder | dirname }}"

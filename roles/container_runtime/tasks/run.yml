@@ -8,7 +8,7 @@
       - "{{ __container_runtime_drop_in }}"
       - "{{ __container_runtime_unit }}"
       - "{{ __container_runtime_bin_dir }}/containerd"
-    settings:
+    drop_ins:
       - "{{ __container_runtime_drop_in }}"
     apply: restart
   vars:

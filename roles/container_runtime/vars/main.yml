@@ -72,11 +72,11 @@ __container_runtime_sums: {containerd: sha256sum, cni-plugins: sha256}
 __container_runtime_releases:
   containerd:
     source: "{{ __container_runtime_from }}/{{ __container_runtime_files.containerd }}"
-    programs: "{{ __container_runtime_programs | map('regex_replace', '^', '' if container_runtime_source == 'local' else 'bin/') }}"
+    binaries: "{{ __container_runtime_programs | map('regex_replace', '^', '' if container_runtime_source == 'local' else 'bin/') }}"
     dest: "{{ __container_runtime_bin_dir }}"
   cni-plugins:
     source: "{{ __container_runtime_from }}/{{ __container_runtime_files['cni-plugins'] }}"
-    programs: "{{ container_runtime_cni_plugins }}"
+    binaries: "{{ container_runtime_cni_plugins }}"
     dest: "{{ container_runtime_cni_bin_dir }}"
 
 __container_runtime_runc_options: "{{ {'SystemdCgroup': container_runtime_systemd_cgroup | bool}

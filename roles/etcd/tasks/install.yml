@@ -7,7 +7,7 @@
   quorum.kube.release_binaries:
     releases:
       - source: "{{ __etcd_release }}"
-        programs: "{{ __etcd_programs | map('regex_replace', '^', __etcd_folder ~ '/' if etcd_source == 'urls' else '') }}"
+        binaries: "{{ __etcd_programs | map('regex_replace', '^', __etcd_folder ~ '/' if etcd_source == 'urls' else '') }}"
         dest: "{{ __etcd_program_dir }}"
   when: etcd_source != 'packages' and (__etcd_on_host or not ansible_check_mode)
 

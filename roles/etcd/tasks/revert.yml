@@ -45,7 +45,7 @@
     files: >-
       {{ [__etcd_unit, __etcd_unit_staged, __etcd_pki_dir, '/var/lib/quorum.kube/etcd.taken', __etcd_backup_timer, __etcd_backup_unit]
          + [__etcd_backup_settings, __etcd_backup_program, __etcd_package_record] + __etcd_own_programs + [__etcd_initial] }}
-    folders: ["{{ __etcd_config_dir }}", "{{ etcd_data_dir }}", /var/lib/quorum.kube, "{{ __etcd_backup_program | dirname }}"]
+    directories: ["{{ __etcd_config_dir }}", "{{ etcd_data_dir }}", /var/lib/quorum.kube, "{{ __etcd_backup_program | dirname }}"]
   vars:
     __etcd_own_programs: >-
       {{ [] if etcd_source == 'packages' else __etcd_programs | map('regex_replace', '^', etcd_bin_dir ~ '/') }}

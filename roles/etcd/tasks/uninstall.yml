@@ -19,6 +19,6 @@
 - name: Remove the API server's files, and the folder of Kubernetes when nobody else has files there
   quorum.kube.remove_files:
     files: ["{{ etcd_client_dir }}"]
-    folders: [/etc/kubernetes]
+    directories: [/etc/kubernetes]
   when: etcd_client_dir ~ '/client.crt' in __etcd_found.stdout_lines
   tags: [etcd, etcd_uninstall]

@@ -23,7 +23,7 @@
       - /var/lib/quorum.kube/quorum-kube-lb-{{ __external_lb_piece }}.taken
       - "{{ __external_lb_drop_ins }}/quorum-kube-lb-{{ __external_lb_piece }}.conf"
       - /etc/systemd/system/quorum-kube-lb-{{ __external_lb_piece }}.service
-    folders: ["{{ __external_lb_drop_ins }}"]
+    directories: ["{{ __external_lb_drop_ins }}"]
 
 - name: Let systemd forget the unit
   ansible.builtin.systemd_service:

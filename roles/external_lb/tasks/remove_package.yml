@@ -8,4 +8,4 @@
 - name: Forget that this role has installed it
   quorum.kube.remove_files:
     files: ["{{ __external_lb_package_record }}"]
-    folders: ["{{ __external_lb_package_record | dirname }}"]
+    directories: ["{{ __external_lb_package_record | dirname }}"]

@@ -41,7 +41,7 @@
       {{ ([] if __haproxy_before in __haproxy_found.stdout_lines else [haproxy_config_path])
          + ([__haproxy_chroot] if __haproxy_brought.packages | length > 0 else [])
          + [__haproxy_sysctl_file, __haproxy_record, __haproxy_drop_in, __haproxy_package_record, __haproxy_before] }}
-    folders: >-
+    directories: >-
       {{ [__haproxy_drop_in | dirname, __haproxy_record | dirname]
          + ([haproxy_config_path | dirname] if __haproxy_brought.packages | length > 0 else []) }}
 

@@ -7,7 +7,7 @@
     files:
       - "{{ haproxy_config_path }}"
       - "{{ haproxy_backend_ca_file }}"
-    settings:
+    drop_ins:
       - "{{ __haproxy_drop_in }}"
   throttle: "{{ 0 if __haproxy_settled else 1 }}"
 

@@ -69,7 +69,7 @@
       {{ ([] if __keepalived_before in __keepalived_found.stdout_lines else [keepalived_config_path])
          + [keepalived_script_dir ~ '/allow_vrrp', __keepalived_record, __keepalived_drop_in]
          + [__keepalived_script, __keepalived_package_record, __keepalived_before] }}
-    folders: >-
+    directories: >-
       {{ [__keepalived_drop_in | dirname, __keepalived_record | dirname, keepalived_script_dir]
          + ([keepalived_config_path | dirname] if __keepalived_brought.packages | length > 0 else []) }}
 

@@ -20,7 +20,7 @@
     config: "{{ __keepalived_files if __keepalived_configurable else [] }}"
     files:
       - "{{ keepalived_config_path }}"
-    settings:
+    drop_ins:
       - "{{ __keepalived_drop_in }}"
   throttle: "{{ 0 if __keepalived_settled else 1 }}"
 

@@ -10,7 +10,7 @@
       quorum.kube.release_binaries:
         releases:
           - source: "{{ __kubeadm_release }}"
-            programs: "{{ __kubeadm_missing_programs }}"
+            binaries: "{{ __kubeadm_missing_programs }}"
             dest: "{{ __kubeadm_bin_dir }}"
       when: __kubeadm_on_host or not ansible_check_mode
 

@@ -38,7 +38,7 @@
 - name: Remove what this role and kubeadm have written, and folders in which nobody else has files
   quorum.kube.remove_files:
     files: "{{ __kubeadm_own_files + ([] if kubeadm_source == 'packages' else __kubeadm_own_programs) }}"
-    folders: "{{ __kubeadm_folders }}"
+    directories: "{{ __kubeadm_folders }}"
 
 - name: Let systemd read its settings
   ansible.builtin.systemd_service:

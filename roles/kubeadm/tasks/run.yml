@@ -3,7 +3,7 @@
   quorum.kube.service_config:
     name: kubelet
     config: "{{ [] if kubeadm_source == 'packages' else __kubeadm_unit_files }}"
-    settings:
+    drop_ins:
       - "{{ __kubeadm_drop_in }}"
   when: not (ansible_check_mode and kubeadm_state.stage != 'member')
 

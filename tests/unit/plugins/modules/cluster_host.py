@@ -6,61 +6,43 @@
 from __future__ import annotations
 
 import hashlib
-import json
 import os
 import pathlib
 import subprocess
 from types import ModuleType
 from typing import Any
 
-import pytest
-from ansible.module_utils.testing import patch_module_args
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
-PROGRAM = """\
-#!/bin/sh
-PATH=/usr/bin:/bin
-cd "{folder}" || exit
-echo "{name} $*" >>calls
-{lines}
-"""
+RECORD = "/var/lib/quorum.kube/kubeadm.json"
 
 
 class ClusterHost:
-    """The folder is the host's `/etc/kubernetes` and its folder of programs at once."""
+    """A FakeHost for one module. Relative paths start at /etc/kubernetes."""
 
-    def __init__(self, folder: pathlib.Path, module: ModuleType, capsys: pytest.CaptureFixture[str]) -> None:
-        self.folder, self._module, self._capsys = folder, module, capsys
+    def __init__(self, root: pathlib.Path, module: ModuleType) -> None:
+        self.fake, self._module = FakeHost(root), module
+        self.folder = self.fake.file("/etc/kubernetes")
+        self.folder.mkdir(parents=True)
 
     def run(self, **options: Any) -> dict[str, Any]:
-        """What the module returns."""
-        options.update(bin_dir=str(self.folder), _ansible_tmpdir=str(self.folder))
-        with patch_module_args(options), pytest.raises(SystemExit):
-            self._module.main()
-        result: dict[str, Any] = json.loads(self._capsys.readouterr().out)
-        result.pop("invocation", None)
-        return result
+        return self.fake.run_module(self._module, bin_dir="/usr/sbin", **options)
 
     def has_program(self, name: str, *lines: str) -> None:
-        """A shell script that notes its arguments before its lines."""
-        path = self.folder / name
-        path.write_text(PROGRAM.format(folder=self.folder, name=name, lines="\n".join(lines)), encoding="utf-8")
-        path.chmod(0o755)
+        self.fake.add_script(name, "cd etc/kubernetes", *lines)
 
     def writes(self, name: str, text: str) -> None:
-        path = self.folder / name
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(text, encoding="utf-8")
+        self.fake.write(os.path.join("/etc/kubernetes", name), text)
 
     def reads(self, name: str) -> str:
-        return (self.folder / name).read_text(encoding="utf-8")
+        return self.fake.read(os.path.join("/etc/kubernetes", name))
 
     def has(self, name: str) -> bool:
-        return (self.folder / name).exists()
+        return self.fake.exists(os.path.join("/etc/kubernetes", name))
 
     @property
     def calls(self) -> list[str]:
-        """What was called until now; the folder's path is left out."""
-        return self.reads("calls").replace(f"{self.folder}/", "").splitlines() if self.has("calls") else []
+        return self.fake.calls
 
     def has_certificate(self, name: str, *names: str) -> str:
         """Makes `name`.crt and `name`.key, valid for the names; the pin of the key as openssl has it."""

@@ -1,96 +1,37 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module kernel_settings against a kernel of files."""
+"""Tests of the module kernel_settings."""
 
 from __future__ import annotations
 
-import json
 import os
-import pathlib
-from typing import Any
 
 import pytest
-from ansible.module_utils.basic import AnsibleModule
-from ansible.module_utils.testing import patch_module_args
-from ansible_collections.quorum.kube.plugins.module_utils._host.files import write_managed_file
 from ansible_collections.quorum.kube.plugins.modules import kernel_settings
 
 FORWARDING = "net.ipv4.ip_forward"
-
-
-class Kernel:
-    """A root of files in the place of /proc, /sys, /lib/modules and /etc, and a modprobe that knows some modules."""
-
-    def __init__(self, root: pathlib.Path) -> None:
-        self.root = root
-        self.loadable: set[str] = set()
-        self.loaded: list[str] = []
-
-    def write(self, path: str, text: str) -> None:
-        file = self.root / path.lstrip("/")
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(text)
-
-    def read(self, path: str) -> str:
-        file = self.root / path.lstrip("/")
-        return file.read_text() if file.exists() else ""
-
-    def modprobe(self, command: list[str]) -> tuple[int, str, str]:
-        name = command[-1]
-        if name not in self.loadable:
-            return 1, "", f"modprobe: FATAL: Module {name} not found\n"
-        self.loaded.append(name)
-        if name == "br_netfilter":
-            self.write("/proc/sys/net/bridge/bridge-nf-call-iptables", "0\n")
-        return 0, "", ""
+MODPROBE = """\
+[ "$1" = br_netfilter ] || { echo "modprobe: FATAL: Module $1 not found" >&2; exit 1; }
+mkdir proc/sys/net/bridge
+echo 0 >proc/sys/net/bridge/bridge-nf-call-iptables
+"""
 
 
 @pytest.fixture
-def kernel(tmp_path: pathlib.Path, monkeypatch: pytest.MonkeyPatch) -> Kernel:
-    made = Kernel(tmp_path)
-    made.write("/proc/filesystems", "nodev\tsysfs\n\text4\n")
-    made.write(f"/lib/modules/{os.uname().release}/modules.builtin", "kernel/net/bridge/some-thing.ko\n")
-    made.write("/proc/sys/net/ipv4/ip_forward", "0\n")
-    made.write("/etc/sysctl.d/README", "")
-    root = str(tmp_path)
-    opened, isdir, exists = open, os.path.isdir, os.path.exists
-
-    def inside(path: Any) -> Any:
-        within = str(path).startswith(("/proc/", "/sys/", "/lib/modules/", "/etc/"))
-        return root + str(path) if within else path
-
-    monkeypatch.setattr(kernel_settings, "text_of", made.read)
-    monkeypatch.setattr(
-        kernel_settings, "open", lambda path, *rest, **named: opened(inside(path), *rest, **named), raising=False
-    )
-    monkeypatch.setattr(kernel_settings.os.path, "isdir", lambda path: isdir(inside(path)))
-    monkeypatch.setattr(kernel_settings.os.path, "exists", lambda path: exists(inside(path)))
-    monkeypatch.setattr(kernel_settings.os, "unlink", lambda path, unlink=os.unlink: unlink(inside(path)))
-    monkeypatch.setattr(
-        kernel_settings, "write_managed_file", lambda path, text: write_managed_file(inside(path), text)
-    )
-    monkeypatch.setattr(AnsibleModule, "get_bin_path", lambda _self, name, **_named: f"/sbin/{name}")
-    monkeypatch.setattr(AnsibleModule, "run_command", lambda _self, command: made.modprobe(command))
-    return made
+def run(host):
+    host.write("/proc/filesystems", "nodev\tsysfs\n\text4\n")
+    host.write(f"/lib/modules/{os.uname().release}/modules.builtin", "kernel/net/bridge/some-thing.ko\n")
+    host.write("/proc/sys/net/ipv4/ip_forward", "0\n")
+    host.add_script("modprobe", MODPROBE)
+    return lambda **options: host.run_module(kernel_settings, **{"name": "90-test", **options})
 
 
-def run(capsys: pytest.CaptureFixture[str], **options: Any) -> dict[str, Any]:
-    with patch_module_args({"name": "90-test", **options}), pytest.raises(SystemExit):
-        kernel_settings.main()
-    result: dict[str, Any] = json.loads(capsys.readouterr().out)
-    result.pop("invocation", None)
-    return result
+def test_settings_are_applied_and_saved_once(host, run):
+    sysctls = {"net.bridge.bridge-nf-call-iptables": 1, FORWARDING: 1}
 
-
-def test_what_is_missing_is_loaded_set_and_written_down_once(
-    capsys: pytest.CaptureFixture[str], kernel: Kernel
-) -> None:
-    kernel.loadable = {"br_netfilter"}
-    settings = {"net.bridge.bridge-nf-call-iptables": 1, FORWARDING: 1}
-
-    first = run(capsys, modules=["br_netfilter"], settings=settings)
-    second = run(capsys, modules=["br_netfilter"], settings=settings)
+    first = run(modules=["br_netfilter"], sysctls=sysctls)
+    second = run(modules=["br_netfilter"], sysctls=sysctls)
 
     assert {
         "changed": True,
@@ -104,9 +45,9 @@ def test_what_is_missing_is_loaded_set_and_written_down_once(
         "unavailable": [],
     } == first
     assert {"changed": False, "steps": [], "unavailable": []} == second
-    assert "1" == kernel.read("/proc/sys/net/ipv4/ip_forward")
-    assert "br_netfilter" == kernel.read("/etc/modules-load.d/90-test.conf").splitlines()[-1]
-    assert f"-{FORWARDING} = 1" == kernel.read("/etc/sysctl.d/90-test.conf").splitlines()[-1]
+    assert "1" == host.read("/proc/sys/net/ipv4/ip_forward")
+    assert "br_netfilter" == host.read("/etc/modules-load.d/90-test.conf").splitlines()[-1]
+    assert f"-{FORWARDING} = 1" == host.read("/etc/sysctl.d/90-test.conf").splitlines()[-1]
 
 
 @pytest.mark.parametrize(
@@ -114,62 +55,56 @@ def test_what_is_missing_is_loaded_set_and_written_down_once(
     [
         pytest.param("/sys/module/br_netfilter/refcnt", "br_netfilter", id="loaded"),
         pytest.param("/sys/module/dm_mod/refcnt", "dm-mod", id="loaded, and called with the other dash"),
-        pytest.param("/proc/sys/net/bridge/bridge-nf-call-iptables", "br_netfilter", id="built in, seen by settings"),
+        pytest.param("/proc/sys/net/bridge/bridge-nf-call-iptables", "br_netfilter", id="built in, seen by sysctls"),
         pytest.param("/nothing", "ext4", id="a file system of this kernel"),
         pytest.param("/nothing", "some_thing", id="listed among what is built in"),
     ],
 )
-def test_a_module_that_is_there_is_not_loaded(
-    capsys: pytest.CaptureFixture[str], kernel: Kernel, path: str, name: str
-) -> None:
-    kernel.write(path, "1\n")
+def test_an_available_module_is_not_loaded(host, run, path, name):
+    host.write(path, "1\n")
 
-    result = run(capsys, modules=[name])
+    result = run(modules=[name])
 
-    assert (["write /etc/modules-load.d/90-test.conf"], []) == (result["steps"], kernel.loaded)
+    assert (["write /etc/modules-load.d/90-test.conf"], []) == (result["steps"], host.calls)
 
 
-def test_what_the_kernel_does_not_have_or_not_allow_is_told_and_no_failure(
-    capsys: pytest.CaptureFixture[str], kernel: Kernel, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(kernel_settings, "give", lambda _name, _value: "Read-only file system")
+def test_unavailable_settings_are_returned_without_a_failure(host, run):
+    host.remove("/proc/sys/net/ipv4/ip_forward")
+    host.file("/proc/sys/net/ipv4/ip_forward").mkdir()  # not writable, even for root
 
-    result = run(capsys, modules=["overlay"], settings={FORWARDING: 1, "net.bridge.bridge-nf-call-iptables": 1})
+    result = run(modules=["overlay"], sysctls={FORWARDING: 1, "net.bridge.bridge-nf-call-iptables": 1})
 
     assert [
         "kernel module overlay: modprobe: FATAL: Module overlay not found",
-        f"{FORWARDING}: Read-only file system",
-        "net.bridge.bridge-nf-call-iptables: the kernel does not know it",
+        f"{FORWARDING}: Is a directory",
+        "net.bridge.bridge-nf-call-iptables: the kernel has no such sysctl",
     ] == result["unavailable"]
 
 
-def test_a_name_that_leads_elsewhere_is_refused(capsys: pytest.CaptureFixture[str], kernel: Kernel) -> None:
-    result = run(capsys, name="../90-bridges", settings={FORWARDING: 1})
+def test_a_name_with_a_path_is_rejected(host, run):
+    result = run(name="../90-bridges", sysctls={FORWARDING: 1})
 
     assert "name: '../90-bridges' (expected the name of a file, such as 90-bridges)" == result["msg"]
-    assert "0\n" == kernel.read("/proc/sys/net/ipv4/ip_forward")
+    assert "0\n" == host.read("/proc/sys/net/ipv4/ip_forward")
 
 
-def test_check_mode_changes_neither_kernel_nor_files(capsys: pytest.CaptureFixture[str], kernel: Kernel) -> None:
-    kernel.loadable = {"overlay"}
+def test_check_mode_changes_neither_kernel_nor_files(host, run):
 
-    result = run(capsys, modules=["overlay"], settings={FORWARDING: 1}, _ansible_check_mode=True)
+    result = run(modules=["overlay"], sysctls={FORWARDING: 1}, check_mode=True)
 
     assert ["load overlay", f"{FORWARDING} 0 -> 1"] == result["steps"][:2]
     assert ([], "0\n", "") == (
-        kernel.loaded,
-        kernel.read("/proc/sys/net/ipv4/ip_forward"),
-        kernel.read("/etc/sysctl.d/90-test.conf"),
+        host.calls,
+        host.read("/proc/sys/net/ipv4/ip_forward"),
+        host.read("/etc/sysctl.d/90-test.conf"),
     )
 
 
-def test_absent_removes_the_files_and_leaves_the_kernel_as_it_is(
-    capsys: pytest.CaptureFixture[str], kernel: Kernel
-) -> None:
-    run(capsys, settings={FORWARDING: 1})
+def test_absent_removes_the_files_and_leaves_the_kernel_as_it_is(host, run):
+    run(sysctls={FORWARDING: 1})
 
-    first = run(capsys, state="absent")
-    second = run(capsys, state="absent")
+    first = run(state="absent")
+    second = run(state="absent")
 
     assert (["remove /etc/sysctl.d/90-test.conf"], []) == (first["steps"], second["steps"])
-    assert ("1", "") == (kernel.read("/proc/sys/net/ipv4/ip_forward"), kernel.read("/etc/sysctl.d/90-test.conf"))
+    assert ("1", "") == (host.read("/proc/sys/net/ipv4/ip_forward"), host.read("/etc/sysctl.d/90-test.conf"))

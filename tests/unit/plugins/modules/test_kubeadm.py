@@ -13,24 +13,23 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._host import cluster_state, kubeadm
 from ansible_collections.quorum.kube.plugins.modules import kubeadm as kubeadm_module
-from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import ClusterHost
+from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import RECORD, ClusterHost
 
 # The parts are preflight, init, join and reset. What kubeadm was given to read is kept for the test.
 KUBEADM = (
     "part=$1",
     '[ "$2" != phase ] || part=preflight',
-    "[ ! -e kubeadm.yaml ] || cp kubeadm.yaml given.yaml",
+    "[ ! -e ../../tmp/kubeadm.yaml ] || cp ../../tmp/kubeadm.yaml given.yaml",
     '[ ! -e "$part.sh" ] || . "./$part.sh"',
 )
 QUIET = "ActiveState=active\nSubState=running\nNRestarts=0\nExecMainStatus=0\n"
 CRASHING = "ActiveState=activating\nSubState=auto-restart\nNRestarts=4\nExecMainStatus=1\n"
 SWAP = 'E1130 17:43:10.000001     911 run.go:72] "command failed" err="running with swap on is not supported"'
-INIT = "kubeadm init --skip-token-print --config kubeadm.yaml"
-JOIN = "kubeadm join --config kubeadm.yaml"
+INIT = "kubeadm init --skip-token-print --config /tmp/kubeadm.yaml"
+JOIN = "kubeadm join --config /tmp/kubeadm.yaml"
 RESET = "kubeadm reset --force --cleanup-tmp-dir --skip-phases=remove-etcd-member"
-PREFLIGHT = "kubeadm init phase preflight --config kubeadm.yaml"
+PREFLIGHT = "kubeadm init phase preflight --config /tmp/kubeadm.yaml"
 ADMITTED = {"action": "join", "token": "abcdef.0123456789abcdef", "authority": "sha256:0f"}
 SHARED = {"sa.key": "0600", "sa.pub": "0644"}
 
@@ -50,11 +49,11 @@ class Host(ClusterHost):
 
     @property
     def record(self) -> Any:
-        return json.loads(self.reads("kubeadm.json")) if self.has("kubeadm.json") else None
+        return json.loads(self.reads(RECORD)) if self.has(RECORD) else None
 
     def left(self, action: str, *, done: bool = False) -> None:
         """What a run of before has left."""
-        self.writes("kubeadm.json", json.dumps({"cluster": "kubernetes", "action": action, "done": done}))
+        self.writes(RECORD, json.dumps({"cluster": "kubernetes", "action": action, "done": done}))
 
     @property
     def programs_called(self) -> list[str]:
@@ -62,17 +61,8 @@ class Host(ClusterHost):
 
 
 @pytest.fixture
-def host(tmp_path: pathlib.Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Host:
-    monkeypatch.setenv("PATH", str(tmp_path))
-    monkeypatch.setattr(cluster_state, "LOCK", str(tmp_path / "lock"))
-    monkeypatch.setattr(cluster_state, "RECORD", tmp_path / "kubeadm.json")
-    monkeypatch.setattr(cluster_state, "NETWORKS", (tmp_path / "net.d",))
-    monkeypatch.setattr(cluster_state, "KUBERNETES", tmp_path)
-    monkeypatch.setattr(cluster_state, "AUTHORITY", tmp_path / "pki/ca.crt")
-    monkeypatch.setattr(kubeadm, "OWN_ETCD", tmp_path / "manifests/etcd.yaml")
-    monkeypatch.setattr(kubeadm, "PODS", tmp_path / "pods")
-    monkeypatch.setattr(kubeadm, "LOOK_EVERY", 0.05)
-    host = Host(tmp_path, kubeadm_module, capsys)
+def host(tmp_path: pathlib.Path) -> Host:
+    host = Host(tmp_path, kubeadm_module)
     host.has_program("kubeadm", *KUBEADM)
     host.has_program("systemctl", "cat unit")
     host.has_program("journalctl", "cat journal")
@@ -103,11 +93,11 @@ def test_the_token_that_init_wants_lives_for_a_minute_and_no_file_keeps_it(host:
 
     tokens = json.loads(host.reads("given.yaml"))["bootstrapTokens"]
     assert ["1m0s"] == [token["ttl"] for token in tokens]
-    assert not host.has("kubeadm.yaml")
+    assert not host.has("/tmp/kubeadm.yaml")
 
 
 def test_a_join_holds_to_the_authority_and_brings_the_shared_files(host: Host) -> None:
-    files = [{"path": str(host.folder / f"pki/{name}"), "content": name, "mode": mode} for name, mode in SHARED.items()]
+    files = [{"path": f"/etc/kubernetes/pki/{name}", "content": name, "mode": mode} for name, mode in SHARED.items()]
 
     told = host.run(**ADMITTED, shared_files=files)
 
@@ -206,7 +196,7 @@ def test_a_balancer_without_servers_is_enough_to_begin(host: Host, listening: No
 
 
 def test_check_mode_foretells_and_does_nothing(host: Host) -> None:
-    told = host.run(action="init", _ansible_check_mode=True)
+    told = host.run(action="init", check_mode=True)
 
     assert ({"changed": True, "repaired": False}, [], None) == (told, host.calls, host.record)
 
@@ -238,12 +228,12 @@ def test_a_member_that_is_half_taken_back_is_none_any_more(host: Host) -> None:
 
 
 def test_the_network_that_pods_have_brought_goes_and_one_of_before_stays(host: Host) -> None:
-    host.writes("net.d/10-theirs.conflist", "{}")
+    host.writes("/etc/cni/net.d/10-theirs.conflist", "{}")
     host.has_program("rm")
     host.run(**ADMITTED)
-    host.writes("net.d/20-brought.conflist", "{}")
+    host.writes("/etc/cni/net.d/20-brought.conflist", "{}")
 
     host.run(action="take_back")
 
     removed = [call for call in host.calls if call.startswith("rm")]
-    assert ["rm --recursive --force net.d/20-brought.conflist"] == removed
+    assert ["rm --recursive --force /etc/cni/net.d/20-brought.conflist"] == removed

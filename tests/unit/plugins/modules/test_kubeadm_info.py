@@ -19,7 +19,7 @@ from typing import Any, ClassVar
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._host import cluster_state
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_info
-from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import ClusterHost
+from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import RECORD, ClusterHost
 
 MASTERS = [{"name": f"master-{number}", "address": f"127.0.0.{number}"} for number in (1, 2, 3)]
 CLUSTER_INFO = "/api/v1/namespaces/kube-public/configmaps/cluster-info"
@@ -56,13 +56,8 @@ class Host(ClusterHost):
 
 
 @pytest.fixture
-def host(tmp_path: pathlib.Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Host:
-    monkeypatch.setattr(cluster_state, "LOCK", str(tmp_path / "lock"))
-    monkeypatch.setattr(cluster_state, "RECORD", tmp_path / "kubeadm.json")
-    monkeypatch.setattr(cluster_state, "KUBERNETES", tmp_path)
-    monkeypatch.setattr(cluster_state, "AUTHORITY", tmp_path / "pki/ca.crt")
-    monkeypatch.setattr(kubeadm_info, "SERVING_CERTIFICATE", tmp_path / "pki/apiserver.crt")
-    return Host(tmp_path, kubeadm_info, capsys)
+def host(tmp_path: pathlib.Path) -> Host:
+    return Host(tmp_path, kubeadm_info)
 
 
 @pytest.fixture
@@ -117,20 +112,20 @@ def test_no_second_cluster_is_made_while_the_endpoint_answers(host: Host, pin: s
 def test_what_a_killed_run_has_begun_decides(host: Host, pin: str) -> None:
     begun = {}
     for action in ("init", "join"):
-        host.writes("kubeadm.json", json.dumps({"action": action, "done": False}))
+        host.writes(RECORD, json.dumps({"action": action, "done": False}))
         begun[action] = host.course()
 
     assert {"init": ("init", "half", ""), "join": ("join", "half", "master-2")} == begun
 
 
 def test_what_a_killed_run_has_left_at_work_is_judged_by_its_end(host: Host, pin: str) -> None:
-    host.writes("kubeadm.json", '{"action": "join", "done": false}')
+    host.writes(RECORD, '{"action": "join", "done": false}')
 
     def end() -> None:
-        host.writes("kubeadm.json", '{"action": "join", "done": true}')
+        host.writes(RECORD, '{"action": "join", "done": true}')
         work.close()
 
-    with (host.folder / "lock").open("w") as work:
+    with host.fake.file(cluster_state.LOCK).open("w") as work:
         fcntl.flock(work, fcntl.LOCK_EX)
         threading.Timer(0.2, end).start()
         assert ("nothing", "member", "master-2") == host.course("node-1")
@@ -149,7 +144,7 @@ def test_the_member_of_another_cluster_is_refused(host: Host, pin: str) -> None:
 
     told = host.run()
 
-    traces = f"{host.folder}/kubelet.conf, {host.folder}/pki/ca.key"
+    traces = "/etc/kubernetes/kubelet.conf, /etc/kubernetes/pki/ca.key"
     expected = f"has {traces}, which is not of this cluster as far as can be told"
     assert ("refuse", "foreign", expected) == (told["action"], told["stage"], told["text"])
 

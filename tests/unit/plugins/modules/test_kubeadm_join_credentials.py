@@ -39,10 +39,8 @@ TOKENS = """\
 
 
 @pytest.fixture
-def host(tmp_path: pathlib.Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> ClusterHost:
-    monkeypatch.setattr(kubeadm_join_credentials, "PKI", str(tmp_path / "pki"))
-    monkeypatch.setattr(kubeadm_join_credentials, "AUTHORITY", tmp_path / "pki/ca.crt")
-    host = ClusterHost(tmp_path, kubeadm_join_credentials, capsys)
+def host(tmp_path: pathlib.Path) -> ClusterHost:
+    host = ClusterHost(tmp_path, kubeadm_join_credentials)
     host.has_program("kubectl")
     host.has_program("kubeadm", "echo 'W1130 21:00:00.000000    1 a warning of kubeadm'", f"echo {TOKEN}")
     return host
@@ -107,7 +105,7 @@ def test_without_a_token_there_is_nothing_to_take_back(host: ClusterHost) -> Non
 def test_check_mode_makes_no_token(host: ClusterHost) -> None:
     pin = host.has_certificate("pki/ca")
 
-    told = host.run(name="node-1", control_plane=True, forget_node=True, _ansible_check_mode=True)
+    told = host.run(name="node-1", control_plane=True, forget_node=True, check_mode=True)
 
     assert ({"changed": True, "token": "", "authority": pin, "files": []}, []) == (told, host.calls)
 

@@ -15,8 +15,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._clients.endpoint impo
     is_local,
     resolve,
     resolve_or_say,
-    tls_context,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._clients.http import tls_context
 
 
 @pytest.fixture
@@ -41,7 +41,7 @@ def listener():
 
 
 def question(timeout=2.0):
-    return ProbeRequest("api.k8s.example.com", "/readyz", (200,), timeout, tls_context(None, None, None))
+    return ProbeRequest("api.k8s.example.com", "/readyz", (200,), timeout, tls_context())
 
 
 def kind(port, timeout=2.0):

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import fnmatch
 import pathlib
 import socket
 
@@ -35,19 +34,21 @@ BLOCK_OF_A_WAY = "127.0.0.1 localhost\n# BEGIN quorum.kube external_lb\n192.0.2.
         pytest.param([], BLOCK_OF_A_WAY, ["external_lb"], id="a way in the hosts file"),
     ],
 )
-def test_a_role_is_told_while_something_of_it_is_there(monkeypatch, files, hosts, expected):
-    monkeypatch.setattr(info.glob, "glob", lambda pattern: fnmatch.filter(files, pattern))
-    monkeypatch.setattr(info, "text_of", lambda path: hosts)
+def test_a_role_is_told_while_something_of_it_is_there(host, files, hosts, expected):
+    for path in files:
+        host.write(path, "")
+    host.write("/etc/hosts", hosts)
 
-    assert expected == info.set_up()
+    assert expected == info.set_up(host)
 
 
-def test_a_socket_that_is_closed_while_its_holder_is_looked_for_is_no_listener(monkeypatch):
+def test_a_socket_that_is_closed_while_its_holder_is_looked_for_is_no_listener(host, monkeypatch):
+    host.file("/proc").symlink_to("/proc")
     waits, closes = (socket.create_server(("127.0.0.1", 0)) for dummy in range(2))
     ports = [one.getsockname()[1] for one in (waits, closes)]
-    monkeypatch.setattr(info, "_owners", lambda inodes: closes.close() or {})
+    monkeypatch.setattr(info, "_owners", lambda host, inodes: closes.close() or {})
 
-    found = [one["port"] for one in info.listening() if one["port"] in ports]
+    found = [one["port"] for one in info.listening(host) if one["port"] in ports]
     waits.close()
 
     assert ports[:1] == found
@@ -66,15 +67,12 @@ V1 = "cgroup /sys/fs/cgroup/memory cgroup rw,memory 0 0\n"
         pytest.param(V1, None, ("v1", ""), id="v1"),
     ],
 )
-def test_the_controllers_are_those_of_the_tree_that_is_mounted(tmp_path, monkeypatch, mounts, controllers, expected):
+def test_the_controllers_are_those_of_the_tree_that_is_mounted(host, mounts, controllers, expected):
     files = {"/proc/mounts": mounts, "/sys/fs/cgroup/cgroup.controllers": controllers}
     for path, text in files.items():
         if text is not None:
-            (tmp_path / path[1:]).parent.mkdir(parents=True, exist_ok=True)
-            (tmp_path / path[1:]).write_text(text)
-    of_this_machine = info.text_of
-    monkeypatch.setattr(info, "text_of", lambda path: of_this_machine(f"{tmp_path}{path}"))
+            host.write(path, text)
 
-    told = info.system()
+    told = info.system(host)
 
     assert expected == (told["cgroup"], " ".join(told["cgroup_controllers"]))

@@ -25,26 +25,21 @@ WITH_SERVICES = [*OURS[:1], ":KUBE-SERVICES - [0:0]", "-A OUTPUT -j KUBE-SERVICE
 
 
 @pytest.fixture
-def called(tmp_path, monkeypatch):
+def called(host):
     """Stands in for the host's programs; a call makes the list of what was called longer."""
-    calls = tmp_path / "calls"
 
     def programs(*failing, **scripts):
         for name in ("kubeadm", "systemctl", "ip", "nft", "iptables-save", "iptables-restore", "rm"):
-            program = tmp_path / name
             end = f"echo {name} cannot >&2; exit 1" if name in failing else scripts.get(name.replace("-", "_"), "")
-            program.write_text(f'#!/bin/sh\necho "{name} $*" >>{calls}\n{end}\n')
-            program.chmod(0o755)
-        monkeypatch.setenv("PATH", str(tmp_path))
-        return lambda: calls.read_text().splitlines()
+            host.add_script(name, end)
+        return lambda: host.calls
 
-    monkeypatch.setattr(kubeadm, "OWN_ETCD", tmp_path / "etcd.yaml")
     return programs
 
 
 @pytest.fixture
-def take_back(tmp_path):
-    return lambda *arguments: kubeadm.take_back(str(tmp_path / "kubeadm"), *arguments)
+def take_back(host):
+    return lambda *arguments: kubeadm.take_back(host, "/usr/sbin/kubeadm", *arguments)
 
 
 @pytest.mark.parametrize(
@@ -58,10 +53,10 @@ def take_back(tmp_path):
         ),
     ],
 )
-def test_what_kubeadm_has_made_is_taken_back(called, take_back, tmp_path, own_etcd, given, expected):
+def test_what_kubeadm_has_made_is_taken_back(called, take_back, host, own_etcd, given, expected):
     calls = called()
     if own_etcd:
-        (tmp_path / "etcd.yaml").touch()
+        host.write(kubeadm.OWN_ETCD, "")
 
     assert "" == take_back(*given)
     assert expected == calls()
@@ -87,9 +82,9 @@ def test_what_is_not_there_does_not_stop_it(called, take_back):
 
 
 @pytest.mark.parametrize("missing", ["nft", "kubeadm"])
-def test_a_program_that_the_host_lacks_does_not_stop_it(called, take_back, tmp_path, missing):
+def test_a_program_that_the_host_lacks_does_not_stop_it(called, take_back, host, missing):
     called()
-    (tmp_path / missing).unlink()
+    host.remove(f"/usr/sbin/{missing}")
 
     assert "" == take_back(NETWORK)
 

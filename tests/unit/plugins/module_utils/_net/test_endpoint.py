@@ -18,7 +18,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._net.endpoint import (
     http_kind,
     judge,
     latency,
-    status_code,
 )
 
 
@@ -164,18 +163,3 @@ def test_latency_is_that_of_the_answers_alone():
 
     assert {"min": 1.0, "median": 2.0, "max": 9.0} == latency(tried)
     assert {} == latency([Attempt(TIMEOUT, 3000.0)])
-
-
-@pytest.mark.parametrize(
-    ("head", "expected"),
-    [
-        (b"HTTP/1.1 200 OK\r\nDate: x", 200),
-        (b"HTTP/2 503\r\n", 503),
-        (b"HTTP/1.0 404 Not Found", 404),
-        (b"SSH-2.0-OpenSSH\r\n", None),
-        (b"\x15\x03\x01", None),
-        (b"", None),
-    ],
-)
-def test_the_status_code_is_read_from_the_first_line(head, expected):
-    assert expected == status_code(head)
