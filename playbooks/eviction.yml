@@ -1,15 +1,15 @@
 ---
-# Prints for each node of a running cluster which pod its kubelet would evict first, and why. Changes nothing.
-#   kube_eviction_nodes       the nodes (all)
-#   kube_eviction_signal      the kubelet's signal that is thought to be met (memory.available)
-#   kube_eviction_kubeconfig  the cluster; without it the environment's own (K8S_AUTH_KUBECONFIG, ~/.kube/config)
-- name: Tell who goes first on each node
+# Shows the order in which each kubelet of a running cluster would evict its pods. Changes nothing.
+#   kube_eviction_nodes       names of the nodes (default: all)
+#   kube_eviction_signal      eviction signal to rank by (default: memory.available)
+#   kube_eviction_kubeconfig  kubeconfig of the cluster (default: K8S_AUTH_KUBECONFIG, then ~/.kube/config)
+- name: Show the eviction order
   hosts: localhost
   connection: local
   gather_facts: false
   tags: [always, eviction]
   tasks:
-    - name: Ask every kubelet what its pods use
+    - name: Get the eviction order from the kubelets' stats
       quorum.kube.node_eviction_info:
         nodes: "{{ kube_eviction_nodes | default(omit) }}"
         signal: "{{ kube_eviction_signal | default(omit) }}"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Shows the order of eviction on each node as tables for a person."""
+"""Show the eviction order of each node."""
 
 from __future__ import annotations
 
@@ -14,8 +14,6 @@ from ..plugin_utils.plain import plain
 
 
 class ActionModule(ActionBase):
-    """Contacts no host."""
-
     _supports_check_mode = True
     _requires_connection = False
 

@@ -14,12 +14,12 @@ options:
     type: dict
     required: true
   kubernetes_version:
-    description: The release whose rules apply, such as V(1.33). The newest known one if this is not set.
+    description: Kubernetes version whose rules apply, such as V(1.33). By default, the newest supported version.
     type: str
   feature_gates:
-    description: Feature gates that the cluster sets otherwise than its release does, by name.
+    description: Feature gates that differ from the defaults of the version, as a mapping of names to booleans.
     type: dict
   pod_template_paths:
-    description: Where custom resources keep their pod template, by kind.
+    description: Paths to the pod templates of custom resources, by kind.
     type: dict
 """

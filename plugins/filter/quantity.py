@@ -1,27 +1,23 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The filter `quantity`."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: quantity
-short_description: A Kubernetes quantity in its canonical form and as numbers
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Reads a quantity exactly, as kube-apiserver does, and tells how it returns it.
-  - What is no quantity is an error with the API's own text.
+short_description: Parse a Kubernetes quantity
+author: The quorum.kube authors (@quorum-kube)
+description: Parses a quantity exactly as kube-apiserver does. An invalid one fails with the API server's message.
 options:
   _input:
-    description: A quantity, as text or number.
+    description: A quantity, as a string or number.
     type: raw
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show what the API makes of a quantity
+- name: Show the canonical form of a quantity
   ansible.builtin.debug:
     msg: "{{ '1.5Gi' | quorum.kube.quantity }}"
 """
@@ -29,23 +25,22 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - C(canonical) is the text in which the API returns it, C(value) the number rounded up to whole units,
-      C(milli_value) the number rounded up to thousandths, and C(format) one of V(DecimalSI), V(BinarySI) and
-      V(DecimalExponent).
+    - C(canonical) is the quantity as the API server returns it. C(value) and C(milli_value) are rounded up.
+    - C(format) is V(DecimalSI), V(BinarySI) or V(DecimalExponent).
   type: dict
   sample: {canonical: 1536Mi, value: 1610612736, milli_value: 1610612736000, format: BinarySI}
 """
 
-from ..plugin_utils.quantities import read
+from ..plugin_utils.quantities import to_quantity
 
 
 def quantity(value):
-    found = read(value)
+    parsed = to_quantity(value)
     return {
-        "canonical": found.canonical(),
-        "value": found.value(),
-        "milli_value": found.milli_value(),
-        "format": found.format,
+        "canonical": parsed.canonical(),
+        "value": parsed.value(),
+        "milli_value": parsed.milli_value(),
+        "format": parsed.format,
     }
 
 

@@ -1,32 +1,28 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The filter `quantity_compare`."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: quantity_compare
-short_description: Which of two Kubernetes quantities is larger
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Compares the exact values, whatever the formats.
-  - What is no quantity is an error with the API's own text.
+short_description: Compare Kubernetes quantities
+author: The quorum.kube authors (@quorum-kube)
+description: Compares the exact values, regardless of format. An invalid quantity fails with the API server's message.
 positional: other
 options:
   _input:
-    description: A quantity, as text or number.
+    description: A quantity, as a string or number.
     type: raw
     required: true
   other:
-    description: The other quantity, as text or number.
+    description: The other quantity, as a string or number.
     type: raw
     required: true
 """
 
 EXAMPLES = r"""
-- name: Stop when a request exceeds the limit
+- name: Fail if a request exceeds the limit
   ansible.builtin.assert:
     that: "'1000m' | quorum.kube.quantity_compare('1') <= 0"
 """
@@ -38,11 +34,11 @@ _value:
   sample: 0
 """
 
-from ..plugin_utils.quantities import read
+from ..plugin_utils.quantities import to_quantity
 
 
 def quantity_compare(value, other):
-    return read(value).compare(read(other))
+    return to_quantity(value).compare(to_quantity(other))
 
 
 class FilterModule:

@@ -1,48 +1,44 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The filter `quantity_sub`."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: quantity_sub
-short_description: The exact difference of two Kubernetes quantities
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Subtracts a quantity and gives the canonical text, in the format of the first one unless that is zero.
-  - What is no quantity is an error with the API's own text.
+short_description: Subtract Kubernetes quantities
+author: The quorum.kube authors (@quorum-kube)
+description: Returns the exact difference. An invalid quantity fails with the API server's message.
 positional: other
 options:
   _input:
-    description: A quantity, as text or number.
+    description: A quantity, as a string or number.
     type: raw
     required: true
   other:
-    description: The other quantity, as text or number.
+    description: The quantity to subtract, as a string or number.
     type: raw
     required: true
 """
 
 EXAMPLES = r"""
-- name: Show what is left of a node's memory
+- name: Show the remaining memory of a node
   ansible.builtin.debug:
     msg: "{{ '16Gi' | quorum.kube.quantity_sub('1536Mi') }}"
 """
 
 RETURN = r"""
 _value:
-  description: The difference.
+  description: The canonical difference, in the format of the input unless that is zero.
   type: str
   sample: 14848Mi
 """
 
-from ..plugin_utils.quantities import read
+from ..plugin_utils.quantities import to_quantity
 
 
 def quantity_sub(value, other):
-    return (read(value) - read(other)).canonical()
+    return (to_quantity(value) - to_quantity(other)).canonical()
 
 
 class FilterModule:

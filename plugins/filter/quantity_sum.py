@@ -1,21 +1,17 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The filter `quantity_sum`."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: quantity_sum
-short_description: The exact sum of Kubernetes quantities
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Adds up quantities and gives the canonical text. The format is that of the first one that is not zero.
-  - What is no quantity is an error with the API's own text.
+short_description: Add Kubernetes quantities
+author: The quorum.kube authors (@quorum-kube)
+description: Returns the exact sum. An invalid quantity fails with the API server's message.
 options:
   _input:
-    description: Quantities, as texts or numbers.
+    description: Quantities, as strings or numbers.
     type: list
     elements: raw
     required: true
@@ -29,19 +25,19 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The sum.
+  description: The canonical sum, in the format of the first quantity that is not zero.
   type: str
   sample: 1636Mi
 """
 
 from ..module_utils._kube.api.quantity import total
-from ..plugin_utils.quantities import read
+from ..plugin_utils.quantities import to_quantity
 
 
 def quantity_sum(values):
     if isinstance(values, (str, int, float)) or not hasattr(values, "__iter__"):
         raise ValueError(f"expected a list of quantities, found {type(values).__name__}")
-    return total(read(value) for value in values).canonical()
+    return total(to_quantity(value) for value in values).canonical()
 
 
 class FilterModule:

@@ -7,14 +7,13 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: eviction_info
-short_description: In which order the kubelet evicts the pods of a node
+short_description: Predict the order in which the kubelet evicts pods
 description:
-  - Ranks the pods of a node as the kubelet does when one of its resources runs short, with the reason for each place.
-  - The quality of service class is no key of that order. What counts is whether a pod uses more than it requests, then
-    its priority, then by how much it exceeds its request.
+  - Ranks the pods of a node as the kubelet does under node pressure, and explains each rank.
+  - Pods that exceed their requests come first, then lower priorities, then larger excesses. The QoS class is ignored.
 options:
   pods:
-    description: The pods of the node with what they use.
+    description: The pods of the node and their usage.
     type: list
     elements: dict
     default: []
@@ -25,64 +24,58 @@ options:
         required: true
       usage:
         description:
-          - What it uses. C(memory), C(rootfs), C(logs) and C(volumes) are quantities, C(rootfsInodes), C(logsInodes),
-            C(volumesInodes) and C(processes) numbers. C(volumes) is the sum over the local volumes, or a mapping of
-            volume names of which only the local ones count.
-          - Without it the kubelet knows nothing of the pod, and such pods go first.
+          - The quantities C(memory), C(rootfs), C(logs) and C(volumes), and the counts C(rootfsInodes), C(logsInodes),
+            C(volumesInodes) and C(processes). Pods without usage are evicted first.
+          - C(volumes) is a total, or a mapping by volume name in which only local volumes count.
         type: dict
   stats_summary:
-    description:
-      - What the kubelet answers at C(/stats/summary). The pods are then those of O(src) and O(definition), which take
-        this option; they are found in it by namespace and name.
+    description: The kubelet's C(/stats/summary), with the usage of the pods in O(src) and O(definition).
     type: dict
   signal:
-    description: The kubelet's signal whose threshold is met, such as V(memory.available) or V(nodefs.inodesFree).
+    description: The eviction signal whose threshold is met, such as V(memory.available) or V(nodefs.inodesFree).
     type: str
   signals:
-    description: Signals whose thresholds are met together, to see which is handled first.
+    description: Signals whose thresholds are met at the same time, for RV(threshold_order).
     type: list
     elements: str
     default: []
   threshold:
-    description:
-      - The threshold of O(signal), a quantity or a percentage, beside O(observed) or the node in O(stats_summary).
+    description: Threshold of O(signal), as a quantity or percentage. Requires O(observed) or O(stats_summary).
     type: str
   observed:
-    description: What the kubelet observes of O(signal). For memory the capacity is what is available and in use.
+    description: The observed value of O(signal).
     type: dict
     suboptions:
       available:
-        description: How much is left, as a quantity or a number.
+        description: The available amount, as a quantity.
         type: str
         required: true
       capacity:
-        description: Of how much. Needed for a O(threshold) that is a percentage.
+        description: The total amount (for memory, available plus working set). Required for a percentage.
         type: str
   hugepages:
     description:
-      - How much memory is reserved as huge pages, where an older kubelet has observed V(memory.available). From 1.37
-        on the kubelet takes it off, and its own summary has done so already.
+      - Memory reserved as huge pages, which Kubernetes 1.37 and later subtract from V(memory.available).
+      - Set it only for observations of an older kubelet. A newer one has already subtracted it.
     type: str
   conditions:
-    description:
-      - The pressure that the node tells, V(MemoryPressure), V(DiskPressure) or V(PIDPressure). Then RV(admission)
-        tells which of the pods the kubelet would let in.
+    description: Node conditions for RV(admission), out of V(MemoryPressure), V(DiskPressure) and V(PIDPressure).
     type: list
     elements: str
     default: []
   dedicated_image_fs:
-    description: Whether images and the containers' writable layers lie on a file system of their own.
+    description: Whether images and the containers' writable layers are on a separate file system.
     type: bool
     default: false
   split_image_fs:
-    description: Whether only the images do, while the writable layers lie with the rest.
+    description: Whether only images are on a separate file system, without the writable layers.
     type: bool
     default: false
   node_memory:
-    description: The memory of the machine, as a quantity. With it RV(oom_scores) is told.
+    description: Memory capacity of the node, as a quantity. Required for RV(oom_scores).
     type: str
   src:
-    description: Files, folders and patterns with the Pod objects for O(stats_summary).
+    description: Files, directories and globs with the Pod objects for O(stats_summary).
     type: list
     elements: path
     default: []
@@ -90,28 +83,26 @@ options:
     description: The Pod objects for O(stats_summary) as text, as one mapping, or as a list of mappings.
     type: raw
   namespace:
-    description: The namespace of pods that name none.
+    description: Namespace of pods that have none.
     type: str
     default: default
   kubernetes_version:
-    description: The release whose rules apply, such as V(1.33). The newest known one if this is not set.
+    description: Kubernetes version whose rules apply, such as V(1.33). By default, the newest supported version.
     type: str
   feature_gates:
-    description: Feature gates that the cluster sets otherwise than its release does, by name.
+    description: Feature gates that differ from the defaults of the version, as a mapping of names to booleans.
     type: dict
 notes:
-  - Pods that have finished are left out. Pods that are equal in every key stay in the order given; the kubelet's own
-    order of them is unspecified, as is that of thresholds other than memory.
-  - The kubelet evicts one pod at a time and looks again, and tries to reclaim disk space from images first.
+  - Finished pods are ignored. Where the kubelet's order is unspecified, pods and signals keep the order of the input.
+  - The kubelet reclaims disk space from images first, and reevaluates the signals after each eviction.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Tell which pod goes first when memory runs short
+- name: Get the eviction order under memory pressure
   quorum.kube.eviction_info:
     signal: memory.available
     node_memory: 16Gi
@@ -129,60 +120,32 @@ EXAMPLES = r"""
         usage: {memory: 3900Mi}
   register: eviction
 
-- name: Show the order
-  ansible.builtin.debug:
-    msg: "{{ eviction.order | map(attribute='name') }}"
-
-- name: Tell which threshold is handled first
+- name: Get the threshold that the kubelet handles first
   quorum.kube.eviction_info:
     signals: [nodefs.available, memory.available]
 """
 
 RETURN = r"""
 over_limits:
-  description:
-    - Pods that exceed a limit of their own for local storage. They are evicted before any pressure is looked at, and
-      while there are any, the rest waits. Told with O(stats_summary) only.
+  description: Pods that exceed a local storage limit, and so are evicted before RV(order). Requires O(stats_summary).
   returned: always
   type: list
   elements: dict
-  contains:
-    namespace:
-      description: The namespace of the pod.
-      type: str
-      sample: default
-    name:
-      description: The name of the pod.
-      type: str
-      sample: web
-    message:
-      description: What the kubelet writes into the pod's status.
-      type: str
-      sample: 'Usage of EmptyDir volume "cache" exceeds the limit "1Gi". '
+  sample: [{namespace: default, name: web, message: 'Usage of EmptyDir volume "cache" exceeds the limit "1Gi". '}]
 order:
-  description: The pods that may be evicted, first evicted first. Empty without O(signal).
+  description:
+    - The pods that can be evicted, starting with the first. Empty without O(signal).
+    - C(reason) explains the rank. C(message) is the pod's status message, which is complete only with O(threshold).
   returned: always
   type: list
   elements: dict
-  contains:
-    namespace:
-      description: The namespace of the pod.
-      type: str
-      sample: default
-    name:
-      description: The name of the pod.
-      type: str
-      sample: job
-    reason:
-      description: The values that decided.
-      type: str
-      sample: uses 60Mi and requests 0, 60Mi over; priority 0
-    message:
-      description: What the kubelet writes into the pod's status. The sentence on the threshold needs O(threshold).
-      type: str
-      sample: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. '
+  sample:
+    - namespace: default
+      name: job
+      reason: uses 60Mi and requests 0, 60Mi over; priority 0
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. '
 never_evicted:
-  description: Pods that the kubelet never evicts, because they are static or their priority is that of critical pods.
+  description: Static pods and pods of critical priority.
   returned: always
   type: list
   elements: dict
@@ -194,28 +157,27 @@ threshold_order:
   elements: str
   sample: [memory.available, nodefs.available]
 oom_scores:
-  description: What the kernel's out-of-memory killer is told of each container. Empty without O(node_memory).
+  description: The C(oom_score_adj) of each container. Empty without O(node_memory).
   returned: always
   type: list
   elements: dict
   sample: [{namespace: default, name: db, container: db, role: container, oom_score_adj: 750}]
 threshold:
-  description: O(threshold) as an amount, what is observed, and whether it is met. Empty without O(threshold).
+  description: O(threshold) as a quantity, the observed value, and whether it is met. Empty without O(threshold).
   returned: always
   type: dict
   sample: {quantity: 100Mi, available: 90Mi, met: true}
 admission:
-  description: Which pods the kubelet would let in under O(conditions), and what it writes into the status of others.
+  description: Whether the kubelet admits each pod under O(conditions), and the status message if it does not.
   returned: always
   type: list
   elements: dict
   sample: [{namespace: default, name: job, admitted: false, message: "The node had condition: [MemoryPressure]. "}]
 unreadable:
-  description: What could not be read of O(src) and O(definition). If there is anything, the module fails.
+  description: Unreadable documents in O(src) and O(definition). If there are any, the module fails.
   returned: always
   type: list
   elements: dict
-  sample: []
 """
 
 from typing import Any, Optional
@@ -225,15 +187,9 @@ from ..module_utils._input.manifest_options import byte_option
 from ..module_utils._input.manifests import load
 from ..module_utils._kube.api.errors import Problem
 from ..module_utils._kube.api.versions import parse_feature_gates
+from ..module_utils._kube.kubelet import thresholds
 from ..module_utils._kube.kubelet.eviction import DiskLayout
-from ..module_utils._kube.kubelet.thresholds import (
-    MEMORY_AVAILABLE,
-    Threshold,
-    observation_from_summary,
-    parse_observation,
-    parse_threshold,
-)
-from ..module_utils._kube.results.eviction import Running
+from ..module_utils._kube.results.eviction import NodePods
 from ..module_utils._module import Params, run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
@@ -265,32 +221,29 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:
-    running = Running(parse_feature_gates(params["kubernetes_version"], params["feature_gates"]), params["namespace"])
-    running.add_stated(params["pods"])
+    node = NodePods(parse_feature_gates(params["kubernetes_version"], params["feature_gates"]), params["namespace"])
+    node.add_with_usage(params["pods"])
     loaded = load(params["src"], params["definition"], lambda document: document.get("kind") == "Pod")
-    if params["stats_summary"] is None and (loaded.documents or loaded.unreadable):
-        running.problems.append(Problem("stats_summary", "not set", "the kubelet's summary beside src and definition"))
-    elif params["stats_summary"] is not None:
-        running.add_summarized([document.value for document in loaded.documents], params["stats_summary"])
-    layout = DiskLayout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
+    if params["stats_summary"] is not None:
+        node.add_with_summary([document.value for document in loaded.documents], params["stats_summary"])
+    elif loaded.documents or loaded.unreadable:
+        node.problems.append(Problem("stats_summary", "not set", "the kubelet's summary for src and definition"))
+    layout = DiskLayout(params["dedicated_image_fs"], params["split_image_fs"])
     memory = byte_option(params, "node_memory")
-    threshold = observed_threshold(params, running)
-    told = running.told(params["signal"], params["signals"], layout, memory, threshold, params["conditions"])
-    return {**told, "unreadable": loaded.unreadable, "failed": bool(loaded.unreadable)}
+    threshold = None if params["threshold"] is None else read_threshold(params, node)
+    result = node.predict(params["signal"], params["signals"], layout, memory, threshold, params["conditions"])
+    return {**result.as_dict(), "unreadable": loaded.unreadable, "failed": bool(loaded.unreadable)}
 
 
-def observed_threshold(params: dict[str, Any], running: Running) -> Optional[Threshold]:
-    """The threshold beside what is observed of the signal; None without one."""
-    if params["threshold"] is None:
-        return None
+def read_threshold(params: Params, node: NodePods) -> Optional[thresholds.Threshold]:
+    """Return the threshold with the observed value of its signal. Problems are added to `node`."""
     signal = params["signal"] or ""
-    observed = parse_observation(params["observed"], running.problems) or observation_from_summary(
-        params["stats_summary"], signal
-    )
+    observed = thresholds.parse_observation(params["observed"], node.problems)
+    observed = observed or thresholds.observation_from_summary(params["stats_summary"], signal)
     hugepages = byte_option(params, "hugepages")
-    if observed and hugepages and signal == MEMORY_AVAILABLE and running.gates.enabled("HugepageAwareEviction"):
-        observed = observed.without(hugepages)
-    return parse_threshold(params["threshold"], observed, running.problems)
+    if observed and hugepages and signal == thresholds.MEMORY_AVAILABLE and node.gates.enabled("HugepageAwareEviction"):
+        observed = observed.without_hugepages(hugepages)
+    return thresholds.parse_threshold(params["threshold"], observed, node.problems)
 
 
 def main() -> None:

@@ -7,50 +7,43 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: node_eviction_info
-short_description: Which pod of each running node would be evicted first, and why
-description:
-  - Asks the kubelet of each node of a running cluster for what its pods use, through the API server, and ranks them as
-    M(quorum.kube.eviction_info) does.
+short_description: Predict which pods the kubelets of a running cluster evict first
+description: Gets each kubelet's stats through the API server, and ranks the pods like M(quorum.kube.eviction_info).
 options:
   nodes:
-    description: The nodes. All of them if there are none.
+    description: Names of the nodes. By default, all nodes.
     type: list
     elements: str
     default: []
   signal:
-    description: The kubelet's signal whose threshold is thought to be met, such as V(nodefs.available).
+    description: The eviction signal to rank by, such as V(nodefs.available).
     type: str
     default: memory.available
   dedicated_image_fs:
-    description: Whether images and the containers' writable layers lie on a file system of their own.
+    description: Whether images and the containers' writable layers are on a separate file system.
     type: bool
     default: false
   split_image_fs:
-    description: Whether only the images do, while the writable layers lie with the rest.
+    description: Whether only images are on a separate file system, without the writable layers.
     type: bool
     default: false
   kubernetes_version:
-    description: The release whose rules apply. That of the API server if this is not set.
+    description: Kubernetes version whose rules apply. By default, the version of the API server.
     type: str
   feature_gates:
-    description: Feature gates that the cluster sets otherwise than its release does, by name.
+    description: Feature gates that differ from the defaults of the version, as a mapping of names to booleans.
     type: dict
 notes:
-  - Needs the right to list nodes and pods, and to get C(nodes/proxy), or C(nodes/stats) where the kubelet authorizes
-    it alone.
-  - A kubelet that does not answer is told in RV(nodes[].silent), and of its pods nothing is said.
+  - Requires permission to list nodes and pods, and to get C(nodes/proxy).
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
   - quorum.kube.cluster_access
-seealso:
-  - module: quorum.kube.eviction_info
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Ask who would go first when memory runs short
+- name: Get the eviction order of all nodes under memory pressure
   quorum.kube.node_eviction_info:
     kubeconfig: "{{ kubeconfig }}"
   register: eviction
@@ -59,52 +52,32 @@ EXAMPLES = r"""
 
 RETURN = r"""
 nodes:
-  description: One entry for each node, by name.
+  description:
+    - One entry per node. It also has C(order), C(over_limits), C(never_evicted) and C(oom_scores), which
+      M(quorum.kube.eviction_info) describes.
   returned: success
   type: list
   elements: dict
   contains:
     name:
-      description: The node.
+      description: Name of the node.
       type: str
       sample: node-1
-    silent:
-      description: Why nothing is known of what its pods use. Empty when its kubelet answered.
+    error:
+      description: Why the kubelet's stats are unavailable, or empty. A node with an error lists no pods.
       type: str
-      sample: ""
     pressures:
-      description: The conditions of the node under which its kubelet evicts now.
+      description: The current pressure conditions of the node.
       type: list
       elements: str
       sample: [MemoryPressure]
-    order:
-      description: The pods, first evicted first, with C(namespace), C(name), C(reason) and C(message).
-      type: list
-      elements: dict
-      sample: [{namespace: shop, name: web, reason: "uses 200Mi and requests 64Mi, 136Mi over; priority 0",
-                message: "The node was low on resource: memory. "}]
-    over_limits:
-      description: Pods that exceed a limit of their own for local storage, and go before that.
-      type: list
-      elements: dict
-      sample: []
-    never_evicted:
-      description: Pods that the kubelet never evicts.
-      type: list
-      elements: dict
-      sample: [{namespace: kube-system, name: etcd-master-1}]
-    oom_scores:
-      description: What the kernel's out-of-memory killer is told of each container.
-      type: list
-      elements: dict
-      sample: [{namespace: shop, name: web, container: web, role: container, oom_score_adj: 968}]
 signal:
-  description: The signal that was thought to be met.
+  description: The value of O(signal).
   returned: success
   type: str
   sample: memory.available
-release:
-  description: The release of the API server.
+kubernetes_version:
+  description: Version of the API server.
   returned: success
   type: str
   sample: 1.37.2
@@ -118,7 +91,7 @@ from ..module_utils._host.host import Host
 from ..module_utils._kube.api.quantity import parse_quantity
 from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ..module_utils._kube.kubelet.eviction import DiskLayout
-from ..module_utils._kube.results.eviction import Running
+from ..module_utils._kube.results.eviction import NodePods
 from ..module_utils._module import Params, run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
@@ -133,23 +106,20 @@ ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:
-    layout = DiskLayout(params["dedicated_image_fs"] or params["split_image_fs"], params["split_image_fs"])
-    kubelets = read_kubelet_stats(params, params["nodes"])
-    gates = parse_feature_gates(params["kubernetes_version"] or kubelets.release or None, params["feature_gates"])
-    return {
-        "nodes": [told(state, gates, params["signal"], layout) for state in kubelets.nodes],
-        "signal": params["signal"],
-        "release": kubelets.release,
-    }
+    layout = DiskLayout(params["dedicated_image_fs"], params["split_image_fs"])
+    stats, version = read_kubelet_stats(ClusterAccess.from_params(params), params["nodes"])
+    gates = parse_feature_gates(params["kubernetes_version"] or version or None, params["feature_gates"])
+    nodes = [node_result(node, gates, params["signal"], layout) for node in stats]
+    return {"nodes": nodes, "signal": params["signal"], "kubernetes_version": version}
 
 
-def told(state: KubeletStats, gates: FeatureGates, signal: str, layout: DiskLayout) -> dict[str, Any]:
-    """What comes of one node."""
-    running = Running(gates)
-    running.add_summarized([] if state.silent else state.pods, {"pods": [], **state.summary})
-    ranked = running.told(signal, [], layout, parse_quantity(state.memory).value() if state.memory else None)
-    named = {"name": state.name, "silent": state.silent, "pressures": list(state.pressures)}
-    return {**named, **{name: value for name, value in ranked.items() if name != "threshold_order"}}
+def node_result(stats: KubeletStats, gates: FeatureGates, signal: str, layout: DiskLayout) -> dict[str, Any]:
+    """Return one entry of `nodes`."""
+    node = NodePods(gates)
+    node.add_with_summary([] if stats.error else stats.pods, {"pods": [], **stats.summary})
+    result = node.predict(signal, [], layout, parse_quantity(stats.memory).value() if stats.memory else None).as_dict()
+    del result["threshold_order"]
+    return {"name": stats.name, "error": stats.error, "pressures": list(stats.pressures), **result}
 
 
 def main() -> None:

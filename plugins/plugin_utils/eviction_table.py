@@ -1,34 +1,23 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who is evicted first on each node, as text for a person."""
+"""The eviction order of each node as text."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
+from ..module_utils._kube.api.objects import Object
 from .table import table
 
-Entry = Mapping[str, Any]
 
-
-def eviction_table(eviction: Entry) -> str:
-    """For each node its pods in the order of their eviction, from the result of node_eviction_info."""
-    sections = [[f"when {eviction['signal']} runs short:"]]
+def eviction_table(eviction: Object) -> str:
+    """Format the result of node_eviction_info as one table per node."""
+    lines = [f"eviction order for {eviction['signal']}:"]
     for node in eviction["nodes"]:
         pressure = f" ({', '.join(node['pressures'])} now)" if node["pressures"] else ""
-        sections.append([f"{node['name']}{pressure}", *_ranks(node)])
-    return "\n\n".join("\n".join(lines) for lines in sections)
-
-
-def _ranks(node: Entry) -> list[str]:
-    first = [["now", _name(pod), pod["message"].strip()] for pod in node["over_limits"]]
-    rows = [[str(rank), _name(pod), pod["reason"]] for rank, pod in enumerate(node["order"], 1)]
-    never = [["never", _name(pod), "static, or of a critical priority"] for pod in node["never_evicted"]]
-    found = [*first, *rows, *never]
-    return table(["", "pod", "why"], found) if found else [f"  {node['silent'] or 'no pods'}"]
-
-
-def _name(pod: Entry) -> str:
-    return f"{pod['namespace']}/{pod['name']}"
+        entries = [("now", pod, pod["message"].strip()) for pod in node["over_limits"]]
+        entries += [(str(rank), pod, pod["reason"]) for rank, pod in enumerate(node["order"], 1)]
+        entries += [("never", pod, "static pod or critical priority") for pod in node["never_evicted"]]
+        rows = [[rank, f"{pod['namespace']}/{pod['name']}", reason] for rank, pod, reason in entries]
+        lines += ["", f"{node['name']}{pressure}"]
+        lines += table(["", "pod", "reason"], rows) if rows else [f"  {node['error'] or 'no pods'}"]
+    return "\n".join(lines)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What Ansible hands to a plugin, in Python's own types."""
+"""Conversion of Ansible's values to built-in Python types."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from jinja2.exceptions import UndefinedError
 
 
 def plain(value: Any) -> Any:
-    """The same value without Ansible's tags and lazy containers; an undefined part raises UndefinedError."""
+    """Return the value without Ansible's tags and lazy containers. Undefined parts raise `UndefinedError`."""
     if isinstance(value, Undefined):
         raise UndefinedError(value._undefined_message)
     if isinstance(value, Mapping):

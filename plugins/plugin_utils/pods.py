@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values of templates as pods of the engine."""
+"""The input of the filters and tests that take a pod or workload."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from .plain import plain
 def stored_pod(
     value: Any, kubernetes_version: Any = None, feature_gates: Any = None, pod_template_paths: Any = None
 ) -> tuple[dict[str, Any], FeatureGates]:
-    """The defaulted specification of the one pod or pod template that a pod or workload is."""
+    """Return the defaulted pod spec and the feature gates. Raise `ValueError` unless there is exactly one valid pod."""
     gates = parse_feature_gates(kubernetes_version, plain(feature_gates))
     if not isinstance(value, Mapping):
         raise ValueError(f"expected a pod or workload as a mapping, found {type(value).__name__}")
@@ -29,12 +29,12 @@ def stored_pod(
     if len(refs) != 1:
         kind = document.get("kind") or "a mapping without kind"
         raise ValueError(f"expected a pod or workload, found {kind}" + (f" with {len(refs)} pods" if refs else ""))
-    mistakes = mistakes_of(refs[0])
-    if mistakes:
-        raise ValueError("; ".join(mistakes))
+    errors = mistakes_of(refs[0])
+    if errors:
+        raise ValueError("; ".join(errors))
     return default_pod_spec(refs[0].spec, gates), gates
 
 
 def pod_qos_class(value: Any, **options: Any) -> str:
-    """The quality of service class of a pod or workload."""
+    """Return the QoS class of a pod or workload."""
     return qos_class(*stored_pod(value, **options))

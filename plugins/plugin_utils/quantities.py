@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values of templates as quantities."""
+"""The input of the quantity filters."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from typing import Any
 from ..module_utils._kube.api.quantity import Quantity, QuantityError, parse_quantity
 
 
-def read(value: Any) -> Quantity:
-    """The quantity that a value is; the error names the value before the API's own text."""
+def to_quantity(value: Any) -> Quantity:
+    """Parse a quantity, or raise a `ValueError` with the value and the API server's message."""
     try:
         return parse_quantity(value)
     except QuantityError as error:

@@ -1,19 +1,15 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The test `guaranteed`."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: guaranteed
-short_description: Whether a pod or workload gets the class Guaranteed
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Tells whether kube-apiserver will give the pods the quality of service class Guaranteed.
-extends_documentation_fragment:
-  - quorum.kube.pod_value
+short_description: Test whether a pod or workload has the QoS class Guaranteed
+author: The quorum.kube authors (@quorum-kube)
+description: Tests whether kube-apiserver assigns the quality of service class Guaranteed.
+extends_documentation_fragment: quorum.kube.pod_value
 """
 
 EXAMPLES = r"""
@@ -24,7 +20,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: Whether it is that class.
+  description: Whether the pod has this class.
   type: bool
 """
 

@@ -1,12 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the kubelets of a running cluster say of their pods, by way of the API server."""
+"""The stats summaries of a cluster's kubelets, read through the API server's node proxy."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 from urllib.parse import quote
 
@@ -15,69 +15,48 @@ from .._kube.api.objects import mapping, mappings, text
 from .._kube.api.snapshot_fields import server_version
 from .kube_api import ApiError, ClusterAccess, connect, list_objects
 
-SUMMARY = "/api/v1/nodes/{name}/proxy/stats/summary"
-
 
 class KubeletStats(NamedTuple):
-    """A node, its pods, and its kubelet's summary; `silent` says why there is none."""
+    """A node with its pods and the kubelet's stats summary. If there is no summary, `error` explains why."""
 
     name: str
     pods: list[dict[str, Any]]
     memory: str
     pressures: tuple[str, ...]
     summary: Mapping[str, Any]
-    silent: str = ""
+    error: str = ""
 
 
-class Kubelets(NamedTuple):
-    """The nodes that were asked for, and the release of the cluster."""
-
-    nodes: list[KubeletStats]
-    release: str
-
-
-def read_kubelet_stats(params: Mapping[str, Any], wanted: list[str]) -> Kubelets:
-    """Every wanted node, or all of them; a kubelet that does not answer is told and the others go on.
-
-    A wanted node that does not exist raises one `InputError`.
-    """
-    with connect(ClusterAccess.from_params(params)) as client:
+def read_kubelet_stats(access: ClusterAccess, names: list[str]) -> tuple[list[KubeletStats], str]:
+    """Return the stats of the named nodes (empty: all) and the server version. Unknown nodes raise an `InputError`."""
+    with connect(access) as client:
         nodes = {text(each["metadata"]["name"]): each for each in list_objects(client, "v1", "Node")}
         problems = [
             Problem(f"nodes[{index}]", f"there is no node {name}", f"one of {', '.join(sorted(nodes)) or 'none'}")
-            for index, name in enumerate(wanted)
+            for index, name in enumerate(names)
             if name not in nodes
         ]
         if problems:
             raise InputError(problems)
-        states = [_state(client, name, nodes[name]) for name in (wanted or sorted(nodes))]
-        return Kubelets(states, server_version(client.client.version.get("kubernetes") or {}))
+        stats = [_read_node(client, name, mapping(nodes[name].get("status"))) for name in names or sorted(nodes)]
+        return stats, server_version(client.client.version.get("kubernetes") or {})
 
 
-def _state(client: Any, name: str, node: Mapping[str, Any]) -> KubeletStats:
+def _read_node(client: Any, name: str, status: Mapping[str, Any]) -> KubeletStats:
     pods = list_objects(client, "v1", "Pod", field_selector=f"spec.nodeName={name}")
-    status = mapping(node.get("status"))
     memory = text(mapping(status.get("capacity")).get("memory"))
+    conditions = [text(each.get("type")) for each in mappings(status.get("conditions")) if each.get("status") == "True"]
+    stats = KubeletStats(name, pods, memory, tuple(each for each in conditions if each.endswith("Pressure")), {})
     try:
-        answer = client.client.request("get", SUMMARY.format(name=quote(name)), serialize=False)
-        summary, silent = json.loads(answer.data), ""
+        response = client.client.request("get", f"/api/v1/nodes/{quote(name)}/proxy/stats/summary", serialize=False)
+        return stats._replace(summary=json.loads(response.data))
     except ApiError as error:
-        summary, silent = {}, f"its kubelet does not answer: {error.status} {_reason(error)}"
+        return stats._replace(error=f"the kubelet does not respond: {error.status} {_status_message(error)}")
     except ValueError:
-        summary, silent = {}, "its kubelet answers with something else than a summary"
-    return KubeletStats(name, pods, memory, tuple(_pressures(status)), summary, silent)
+        return stats._replace(error="the kubelet's response is not a stats summary")
 
 
-def _pressures(status: Mapping[str, Any]) -> Iterator[str]:
-    """Conditions under which the kubelet evicts now."""
-    for each in mappings(status.get("conditions")):
-        kind = text(each.get("type"))
-        if kind.endswith("Pressure") and each.get("status") == "True":
-            yield kind
-
-
-def _reason(error: Any) -> str:
-    """The Status's sentence where there is one."""
+def _status_message(error: Any) -> str:
     try:
         return text(json.loads(error.body)["message"])
     except (KeyError, TypeError, ValueError):

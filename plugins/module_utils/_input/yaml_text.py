@@ -1,12 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""YAML text to values, as the Kubernetes tools read it.
+"""A YAML parser that reads manifests as kubectl does (sigs.k8s.io/yaml).
 
-Plain scalars get the values that sigs.k8s.io/yaml (go.yaml.in/yaml/v2 resolve.go) gives them and that reach the API as
-JSON: `yes`, `on` and `y` are true, `1e3` and `1_000` are 1000, `0755` is octal, dates stay text, keys become text.
-Aliases share one value. Duplicate keys, values that JSON cannot hold and what would grow or nest without bounds are
-refused.
+`yes`, `on` and `y` are true, `1e3` and `1_000` are 1000, `0755` is octal, dates and keys are strings. It rejects
+duplicate keys, values that JSON cannot represent, and excessive nesting or aliasing.
 """
 
 from __future__ import annotations
@@ -18,7 +16,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple, Optional
 
-from .._kube.api.yaml_scalars import FIRST, MERGE, NULL, UNFIT, Mark, plain
+from .._kube.api.yaml_scalars import MERGE, NON_FINITE, NON_STRING_INITIALS, NULL, resolve_scalar
 
 try:
     from yaml import YAMLError
@@ -31,62 +29,59 @@ except ImportError:
     CollectionEndEvent = CollectionStartEvent = DocumentStartEvent = NotImplementedError  # type: ignore[assignment, misc]
     YAMLError = MappingNode = ScalarNode = SequenceNode = NotImplementedError  # type: ignore[assignment, misc]
 
-DEEPEST = 200
-MOST_ALIASED = 400_000
+MAX_DEPTH = 200
+_MAX_EXPANDED_NODES = 400_000
 
-_TOO_DEEP = f"nested deeper than {DEEPEST} levels"
-_BEARABLE = 2_000
-_FAR_INDENTED = re.compile(rb"^[ \t?:-]{%d}" % (_BEARABLE // 4), re.MULTILINE)
+TOO_DEEP = f"nested deeper than {MAX_DEPTH} levels"
+_LIBYAML_SAFE_DEPTH = 2_000
+_DEEP_INDENT = re.compile(rb"^[ \t?:-]{%d}" % (_LIBYAML_SAFE_DEPTH // 4), re.MULTILINE)
 _UTF_16 = (b"\xff\xfe", b"\xfe\xff")
 
-_STANDARD = "tag:yaml.org,2002:"
+_TAG_PREFIX = "tag:yaml.org,2002:"
 
 
-class YamlDocument(NamedTuple):
-    """One document of a text: number and first line (from 1), value, and the first lines of a List's items.
-
-    With a `message` it is unreadable, and the line is where that shows.
-    """
+class ParsedDocument(NamedTuple):
+    """A YAML or JSON document. Numbers and lines count from 1. If it is unreadable, `message` and `line` explain it."""
 
     number: int
-    line: int
+    line: Optional[int]
     value: Any = None
     message: str = ""
     item_lines: tuple[int, ...] = ()
+    """The first line of each item of a List."""
+    invalid_json: bool = False
 
 
-def documents_of(text: bytes, before: int = 0) -> Iterator[YamlDocument]:
-    """The documents of a text that begins after `before` lines, in order; a mistake of its syntax ends them."""
+def parse_yaml(text: bytes, line_offset: int = 0) -> Iterator[ParsedDocument]:
+    """Yield the documents of a text that starts after `line_offset` lines. A syntax error ends the sequence."""
     number = 1
-    building = _Sharing if b"&" in text else _Building
+    builder = _AliasBuilder if b"&" in text else _Builder
     try:
-        if _may_overflow(text) and (deep := _first_too_deep(text, before)):
+        if _may_overflow(text) and (deep := _first_too_deep(text, line_offset)):
             yield deep
             return
         loader = _Loader(text)
         while loader.check_node():
-            yield _document(loader.get_node(), number, building(before))
+            yield _document(loader.get_node(), number, builder(line_offset))
             number += 1
     except YAMLError as error:
-        yield _syntax_error(error, number, before)
+        yield _syntax_error(error, number, line_offset)
 
 
 class _UnreadableError(Exception):
-    """Why a document has no value, and in which line of its text (from 1) that shows."""
-
     def __init__(self, message: str, node: Any) -> None:
         super().__init__(message)
         self.line = node.start_mark.line + 1
 
 
 def _may_overflow(text: bytes) -> bool:
-    """Whether the text could nest deeper than older versions of libyaml's composer can bear, at a glance."""
+    """Estimate cheaply whether the nesting could overflow the stack of libyaml's recursive composer."""
     brackets = text.count(b"[") + text.count(b"{")
-    return brackets > _BEARABLE or text[:2] in _UTF_16 or _FAR_INDENTED.search(text) is not None
+    return brackets > _LIBYAML_SAFE_DEPTH or text[:2] in _UTF_16 or _DEEP_INDENT.search(text) is not None
 
 
-def _first_too_deep(text: bytes, before: int) -> Optional[YamlDocument]:
-    """The first document that nests too deeply, found without recursion."""
+def _first_too_deep(text: bytes, line_offset: int) -> Optional[ParsedDocument]:
+    """Find the first document that is nested too deeply, without recursion."""
     loader, depth, number = _Loader(text), 0, 0
     while loader.check_event():
         event = loader.get_event()
@@ -96,85 +91,81 @@ def _first_too_deep(text: bytes, before: int) -> Optional[YamlDocument]:
             depth += 1
         elif isinstance(event, CollectionEndEvent):
             depth -= 1
-        if depth > DEEPEST + 1:
-            line = before + event.start_mark.line + 1
-            return YamlDocument(number, line, message=_TOO_DEEP)
+        if depth > MAX_DEPTH + 1:
+            return ParsedDocument(number, line_offset + event.start_mark.line + 1, message=TOO_DEEP)
     return None
 
 
-def _document(node: Any, number: int, building: _Building) -> YamlDocument:
-    line = building.line(node)
+def _document(node: Any, number: int, builder: _Builder) -> ParsedDocument:
+    line = builder.line(node)
     try:
-        value = building.value(node, 0)
+        value = builder.value(node, 0)
     except _UnreadableError as error:
-        return YamlDocument(number, building.before + error.line, message=str(error))
+        return ParsedDocument(number, builder.line_offset + error.line, message=str(error))
     except RecursionError:
-        return YamlDocument(number, line, message="nested too deeply")
-    return YamlDocument(number, line, value, item_lines=_item_lines(node, value, building))
+        return ParsedDocument(number, line, message="nested too deeply")
+    return ParsedDocument(number, line, value, item_lines=_item_lines(node, value, builder))
 
 
-def _item_lines(node: Any, value: Any, building: _Building) -> tuple[int, ...]:
+def _item_lines(node: Any, value: Any, builder: _Builder) -> tuple[int, ...]:
     if not isinstance(value, dict) or not isinstance(value.get("items"), list):
         return ()
     items = next((entry for key, entry in node.value if key.value == "items"), None)
-    return tuple(map(building.line, items.value)) if isinstance(items, SequenceNode) else ()
+    return tuple(map(builder.line, items.value)) if isinstance(items, SequenceNode) else ()
 
 
-def _syntax_error(error: Any, number: int, before: int) -> YamlDocument:
+def _syntax_error(error: Any, number: int, line_offset: int) -> ParsedDocument:
     mark = getattr(error, "problem_mark", None)
     text = getattr(error, "problem", None) or getattr(error, "reason", None) or str(error)
     context = getattr(error, "context", None)
     message = f"{text} ({context})" if context else str(text)
     if "nesting depth" in message:
-        message = _TOO_DEEP
-    return YamlDocument(number, before + (mark.line + 1 if mark else 1), message=message)
+        message = TOO_DEEP
+    return ParsedDocument(number, line_offset + (mark.line + 1 if mark else 1), message=message)
 
 
-class _Building:
-    """Nodes to values, for documents without anchors."""
+class _Builder:
+    """Converts nodes to values in documents without anchors."""
 
-    def __init__(self, before: int) -> None:
-        self.before = before
+    def __init__(self, line_offset: int) -> None:
+        self.line_offset = line_offset
 
     def line(self, node: Any) -> int:
-        """The line of the text in which a node begins."""
-        return int(self.before + node.start_mark.line + 1)
+        return int(self.line_offset + node.start_mark.line + 1)
 
     def value(self, node: Any, depth: int) -> Any:
-        """The value of a node."""
         if isinstance(node, ScalarNode):
             return node.value if node.tag is None else _scalar(node)
-        if depth > DEEPEST:
-            raise _UnreadableError(_TOO_DEEP, node)
+        if depth > MAX_DEPTH:
+            raise _UnreadableError(TOO_DEEP, node)
         if isinstance(node, MappingNode):
             return self.mapping(node, depth + 1)
         return [self.value(item, depth + 1) for item in node.value]
 
     def mapping(self, node: Any, depth: int) -> dict[str, Any]:
-        """The mapping of a node, its merged keys first."""
         result: dict[str, Any] = {}
         merged: list[Any] = []
-        for key_node, node_value in node.value:
+        for key_node, value_node in node.value:
             if isinstance(key_node, ScalarNode) and key_node.tag is None:
                 key = key_node.value
             elif key_node.tag is MERGE:
-                merged.append(node_value)
+                merged.append(value_node)
                 continue
             else:
                 key = _key(key_node)
             if key in result:
                 raise self._duplicate(node, key, key_node)
-            if isinstance(node_value, ScalarNode):
-                result[key] = node_value.value if node_value.tag is None else _scalar(node_value)
+            if isinstance(value_node, ScalarNode):
+                result[key] = value_node.value if value_node.tag is None else _scalar(value_node)
             else:
-                result[key] = self.value(node_value, depth)
+                result[key] = self.value(value_node, depth)
         return self._with_merged(result, merged, depth) if merged else result
 
     def _duplicate(self, node: Any, key: str, second: Any) -> _UnreadableError:
-        first = next(found for found, _value in node.value if _is_key(found, key))
+        first = next(other for other, _value in node.value if other.tag is not MERGE and _key(other) == key)
         return _UnreadableError(f'duplicate key "{key}" (lines {self.line(first)} and {self.line(second)})', second)
 
-    def _with_merged(self, own: dict[str, Any], merged: list[Any], depth: int) -> dict[str, Any]:
+    def _with_merged(self, explicit: dict[str, Any], merged: list[Any], depth: int) -> dict[str, Any]:
         result: dict[str, Any] = {}
         for node in merged:
             values = self.value(node, depth)
@@ -182,64 +173,59 @@ class _Building:
                 if not isinstance(value, dict):
                     raise _UnreadableError("map merge requires map or sequence of maps as the value", node)
                 result.update(value)
-        return {**result, **own}
+        return {**result, **explicit}
 
 
-class _Sharing(_Building):
-    """Nodes to values, where aliases lead to some more than once: those are built once, but counted each time."""
+class _AliasBuilder(_Builder):
+    """Builds each aliased node once, but counts every use to limit the expanded size."""
 
-    def __init__(self, before: int) -> None:
-        super().__init__(before)
+    def __init__(self, line_offset: int) -> None:
+        super().__init__(line_offset)
         self._built: dict[int, tuple[Any, int]] = {}
         self._open: set[int] = set()
         self._size = 0
 
     def value(self, node: Any, depth: int) -> Any:
-        found = self._built.get(id(node))
-        if found is None:
+        built = self._built.get(id(node))
+        if built is None:
             if id(node) in self._open:
                 raise _UnreadableError("an anchor's value contains itself", node)
-            before = self._size
+            size_before = self._size
             self._open.add(id(node))
             self._size += 1
             value = super().value(node, depth)
             self._open.discard(id(node))
-            found = self._built[id(node)] = (value, self._size - before)
+            built = self._built[id(node)] = (value, self._size - size_before)
         else:
-            self._size += found[1]
-        if self._size > MOST_ALIASED:
+            self._size += built[1]
+        if self._size > _MAX_EXPANDED_NODES:
             raise _UnreadableError("document contains excessive aliasing", node)
-        return found[0]
-
-
-def _is_key(node: Any, key: str) -> bool:
-    return node.tag is not MERGE and isinstance(node, ScalarNode) and _key(node) == key
+        return built[0]
 
 
 def _key(node: Any) -> str:
-    """A key as the text that it becomes in JSON."""
+    """Convert a key to the string that it becomes in JSON."""
     value = _scalar(node) if isinstance(node, ScalarNode) else None
     if value is None:
-        raise _UnreadableError("a key is no text", node)
+        raise _UnreadableError("a key is not a string", node)
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def _scalar(node: Any) -> Any:
-    """The value of a scalar whose tag is what `_resolve` made of it, or the explicit tag that the text gives it."""
-    tag: Any = node.tag
-    text: Any = node.value
+    """Return the value of a scalar. Its tag is either explicit or the result of `_resolve`."""
+    tag, text = node.tag, node.value
     if tag is None or tag is MERGE:
         return text
     if tag is NULL:
         return None
-    if tag is UNFIT:
-        raise _UnreadableError(f"{text} is no value that JSON can hold", node)
+    if tag is NON_FINITE:
+        raise _UnreadableError(f"{text} is not a valid JSON value", node)
     return _tagged(tag, text, node) if isinstance(tag, str) else tag
 
 
 def _tagged(tag: str, text: str, node: Any) -> Any:
-    """The value under an explicit tag; those that YAML itself doesn't know are ignored, as the Kubernetes tools do."""
-    name = tag[len(_STANDARD) :] if tag.startswith(_STANDARD) else ""
+    """Apply an explicit tag. Like kubectl, ignore tags that YAML does not define."""
+    name = tag[len(_TAG_PREFIX) :] if tag.startswith(_TAG_PREFIX) else ""
     if name == "binary":
         try:
             return base64.b64decode(text, validate=False).decode("utf-8", "replace")
@@ -247,22 +233,22 @@ def _tagged(tag: str, text: str, node: Any) -> Any:
             raise _UnreadableError("!!binary value contains invalid base64 data", node) from None
     if name not in ("bool", "int", "float", "null"):
         return text
-    value = plain(text)
-    fits = {"bool": bool, "int": int, "float": (int, float), "null": Mark}[name]
-    if not isinstance(value, fits) or (isinstance(value, bool) and name != "bool"):  # type: ignore[arg-type]
+    value = resolve_scalar(text)
+    actual = "null" if value is NULL else type(value).__name__
+    if actual != name and (name, actual) != ("float", "int"):
         raise _UnreadableError(f"cannot decode the value as a !!{name}", node)
     return None if value is NULL else value
 
 
 def _resolve(kind: Any, text: Optional[str], implicit: Any) -> Any:
-    """What stands for the tag where a node has none: None for text and collections, else a value or mark."""
+    """Return the resolved value as the tag of an untagged node, or None for strings and collections."""
     if kind is not ScalarNode or not implicit[0]:
         return None
-    return plain(text) if not text or text[0] in FIRST else None
+    return resolve_scalar(text) if not text or text[0] in NON_STRING_INITIALS else None
 
 
-class _Resolving:
-    """The hooks that both parsers of PyYAML call for each node; the first two have nothing to do here."""
+class _Resolver:
+    """The hooks that PyYAML calls for each node. The first two are unused, and built-ins are the fastest no-ops."""
 
     descend_resolver = operator.is_
     ascend_resolver = tuple
@@ -270,23 +256,23 @@ class _Resolving:
 
 
 def _loader() -> Any:
-    """libyaml's parser, or PyYAML's own where it was built without libyaml."""
+    """Return a loader class based on libyaml or, if that is missing, on PyYAML's Python parser."""
     try:
         from yaml.cyaml import CParser  # type: ignore[attr-defined]
 
-        return type("_Loader", (_Resolving, CParser), {})
+        return type("_Loader", (_Resolver, CParser), {})
     except ImportError:
         from yaml.composer import Composer
         from yaml.parser import Parser
         from yaml.reader import Reader
         from yaml.scanner import Scanner
 
-    def prepare(self: Any, text: bytes) -> None:
+    def initialize(self: Any, text: bytes) -> None:
         Reader.__init__(self, text)
         for part in (Scanner, Parser, Composer):
             part.__init__(self)
 
-    return type("_Loader", (_Resolving, Reader, Scanner, Parser, Composer), {"__init__": prepare})
+    return type("_Loader", (_Resolver, Reader, Scanner, Parser, Composer), {"__init__": initialize})
 
 
 _Loader: Any = _loader() if HAS_YAML else None

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from ...module_utils._input.yaml_text import documents_of
+from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import SEVERITIES
 from .model import PREFIX, Case, Policy, Rule
@@ -55,7 +55,7 @@ def _loaded(path: str, place: str) -> Any:
         text = Path(path).read_bytes()
     except OSError as error:
         raise InputError([Problem(place, f"{path}: {error.strerror or error}", "a file with a policy")]) from None
-    found = list(documents_of(text))
+    found = list(parse_yaml(text))
     problems = [Problem(f"{path}:{each.line}", each.message, "YAML without mistakes") for each in found if each.message]
     if not problems and len(found) != 1:
         problems = [Problem(path, f"{len(found)} documents", "one document with a policy")]
@@ -192,7 +192,7 @@ def _cases(reader: Reader, value: Any, rules: Mapping[str, Rule]) -> Iterator[Ca
 def _objects(reader: Reader, case: Entry, key: str, place: str) -> tuple[Mapping[str, Any], ...]:
     value = case.get(key)
     if isinstance(value, str):
-        found = list(documents_of(value.encode()))
+        found = list(parse_yaml(value.encode()))
         for each in found:
             if each.message:
                 reader.mistake(within(place, key), f"line {each.line}: {each.message}", "YAML without mistakes")

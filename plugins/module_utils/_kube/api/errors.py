@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is wrong with an input, said once for every mistake."""
+"""Problems in the user's input, collected so that one run reports all of them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ Value = TypeVar("Value")
 
 
 class Problem(NamedTuple):
-    """One mistake of the user's: where it stands, what was found there, and what is expected instead."""
+    """An invalid input: where it is, what was found and what is expected."""
 
     place: str
     found: str
@@ -23,7 +23,7 @@ class Problem(NamedTuple):
 
 
 class InputError(ValueError):
-    """Raised once with all problems of an input; nothing has been changed when it is raised."""
+    """All problems of an input. It is raised before anything changes."""
 
     def __init__(self, problems: Sequence[Problem]) -> None:
         super().__init__("\n".join(str(problem) for problem in problems))
@@ -31,20 +31,20 @@ class InputError(ValueError):
 
 
 class ProblemCollector:
-    """The problems of several parts of an input, so that all of them are told at once."""
+    """Collects the problems of several parts of an input."""
 
     def __init__(self) -> None:
         self.problems: list[Problem] = []
 
-    def collect(self, read: Callable[[], Value], otherwise: Value) -> Value:
-        """What the part holds; something else where it raised, and its problems are remembered."""
+    def collect(self, read: Callable[[], Value], fallback: Value) -> Value:
+        """Return `read()`. If it raises an `InputError`, record the problems and return `fallback`."""
         try:
             return read()
         except InputError as error:
             self.problems += error.problems
-            return otherwise
+            return fallback
 
     def raise_if_any(self) -> None:
-        """Raises one `InputError` with all that were found."""
+        """Raise one `InputError` with all distinct problems."""
         if self.problems:
             raise InputError(list(dict.fromkeys(self.problems)))

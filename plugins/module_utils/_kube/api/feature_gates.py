@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The feature gates of Kubernetes 1.28 to 1.37 and their states.
+"""The feature gates of Kubernetes 1.28 to 1.37.
 
-Read from `pkg/features/kube_features.go` of Kubernetes 1.37.2 and, for gates that are gone from it, of those before.
-A step is the first minor release, a colon, the stage, `+` or `-` for the default, and `L` where it is locked to that.
+Source: `pkg/features/kube_features.go` of 1.37.2, and of earlier versions for removed feature gates.
+`33:ga+L` means: since 1.33 the stage is GA, the default is enabled (`-`: disabled), and it is locked to the default.
 """
 
 from __future__ import annotations
@@ -260,8 +260,8 @@ GATES: dict[str, str] = {
     "WorkloadWithJob": "36:alpha-",
 }
 
-# A gate is off, whatever its own state, while one that it needs is off.
-NEEDS: dict[str, str] = {
+# A feature gate is disabled while one of its dependencies is disabled.
+DEPENDENCIES: dict[str, str] = {
     "CompositePodGroup": "GenericWorkload TopologyAwareWorkloadScheduling",
     "DRAAdminAccess": "DynamicResourceAllocation",
     "DRAConsumableCapacity": "DynamicResourceAllocation",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Many objects that have much in common, in little memory."""
+"""Deduplication of equal fields, which keeps large cluster snapshots small in memory."""
 
 from __future__ import annotations
 
@@ -10,17 +10,14 @@ from typing import Any
 
 
 class Interner:
-    """Keeps each part that objects have in common once: pods of one workload differ in little.
-
-    Nobody may change an object afterwards.
-    """
+    """Stores equal fields once. Interned objects share them, so they must not be modified."""
 
     def __init__(self) -> None:
-        self._texts: dict[str, str] = {}
-        self._parts: dict[str, Any] = {}
+        self._strings: dict[str, str] = {}
+        self._collections: dict[str, Any] = {}
 
     def intern(self, document: Mapping[str, Any]) -> dict[str, Any]:
-        """The same object; each field of its metadata, specification and status is that of the first that was equal."""
+        """Return an equal object that shares the fields of metadata, spec and status with earlier objects."""
         return {self._shared(name): self._section(value) for name, value in document.items()}
 
     def _section(self, value: Any) -> Any:
@@ -30,5 +27,5 @@ class Interner:
 
     def _shared(self, value: Any) -> Any:
         if isinstance(value, str):
-            return self._texts.setdefault(value, value)
-        return self._parts.setdefault(repr(value), value) if isinstance(value, (dict, list)) else value
+            return self._strings.setdefault(value, value)
+        return self._collections.setdefault(repr(value), value) if isinstance(value, (dict, list)) else value

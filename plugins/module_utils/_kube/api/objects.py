@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the checks ask of a pod or a node, as frozen values.
+"""Lenient accessors for API objects, and immutable values for the parts of pods and nodes.
 
-A view is read once from the API object; a field of another type than the API's reads as absent, because telling
-that is the work of the validation, not of a view.
+A field of the wrong type reads as absent. Reporting it is the job of validation.
 """
 
 from __future__ import annotations
@@ -23,43 +22,40 @@ NAMESPACE_NAME = "kubernetes.io/metadata.name"
 
 
 def mapping(value: object) -> Mapping[str, Any]:
-    """The value if it is a mapping, otherwise an empty one."""
+    """Return the value if it is a mapping, otherwise an empty one."""
     return value if isinstance(value, dict) else {}
 
 
 def items(value: object) -> Sequence[Any]:
-    """The value if it is a list, otherwise an empty one."""
+    """Return the value if it is a list, otherwise an empty one."""
     return value if isinstance(value, list) else ()
 
 
 def mappings(value: object) -> Iterable[Mapping[str, Any]]:
-    """The mappings of a list."""
+    """Iterate over the mappings in a list."""
     return (item for item in items(value) if isinstance(item, dict))
 
 
 def text(value: object) -> str:
-    """The value if it is a string, otherwise an empty one."""
+    """Return the value if it is a string, otherwise an empty one."""
     return value if isinstance(value, str) else ""
 
 
 def integer(value: object) -> Optional[int]:
-    """The value as the API reads a number without fraction, otherwise None.
-
-    5.0 is one: clients read it as a float and write it as 5 (kubectl's decoder, Go's encoding/json).
-    """
+    """Return the value if it is an integer, otherwise None. 5.0 counts, because Go's encoding/json sends it as 5."""
     if isinstance(value, float):
         return int(value) if value.is_integer() else None
     return value if isinstance(value, int) and not isinstance(value, bool) else None
 
 
 def int_or_default(value: object, default: int = 0) -> int:
-    """The value if it is an integer, otherwise the default."""
-    found = integer(value)
-    return default if found is None else found
+    """Return the value if it is an integer, otherwise the default."""
+    number = integer(value)
+    return default if number is None else number
 
 
 def string_map(value: object) -> dict[str, str]:
-    """Labels or annotations: the entries whose key and value are strings."""
+    """Return the entries whose key and value are strings, as in labels and annotations."""
     return {key: entry for key, entry in mapping(value).items() if isinstance(key, str) and isinstance(entry, str)}
 
 
@@ -80,7 +76,7 @@ class Toleration(NamedTuple):
     effect: str
 
     def tolerates(self, taint: Taint, comparisons: bool = False) -> bool:
-        """Whether this toleration covers the taint; `Gt` and `Lt` count with `comparisons` only (KEP-5471)."""
+        """Return whether the toleration matches the taint. `Gt` and `Lt` require `comparisons` (KEP-5471)."""
         if self.effect and self.effect != taint.effect:
             return False
         if self.key and self.key != taint.key:
@@ -89,17 +85,14 @@ class Toleration(NamedTuple):
             return self.value == taint.value
         if self.operator == "Exists":
             return True
-        return comparisons and self._compares(taint.value)
-
-    def _compares(self, found: str) -> bool:
-        left, right = parse_canonical_int64(found), parse_canonical_int64(self.value)
-        if left is None or right is None:
+        left, right = parse_canonical_int64(taint.value), parse_canonical_int64(self.value)
+        if not comparisons or left is None or right is None:
             return False
         return (self.operator == "Gt" and left > right) or (self.operator == "Lt" and left < right)
 
 
 class NodeTerm(NamedTuple):
-    """A node selector term: all `expressions` and `fields` hold; an empty or broken one matches nothing."""
+    """A node selector term: all `expressions` and `fields` must match. An empty or invalid term matches nothing."""
 
     expressions: tuple[Requirement, ...]
     fields: tuple[Requirement, ...]
@@ -114,7 +107,7 @@ class WeightedNodeTerm(NamedTuple):
 
 
 class PodTerm(NamedTuple):
-    """A pod (anti-)affinity term with its owner's namespace already filled in where the term names none."""
+    """A pod (anti-)affinity term. `namespaces` is already defaulted to the namespace of the pod."""
 
     topology_key: str
     selector: Selector
@@ -142,7 +135,7 @@ class SpreadConstraint(NamedTuple):
 
 
 class HostPort(NamedTuple):
-    """A port that a pod wants on its node's own address."""
+    """A port that a pod binds on its node."""
 
     protocol: str
     address: str
@@ -150,17 +143,17 @@ class HostPort(NamedTuple):
 
     @property
     def is_wildcard(self) -> bool:
-        """An empty address stands for 0.0.0.0; `::` is an address like any other (HostPortInfo)."""
+        """Whether the port is bound on all addresses. Upstream treats `::` as an ordinary address (HostPortInfo)."""
         return self.address in ("", "0.0.0.0")  # noqa: S104
 
     @property
     def bound_address(self) -> str:
-        """The address, empty where it is every one."""
+        """The address, or an empty string for the wildcard."""
         return "" if self.is_wildcard else self.address
 
 
 class Disk(NamedTuple):
-    """An in-tree volume of one writer: what makes two of them the same, and whether this one only reads."""
+    """An in-tree volume that allows one writer. `identity` contains the fields that identify the disk."""
 
     kind: str
     identity: tuple[str, ...]
@@ -168,7 +161,7 @@ class Disk(NamedTuple):
     monitors: frozenset[str] = frozenset()
 
     def conflicts(self, other: Disk) -> bool:
-        """Whether both cannot be on one node (KK plugins/volumerestrictions isVolumeConflict)."""
+        """Return whether the two volumes cannot be on one node (volumerestrictions isVolumeConflict)."""
         if self.kind != other.kind or self.identity != other.identity:
             return False
         if self.kind == "rbd" and not self.monitors & other.monitors:
@@ -177,7 +170,7 @@ class Disk(NamedTuple):
 
 
 class Volume(NamedTuple):
-    """A pod's volume as far as scheduling sees it."""
+    """The fields of a pod's volume that affect scheduling."""
 
     name: str
     claim: str = ""

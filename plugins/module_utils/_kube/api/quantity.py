@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resource quantities on exact integers.
+"""Exact resource quantities.
 
-Every rule is that of k8s.io/apimachinery `pkg/api/resource` (quantity.go, amount.go, suffix.go; 0.28 - 0.37). Upstream
-keeps a number as int64 with a decimal scale or, where that overflows, as a big decimal. Both print and round alike but
-for a few edges that a user can meet, so that a `Quantity` remembers which of the two it is.
+Upstream stores an int64 with a decimal scale or, if that overflows, a big decimal. The two round differently in a few
+cases, so `Quantity.big` records which one applies. Source: k8s.io/apimachinery `pkg/api/resource` (0.28 - 0.37).
 """
 
 from __future__ import annotations
@@ -16,21 +15,22 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import Optional
 
-from .amount import FAR_APART, MAX_INT64, MIN_INT64, added, aligned, round_away, scaled, scaled_negative, without_tens
+from . import amount
+from .amount import MAX_DIGIT_SPAN, MAX_INT64, MIN_INT64
 
 DECIMAL_SI = "DecimalSI"
 BINARY_SI = "BinarySI"
 DECIMAL_EXPONENT = "DecimalExponent"
 
 _NANO, _MILLI = -9, -3
-_FAST_DIGITS = 18
-_MAX_DIGITS = FAR_APART // 2
+_INT64_DIGITS = 18
+_MAX_DIGITS = MAX_DIGIT_SPAN // 2
 
 BAD_FORM = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 BAD_SUFFIX = "unable to parse quantity's suffix"
 BAD_NUMBER = "unable to parse numeric part of quantity"
 
-_SCANNER = re.compile(r"([+-]?)(0*)([0-9]*)(?:(\.)([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)")
+_SCANNER = re.compile(r"([+-]?)(0*)([0-9]*)(?:\.([0-9]*))?([eEinumkKMGTP]*[-+]?[0-9]*)")
 _EXPONENT = re.compile(r"[+-]?[0-9]+")
 _DECIMAL = {"n": -9, "u": -6, "m": -3, "": 0, "k": 3, "M": 6, "G": 9, "T": 12, "P": 15, "E": 18}
 _BINARY = {"Ki": 10, "Mi": 20, "Gi": 30, "Ti": 40, "Pi": 50, "Ei": 60}
@@ -39,11 +39,11 @@ _BINARY_SUFFIX = {0: "", **{exponent: suffix for suffix, exponent in _BINARY.ite
 
 
 class QuantityError(ValueError):
-    """The API server's text for what is no quantity."""
+    """An invalid quantity. The message is the API server's."""
 
 
 class Quantity:
-    """The exact number `mantissa` x 10^`exponent` with the format it is printed in; compared by value alone."""
+    """The number `mantissa` x 10^`exponent` and its output format. Comparisons ignore the format."""
 
     __slots__ = ("_text", "big", "exponent", "format", "mantissa")
 
@@ -57,42 +57,42 @@ class Quantity:
         self._text = text
 
     def canonical(self) -> str:
-        """The text in which the API server returns this quantity."""
+        """Return the quantity as the API server prints it."""
         if self._text is None:
             self._text = _canonical(self)
         return self._text
 
     def value(self) -> int:
-        """The number in whole units, rounded away from zero; at most what int64 holds."""
+        """Return the value in units, rounded away from zero and clamped to int64."""
         return self._scaled(0)
 
     def milli_value(self) -> int:
-        """The number in thousandths, rounded away from zero; at most what int64 holds."""
+        """Return the value in thousandths, rounded away from zero and clamped to int64."""
         return self._scaled(_MILLI)
 
     def _scaled(self, scale: int) -> int:
-        count = scaled_negative if self.big and self.mantissa < 0 else scaled
-        return count(self.mantissa, self.exponent, scale)
+        convert = amount.scaled_negative_value if self.big and self.mantissa < 0 else amount.scaled_value
+        return convert(self.mantissa, self.exponent, scale)
 
     def rounded_to_milli(self) -> Quantity:
-        """The quantity as API defaulting stores it in a resource list (pkg/apis/core/v1 SetDefaults_ResourceList)."""
+        """Round up to thousandths, as API defaulting does (pkg/apis/core/v1 SetDefaults_ResourceList)."""
         if self.exponent >= _MILLI:
             return self
-        return Quantity(round_away(self.mantissa, _MILLI - self.exponent), _MILLI, self.format, self.big)
+        return Quantity(amount.round_away(self.mantissa, _MILLI - self.exponent), _MILLI, self.format, self.big)
 
     def sign(self) -> int:
-        """-1, 0 or 1."""
+        """Return -1, 0 or 1."""
         return (self.mantissa > 0) - (self.mantissa < 0)
 
     def compare(self, other: Quantity) -> int:
-        """-1, 0 or 1 by exact value, whatever the formats."""
-        mine, theirs, _exponent = aligned(self.mantissa, self.exponent, other.mantissa, other.exponent)
-        return (mine > theirs) - (mine < theirs)
+        """Return -1, 0 or 1 if this quantity is less than, equal to or greater than the other."""
+        left, right, _exponent = amount.align(self.mantissa, self.exponent, other.mantissa, other.exponent)
+        return (left > right) - (left < right)
 
     def __add__(self, other: Quantity) -> Quantity:
-        """The exact sum in this quantity's format, or in the other's where this one is zero."""
+        """Return the sum in the format of this quantity or, if that is zero, of the other."""
         format_ = self.format if self.mantissa else other.format
-        mantissa, exponent = added(self.mantissa, self.exponent, other.mantissa, other.exponent)
+        mantissa, exponent = amount.add(self.mantissa, self.exponent, other.mantissa, other.exponent)
         big = self.big or other.big or not MIN_INT64 <= mantissa <= MAX_INT64
         return Quantity(mantissa, exponent, format_, big)
 
@@ -100,7 +100,6 @@ class Quantity:
         return Quantity(-self.mantissa, self.exponent, self.format, self.big)
 
     def __sub__(self, other: Quantity) -> Quantity:
-        """The exact difference; the format is chosen as in a sum."""
         return self + -other
 
     def __bool__(self) -> bool:
@@ -122,7 +121,7 @@ class Quantity:
         return self.compare(other) >= 0
 
     def __hash__(self) -> int:
-        return hash(without_tens(self.mantissa, self.exponent))
+        return hash(amount.normalize(self.mantissa, self.exponent))
 
     def __str__(self) -> str:
         return self.canonical()
@@ -135,29 +134,23 @@ ZERO = Quantity(0, text="0")
 
 
 def parse_quantity(value: object) -> Quantity:
-    """The quantity that the API server reads from a decoded YAML or JSON value; null is zero.
-
-    Numbers are read through their JSON text, as the API server reads them.
-    """
+    """Parse a decoded YAML or JSON value as the API server does, or raise `QuantityError`. Null is zero."""
     if isinstance(value, str):
-        return _parsed(str(value))
+        return _parse(str(value))
     if value is None:
         return ZERO
     if isinstance(value, bool) or not isinstance(value, (int, float)):
         raise QuantityError(BAD_FORM)
-    return _parsed(_json_number(value))
+    return _parse(_json_number(value))
 
 
 def total(quantities: Iterable[Quantity]) -> Quantity:
-    """The exact sum; its format is that of the first quantity that is not zero."""
-    result = ZERO
-    for quantity in quantities:
-        result = result + quantity
-    return result
+    """Return the sum in the format of the first quantity that is not zero."""
+    return sum(quantities, ZERO)
 
 
 def _json_number(number: float) -> str:
-    """The text that Go's JSON writer gives a number; what exceeds 64 bits has become a float on the way."""
+    """Format a number like Go's encoding/json. Integers beyond 64 bits become floats."""
     if isinstance(number, int) and not abs(number) >> 64:
         return str(number)
     try:
@@ -173,25 +166,25 @@ def _json_number(number: float) -> str:
 
 
 @lru_cache(maxsize=16384)
-def _parsed(text: str) -> Quantity:
+def _parse(text: str) -> Quantity:
     text = text.strip(" ")
     match = _SCANNER.fullmatch(text)
     if not text or match is None:
         raise QuantityError(BAD_FORM)
-    sign, zeros, whole, point, decimals, suffix = match.groups(default="")
-    base, exponent, format_ = _suffix(suffix)
-    number = whole or "0"
+    sign, zeros, integer, decimals, suffix = match.groups(default="")
+    base, exponent, format_ = _parse_suffix(suffix)
+    number = integer or "0"
     if len(number) + len(decimals) > _MAX_DIGITS:
         raise QuantityError(BAD_NUMBER)
-    fast = _fast(text, sign, number + decimals, len(decimals), (base, exponent, format_))
-    if fast is not None:
-        return fast
-    if not (zeros or whole or decimals) or (point and not decimals and not zeros and not whole):
+    quantity = _parse_int64(text, sign, number + decimals, len(decimals), (base, exponent, format_))
+    if quantity is not None:
+        return quantity
+    if not (zeros or integer or decimals):
         raise QuantityError(BAD_NUMBER)
-    return _slow(sign == "-", int(number + decimals), -len(decimals), (base, exponent, format_))
+    return _parse_big_decimal(sign == "-", int(number + decimals), -len(decimals), (base, exponent, format_))
 
 
-def _suffix(suffix: str) -> tuple[int, int, str]:
+def _parse_suffix(suffix: str) -> tuple[int, int, str]:
     if suffix in _DECIMAL:
         return 10, _DECIMAL[suffix], DECIMAL_SI
     if suffix in _BINARY:
@@ -202,11 +195,11 @@ def _suffix(suffix: str) -> tuple[int, int, str]:
     raise QuantityError(BAD_SUFFIX)
 
 
-def _fast(text: str, sign: str, digits: str, decimals: int, unit: tuple[int, int, str]) -> Optional[Quantity]:
-    """The int64 form, or None where upstream leaves it; text it holds to be canonical is kept (`1.500`, `+5`)."""
+def _parse_int64(text: str, sign: str, digits: str, decimals: int, unit: tuple[int, int, str]) -> Optional[Quantity]:
+    """Return None if upstream needs a big decimal. Text that upstream takes for canonical stays (`1.500`, `+5`)."""
     base, exponent, format_ = unit
     factor, scale = 1, exponent - decimals
-    precision = _FAST_DIGITS - len(digits)
+    precision = _INT64_DIGITS - len(digits)
     if base == 2:
         factor, scale = 1 << exponent, 0
         precision = -1 if decimals else 15 - len(digits) - exponent * 3 // 10 - 1
@@ -220,16 +213,16 @@ def _fast(text: str, sign: str, digits: str, decimals: int, unit: tuple[int, int
     return Quantity(mantissa, scale, format_, text=text if canonical else None)
 
 
-def _slow(negative: bool, mantissa: int, exponent: int, unit: tuple[int, int, str]) -> Quantity:
-    """The big decimal form: rounded away from zero to nano, binary values capped at int64."""
+def _parse_big_decimal(negative: bool, mantissa: int, exponent: int, unit: tuple[int, int, str]) -> Quantity:
+    """Round away from zero to nano precision, and cap binary values at int64."""
     base, shift, format_ = unit
     if base == 10:
         exponent += shift
     else:
         mantissa <<= shift
     if exponent < _NANO:
-        mantissa, exponent = round_away(mantissa, _NANO - exponent), _NANO
-    elif exponent < _FAST_DIGITS:
+        mantissa, exponent = amount.round_away(mantissa, _NANO - exponent), _NANO
+    elif exponent < _INT64_DIGITS:
         mantissa, exponent = mantissa * 10 ** (exponent - _NANO), _NANO
     if base == 2:
         if mantissa > MAX_INT64 * 10**-exponent:
@@ -243,14 +236,14 @@ def _canonical(quantity: Quantity) -> str:
     if not quantity.mantissa:
         return "0"
     if quantity.format == BINARY_SI:
-        whole = _whole(quantity)
-        if whole is not None and not -1024 < whole < 1024:
+        integer = _as_integer(quantity)
+        if integer is not None and not -1024 < integer < 1024:
             power = 0
-            while whole % 1024 == 0:
-                whole //= 1024
+            while integer % 1024 == 0:
+                integer //= 1024
                 power += 10
-            return f"{whole}{_BINARY_SUFFIX.get(power, '')}"
-    mantissa, exponent = without_tens(quantity.mantissa, quantity.exponent)
+            return f"{integer}{_BINARY_SUFFIX.get(power, '')}"
+    mantissa, exponent = amount.normalize(quantity.mantissa, quantity.exponent)
     places = exponent % 3
     mantissa, exponent = mantissa * 10**places, exponent - places
     if quantity.format == DECIMAL_EXPONENT:
@@ -258,11 +251,11 @@ def _canonical(quantity: Quantity) -> str:
     return f"{mantissa}{_DECIMAL_SUFFIX.get(exponent, '')}"
 
 
-def _whole(quantity: Quantity) -> Optional[int]:
-    """The number as an integer, or None where it has a fraction; what has too many digits stops at 64 bits."""
+def _as_integer(quantity: Quantity) -> Optional[int]:
+    """Return None if there is a fraction. Numbers with too many digits are clamped to int64."""
     if quantity.exponent > _MAX_DIGITS:
         return quantity.value()
     if quantity.exponent >= 0:
         return int(quantity.mantissa * 10**quantity.exponent)
-    number, rest = divmod(quantity.mantissa, 10**-quantity.exponent)
-    return None if rest else number
+    number, remainder = divmod(quantity.mantissa, 10**-quantity.exponent)
+    return None if remainder else number

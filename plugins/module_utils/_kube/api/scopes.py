@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which kinds are in no namespace."""
+"""The built-in kinds that have no namespace."""
 
 from __future__ import annotations
 
@@ -35,4 +35,3 @@ CLUSTER_SCOPED = frozenset(
         "VolumeAttributesClass",
     ]
 )
-"""The kinds of Kubernetes itself that are in no namespace."""

@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Label and node selectors: read once, then matched many times.
+"""Label and node selectors: parsed once, matched many times.
 
-`label_selector` and `requirement` refuse what upstream cannot parse with a `SelectorError` that holds the text of
-k8s.io/apimachinery (`pkg/labels/selector.go`, `pkg/apis/meta/v1/helpers.go`).
+Source: k8s.io/apimachinery `pkg/labels/selector.go` and `pkg/apis/meta/v1/helpers.go`.
 """
 
 from __future__ import annotations
@@ -12,15 +11,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple, Optional
 
-MIN_INT64, MAX_INT64 = -(1 << 63), (1 << 63) - 1
+from .amount import MAX_INT64, MIN_INT64
+
 LABEL_OPERATORS = ("In", "NotIn", "Exists", "DoesNotExist")
 NODE_OPERATORS = (*LABEL_OPERATORS, "Gt", "Lt")
 
-_SIGNS = {"Exists": "", "DoesNotExist": "", "In": " in ", "NotIn": " notin ", "Gt": ">", "Lt": "<", "=": "="}
+_SYMBOLS = {"Exists": "", "DoesNotExist": "", "In": " in ", "NotIn": " notin ", "Gt": ">", "Lt": "<", "=": "="}
 
 
 class SelectorError(ValueError):
-    """A selector that upstream refuses to parse, in its own words."""
+    """A selector that cannot be parsed, with upstream's message."""
 
 
 class Requirement(NamedTuple):
@@ -31,68 +31,68 @@ class Requirement(NamedTuple):
     values: tuple[str, ...] = ()
 
     def matches(self, labels: Mapping[str, str]) -> bool:
-        """Whether the labels meet it; NotIn and DoesNotExist hold without the key, Gt and Lt never do."""
-        found = labels.get(self.key)
+        """Return whether the labels match. A missing key matches only NotIn and DoesNotExist."""
+        value = labels.get(self.key)
         operator = self.operator
         if operator in ("In", "="):
-            return found is not None and found in self.values
+            return value is not None and value in self.values
         if operator == "NotIn":
-            return found is None or found not in self.values
+            return value is None or value not in self.values
         if operator == "Exists":
-            return found is not None
+            return value is not None
         if operator == "DoesNotExist":
-            return found is None
-        return found is not None and self.compares(found)
+            return value is None
+        return value is not None and self.compares(value)
 
-    def compares(self, found: str) -> bool:
-        """`Gt` and `Lt`: both sides are signed 64-bit decimals, anything else does not match."""
+    def compares(self, value: str) -> bool:
+        """Evaluate `Gt` or `Lt` for a label value. Both sides must be 64-bit integers."""
         if self.operator not in ("Gt", "Lt") or len(self.values) != 1:
             return False
-        left, right = parse_int64(found), parse_int64(self.values[0])
+        left, right = parse_int64(value), parse_int64(self.values[0])
         if left is None or right is None:
             return False
         return left > right if self.operator == "Gt" else left < right
 
     def __str__(self) -> str:
-        """The requirement as `kubectl --selector` takes it; values are sorted (selector.go Requirement.String)."""
+        """Return the syntax of `kubectl --selector`, with sorted values (Requirement.String)."""
         values = ",".join(sorted(self.values))
         if self.operator in ("In", "NotIn"):
             values = f"({values})"
-        not_ = "!" if self.operator == "DoesNotExist" else ""
-        return f"{not_}{self.key}{_SIGNS.get(self.operator, f' {self.operator} ')}{values}"
+        negation = "!" if self.operator == "DoesNotExist" else ""
+        return f"{negation}{self.key}{_SYMBOLS.get(self.operator, f' {self.operator} ')}{values}"
 
 
 Selector = Optional[tuple[Requirement, ...]]
-"""All requirements hold; None matches nothing, an empty one everything."""
+"""Requirements that must all match. None matches nothing, and an empty tuple matches everything."""
 
 NOTHING: Selector = None
 EVERYTHING: Selector = ()
 
 
 def selects(selector: Selector, labels: Mapping[str, str]) -> bool:
-    """Whether the selector matches the labels."""
+    """Return whether the selector matches the labels."""
     if selector is None:
         return False
-    for requirement in selector:  # noqa: SIM110 - asked millions of times: a generator costs twice as much
+    for requirement in selector:  # noqa: SIM110 - hot path: all() with a generator takes twice as long
         if not requirement.matches(labels):
             return False
     return True
 
 
 def selector_text(selector: Selector) -> str:
-    """The selector as upstream prints it, requirements in order of their keys."""
+    """Format the selector as upstream does, sorted by key."""
     if selector is None:
         return "<none>"
     return ",".join(str(requirement) for requirement in sorted(selector, key=lambda entry: entry.key))
 
 
 def selector_from_labels(labels: Mapping[str, str]) -> tuple[Requirement, ...]:
-    """The requirements of `matchLabels` or a `nodeSelector`: every pair must be equal."""
+    """Return the selector for `matchLabels` or a `nodeSelector`."""
     return tuple(Requirement(key, "=", (value,)) for key, value in labels.items())
 
 
 def label_selector(value: object) -> Selector:
-    """A LabelSelector: null matches nothing, an empty one everything; all labels and expressions must hold."""
+    """Parse a LabelSelector, or raise `SelectorError`."""
     if value is None:
         return NOTHING
     if not isinstance(value, Mapping):
@@ -106,7 +106,7 @@ def label_selector(value: object) -> Selector:
 
 
 def parse_requirement(expression: Mapping[str, object], operators: tuple[str, ...] = NODE_OPERATORS) -> Requirement:
-    """One requirement whose operator and number of values upstream can work with."""
+    """Parse an entry of `matchExpressions`, or raise `SelectorError`."""
     key, operator = expression.get("key") or "", expression.get("operator") or ""
     values = expression.get("values") or ()
     if not isinstance(values, (list, tuple)):
@@ -126,7 +126,7 @@ def parse_requirement(expression: Mapping[str, object], operators: tuple[str, ..
 
 
 def parse_int64(value: str) -> Optional[int]:
-    """What Go's ParseInt(value, 10, 64) reads: a sign and leading zeros are fine, spaces and underscores are not."""
+    """Parse like Go's ParseInt(value, 10, 64): a sign and leading zeros are valid, spaces and underscores are not."""
     digits = value[1:] if value[:1] in ("+", "-") else value
     if not digits.isascii() or not digits.isdigit() or len(digits.lstrip("0")) > 19:
         return None
@@ -136,6 +136,6 @@ def parse_int64(value: str) -> Optional[int]:
 
 
 def parse_canonical_int64(value: str) -> Optional[int]:
-    """A 64-bit decimal without sign `+` or leading zeros, as tolerations compare them (content IsDecimalInteger)."""
+    """Parse an integer without `+` or leading zeros, as tolerations require (content.IsDecimalInteger)."""
     number = parse_int64(value)
     return number if number is not None and str(number) == value else None

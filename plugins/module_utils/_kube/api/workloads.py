@@ -1,22 +1,20 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From workloads to the pods that they run.
+"""Workload kinds, their pod templates and their replica counts.
 
-Which kinds there are, where their pod template stands, and how many pods come of it (Kubernetes
-`pkg/apis/{apps,batch}/v1/defaults.go` and the controllers in `pkg/controller`, 1.28 - 1.37).
+Source: Kubernetes `pkg/apis/{apps,batch}/v1/defaults.go` and `pkg/controller` (1.28 - 1.37).
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from types import MappingProxyType
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
-from .objects import int_or_default, mapping
+from .objects import Object, int_or_default, mapping
 from .template_paths import Path, PathMatch, find_values
 
-Object = Mapping[str, Any]
 TemplatePaths = Mapping[str, tuple[Path, ...]]
 
 _CORE, _APPS, _BATCH = ("",), ("apps", "extensions"), ("batch",)
@@ -24,7 +22,7 @@ _NO_PATHS: TemplatePaths = MappingProxyType({})
 
 
 class Kind(NamedTuple):
-    """A kind of the API that holds a pod template."""
+    """The API groups of a built-in workload kind and the path to its pod template."""
 
     groups: tuple[str, ...]
     path: tuple[str, ...]
@@ -44,33 +42,30 @@ WORKLOADS: dict[str, Kind] = {
 
 
 class PodTemplateRef(NamedTuple):
-    """A pod, or the template of pods, and whose it is."""
+    """A Pod or a pod template, with the object that contains it."""
 
     api_version: str
     kind: str
     name: str
     namespace: str
     path: str
-    """Where the template stands, such as `spec.template`; empty for a Pod."""
+    """The path of the template, such as `spec.template`; empty for a Pod."""
     spec_path: str
-    """Where its specification stands, such as `spec.template.spec`."""
+    """The path of the pod spec, such as `spec.template.spec`."""
     metadata: Object
     spec: Object
     replicas: Optional[int]
-    """How many pods run at once; None where that depends on the nodes (DaemonSet)."""
+    """How many pods run at once; None if that depends on the nodes (DaemonSet)."""
     owner: Object
 
     @property
     def is_pod(self) -> bool:
-        """Whether this is a Pod itself, which the API defaults further than a template."""
+        """Whether this is a Pod, which gets more defaults than a template."""
         return not self.path
 
 
 def flatten_list(document: Object) -> Iterator[Object]:
-    """The objects of a document: itself, or the items of a List, a typed list such as PodList, and lists within.
-
-    A list whose items are null is empty, as kubectl has it.
-    """
+    """Yield the document or, recursively, the items of a list such as PodList. Null items are empty, as in kubectl."""
     kind = document.get("kind")
     items = document.get("items", document)
     items = [] if items is None else items
@@ -84,25 +79,24 @@ def flatten_list(document: Object) -> Iterator[Object]:
 
 
 def is_workload(document: Object, template_paths: TemplatePaths = _NO_PATHS) -> bool:
-    """Whether pods come of the object, as far as the gate knows its kind."""
-    return _builtin(document) is not None or bool(_custom(document, template_paths))
+    """Return whether the object is a built-in workload or has a kind in `template_paths`."""
+    return _builtin_kind(document) is not None or bool(_custom_paths(document, template_paths))
 
 
 def pod_templates(
     document: Object, template_paths: TemplatePaths = _NO_PATHS, namespace: str = "default"
 ) -> list[PodTemplateRef]:
-    """The pods or pod templates of a document in order, lists expanded; `namespace` is for objects that name none."""
-    return [ref for each in flatten_list(document) for ref in _pods_of_object(each, namespace, template_paths)]
+    """Return the Pods and pod templates of an object or list. `namespace` is the default namespace."""
+    return [ref for each in flatten_list(document) for ref in _templates(each, namespace, template_paths)]
 
 
 def api_group(document: Object) -> str:
-    """The API group of an object; empty for the core group."""
-    group, slash, _version = str(document.get("apiVersion") or "").rpartition("/")
-    return group if slash else ""
+    """Return the API group of an object, which is empty for the core group."""
+    return str(document.get("apiVersion") or "").rpartition("/")[0]
 
 
 def replica_count(document: Object) -> Optional[int]:
-    """How many pods of a built-in workload run at once; None for a DaemonSet, whose number is that of its nodes."""
+    """Return how many pods of a built-in workload run at once, or None for a DaemonSet."""
     kind, spec = document.get("kind"), mapping(document.get("spec"))
     if kind == "Pod":
         return 1
@@ -118,7 +112,7 @@ def replica_count(document: Object) -> Optional[int]:
 
 
 def _job_pods(spec: Object) -> int:
-    """Parallelism, but never more than are still to be completed (pkg/controller/job)."""
+    """Return the parallelism, capped by the completions (pkg/controller/job)."""
     if spec.get("suspend") is True:
         return 0
     parallelism = int_or_default(spec.get("parallelism"), 1)
@@ -126,8 +120,8 @@ def _job_pods(spec: Object) -> int:
     return max(0, min(parallelism, completions))
 
 
-def _pods_of_object(document: Object, namespace: str, template_paths: TemplatePaths) -> Iterator[PodTemplateRef]:
-    kind = _builtin(document)
+def _templates(document: Object, namespace: str, template_paths: TemplatePaths) -> Iterator[PodTemplateRef]:
+    kind = _builtin_kind(document)
     if kind is not None:
         path = ".".join(kind.path)
         template: Object = document
@@ -136,22 +130,22 @@ def _pods_of_object(document: Object, namespace: str, template_paths: TemplatePa
         yield _ref(document, namespace, PathMatch(path, template), replica_count(document))
         return
     replicas = int_or_default(mapping(document.get("spec")).get("replicas"), 1)
-    for found in find_values(document, _custom(document, template_paths)):
-        if isinstance(found.value, Mapping):
-            yield _ref(document, namespace, found, replicas)
+    for match in find_values(document, _custom_paths(document, template_paths)):
+        if isinstance(match.value, Mapping):
+            yield _ref(document, namespace, match, replicas)
 
 
-def _ref(document: Object, namespace: str, found: PathMatch, replicas: Optional[int]) -> PodTemplateRef:
+def _ref(document: Object, namespace: str, match: PathMatch, replicas: Optional[int]) -> PodTemplateRef:
     metadata = mapping(document.get("metadata"))
-    template: Object = found.value
-    is_template = not found.path or "spec" in template or "containers" not in template
+    template: Object = match.value
+    is_template = not match.path or "spec" in template or "containers" not in template
     return PodTemplateRef(
         api_version=str(document.get("apiVersion") or ""),
         kind=str(document.get("kind") or ""),
         name=str(metadata.get("name") or metadata.get("generateName") or ""),
         namespace=str(metadata.get("namespace") or namespace),
-        path=found.path,
-        spec_path=".".join(filter(None, (found.path, "spec" if is_template else ""))),
+        path=match.path,
+        spec_path=".".join(filter(None, (match.path, "spec" if is_template else ""))),
         metadata=mapping(template.get("metadata")) if is_template else {},
         spec=mapping(template.get("spec")) if is_template else template,
         replicas=replicas,
@@ -159,13 +153,12 @@ def _ref(document: Object, namespace: str, found: PathMatch, replicas: Optional[
     )
 
 
-def _builtin(document: Object) -> Optional[Kind]:
+def _builtin_kind(document: Object) -> Optional[Kind]:
     name = document.get("kind")
     kind = WORKLOADS.get(name) if isinstance(name, str) else None
     return kind if kind is not None and (not document.get("apiVersion") or api_group(document) in kind.groups) else None
 
 
-def _custom(document: Object, template_paths: TemplatePaths) -> tuple[Path, ...]:
-    """The paths for the object's kind, by `group/version/Kind` first."""
+def _custom_paths(document: Object, template_paths: TemplatePaths) -> tuple[Path, ...]:
     kind = document.get("kind")
     return template_paths.get(f"{document.get('apiVersion')}/{kind}") or template_paths.get(str(kind)) or ()

@@ -1,18 +1,18 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the kubelet writes into the control groups of a pod and its containers.
+"""The cgroup values that a kubelet with the default configuration sets for a pod and its containers.
 
-Kubernetes `pkg/kubelet/cm/helpers_linux.go` ResourceConfigForPod, `pkg/kubelet/cm/cpumanager/policy_static.go` and
-`pkg/kubelet/kuberuntime/kuberuntime_container_linux.go` (1.28 - 1.37) with the kubelet's default configuration: quotas
-of CPU are enforced in periods of 100 ms. What stays unlimited is `max` in version 2 and -1 in version 1.
+Source: Kubernetes `pkg/kubelet/cm/helpers_linux.go` ResourceConfigForPod, `pkg/kubelet/cm/cpumanager/policy_static.go`
+and `pkg/kubelet/kuberuntime/kuberuntime_container_linux.go` (1.28 - 1.37).
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple, Optional, Union
+from typing import NamedTuple, Optional, Union
 
+from ..api.objects import Object
 from ..api.quantity import Quantity, QuantityError, parse_quantity
 from ..api.versions import FeatureGates
 from ..resources.qos import BEST_EFFORT, BURSTABLE, GUARANTEED
@@ -20,26 +20,25 @@ from ..resources.requests import is_pod_level_set, pod_limits, pod_requests
 from ..resources.resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of
 from ..resources.resource_names import CPU, HUGEPAGES, MEMORY, is_hugepages
 
-Object = Mapping[str, Any]
 Values = dict[str, Union[int, str]]
 
-PERIOD = 100_000
-_SMALLEST_QUOTA = 1_000
-_SHARES_PER_CPU, _FEWEST_SHARES, _MOST_SHARES = 1024, 2, 262_144
-_PAGE = 4096
-_THROTTLING = 9, 10
-_HUGE_UNITS = ("B", "KB", "MB", "GB", "TB", "PB")
+CFS_PERIOD = 100_000
+_MIN_QUOTA = 1_000
+_SHARES_PER_CPU, _MIN_SHARES, _MAX_SHARES = 1024, 2, 262_144
+_PAGE_SIZE = 4096
+_THROTTLING_FACTOR = 9, 10
+_HUGEPAGE_UNITS = ("B", "KB", "MB", "GB", "TB", "PB")
 
 
 class NodeMemory(NamedTuple):
-    """What values depend on of the node: its bytes of memory and, where the kubelet allows limited swap, of swap."""
+    """The memory of a node and, if the kubelet uses LimitedSwap, its swap, in bytes."""
 
     memory: Optional[int] = None
     swap: Optional[int] = None
 
 
 def pod_cgroup(spec: Object, qos: str, gates: FeatureGates) -> dict[str, Values]:
-    """The values of the pod's own group by version of the control groups."""
+    """Return the values of the pod's cgroup under the keys `v1` and `v2`."""
     requests, limits = pod_requests(spec, gates), pod_limits(spec, gates)
     cpu = _milli(requests.get(CPU)) if qos != BEST_EFFORT else 0
     quota = _milli(limits.get(CPU)) if _is_limited(spec, qos, CPU, gates) else 0
@@ -54,27 +53,23 @@ def pod_cgroup(spec: Object, qos: str, gates: FeatureGates) -> dict[str, Values]
 def container_cgroup(
     container: Object, spec: Object, qos: str, gates: FeatureGates, node: NodeMemory, *, critical: bool = False
 ) -> dict[str, Values]:
-    """The values of a container's group by version; what its own limits leave open, those of the pod level fill."""
+    """Return the values of a container's cgroup. Missing limits fall back to the pod level."""
     requests, limits = quantities(resources_of(container, REQUESTS)), quantities(resources_of(container, LIMITS))
     pod_level = quantities(resources_of(spec, LIMITS)) if is_pod_level_set(spec, gates) else {}
     cpu_limit = limits.get(CPU) or pod_level.get(CPU)
     memory_limit = limits.get(MEMORY) or pod_level.get(MEMORY)
-    asked = requests.get(CPU, cpu_limit)
-    values = _values(_milli(asked), _milli(cpu_limit), _bytes(memory_limit))
+    values = _values(_milli(requests.get(CPU, cpu_limit)), _milli(cpu_limit), _bytes(memory_limit))
     _add_hugepages(values, {**pod_level, **limits})
-    unified = values["v2"]
+    request, limit = _bytes(requests.get(MEMORY)), _bytes(limits.get(MEMORY))
     if _reserves_memory(gates):
-        _add_memory_qos(unified, _bytes(requests.get(MEMORY)), _bytes(limits.get(MEMORY)))
+        _add_memory_qos(values["v2"], request, limit)
     if gates.enabled("NodeSwap"):
-        swaps = qos == BURSTABLE and not critical
-        unified["memory.swap.max"] = (
-            _swap(_bytes(requests.get(MEMORY)), _bytes(limits.get(MEMORY)), node) if swaps else 0
-        )
+        values["v2"]["memory.swap.max"] = _swap(request, limit, node) if qos == BURSTABLE and not critical else 0
     return values
 
 
 def exclusive_cpus(container: Object, spec: Object, qos: str, gates: FeatureGates) -> int:
-    """How many CPUs the CPU manager's static policy gives the container alone: whole ones, in Guaranteed pods."""
+    """Return how many CPUs the CPU manager's static policy reserves for the container."""
     if qos != GUARANTEED:
         return 0
     requests, limits = quantities(resources_of(container, REQUESTS)), quantities(resources_of(container, LIMITS))
@@ -88,18 +83,18 @@ def exclusive_cpus(container: Object, spec: Object, qos: str, gates: FeatureGate
 
 
 def cpu_shares(milli: int) -> int:
-    """The weight of a request among its neighbours (MilliCPUToShares)."""
-    return max(_FEWEST_SHARES, min(_MOST_SHARES, milli * _SHARES_PER_CPU // 1000))
+    """Convert a CPU request to cgroup v1 shares (MilliCPUToShares)."""
+    return max(_MIN_SHARES, min(_MAX_SHARES, milli * _SHARES_PER_CPU // 1000))
 
 
 def cpu_weight(shares: int) -> int:
-    """The same in version 2, on the kubelet's straight line from [2, 262144] to [1, 10000] (getCPUWeight)."""
+    """Map shares linearly from [2, 262144] to the cgroup v2 weights [1, 10000] (getCPUWeight)."""
     return 1 + (shares - 2) * 9999 // 262142
 
 
 def cpu_quota(milli: int) -> int:
-    """The microseconds of each period that a limit allows; none without a limit (MilliCPUToQuota)."""
-    return max(milli * PERIOD // 1000, _SMALLEST_QUOTA) if milli else 0
+    """Convert a CPU limit to microseconds per period, or to 0 if there is no limit (MilliCPUToQuota)."""
+    return max(milli * CFS_PERIOD // 1000, _MIN_QUOTA) if milli else 0
 
 
 def _values(cpu: int, cpu_limit: int, memory_limit: int) -> dict[str, Values]:
@@ -107,20 +102,20 @@ def _values(cpu: int, cpu_limit: int, memory_limit: int) -> dict[str, Values]:
     return {
         "v1": {
             "cpu.shares": shares,
-            "cpu.cfs_period_us": PERIOD,
+            "cpu.cfs_period_us": CFS_PERIOD,
             "cpu.cfs_quota_us": quota or -1,
             "memory.limit_in_bytes": memory_limit or -1,
         },
         "v2": {
             "cpu.weight": cpu_weight(shares),
-            "cpu.max": f"{quota or 'max'} {PERIOD}",
+            "cpu.max": f"{quota or 'max'} {CFS_PERIOD}",
             "memory.max": memory_limit or "max",
         },
     }
 
 
 def _is_limited(spec: Object, qos: str, name: str, gates: FeatureGates) -> bool:
-    """Whether the pod's group gets a limit: a Burstable pod's only where every container, or the pod level, has one."""
+    """The cgroup of a Burstable pod has a limit only if every container or the pod level has one."""
     if qos != BURSTABLE:
         return qos == GUARANTEED
     if is_pod_level_set(spec, gates) and parse_quantity(resources_of(spec, LIMITS).get(name)):
@@ -137,38 +132,35 @@ def _add_hugepages(values: dict[str, Values], amounts: Mapping[str, Quantity]) -
 
 
 def _page_size(name: str) -> Optional[str]:
-    """The page size as the kernel names it: hugepages-2Mi are 2MB (HugePageUnitSizeFromByteSize)."""
+    """Return the kernel's name of a page size, such as 2MB for hugepages-2Mi (HugePageUnitSizeFromByteSize)."""
     try:
         size = parse_quantity(name[len(HUGEPAGES) :]).value()
     except QuantityError:
         return None
     unit = 0
-    while size >= 1024 and unit < len(_HUGE_UNITS) - 1:
+    while size >= 1024 and unit < len(_HUGEPAGE_UNITS) - 1:
         size, unit = size // 1024, unit + 1
-    return f"{size}{_HUGE_UNITS[unit]}" if size > 0 else None
+    return f"{size}{_HUGEPAGE_UNITS[unit]}" if size > 0 else None
 
 
 def _reserves_memory(gates: FeatureGates) -> bool:
-    """Whether memory QoS writes anything but zeros: until 1.36 with its gate, from 1.37 on not by default."""
+    """Up to 1.36, the feature gate enables memory QoS. Since 1.37, it also needs a policy that is off by default."""
     return gates.enabled("MemoryQoS") and not gates.has("memory qos needs a policy")
 
 
 def _add_memory_qos(values: Values, request: int, limit: int) -> None:
-    """memory.min, and memory.high, from which on the kernel throttles (KEP-2570 with its default factor 0.9).
-
-    The latter depends on the node's allocatable memory where there is no limit, and is left out then.
-    """
+    """Set memory.min and memory.high (KEP-2570). Without a limit, memory.high depends on the node and is omitted."""
     if request:
         values["memory.min"] = request
     if limit and request != limit:
-        factor, divisor = _THROTTLING
-        high = (request * divisor + (limit - request) * factor) // divisor // _PAGE * _PAGE
+        factor, divisor = _THROTTLING_FACTOR
+        high = (request * divisor + (limit - request) * factor) // divisor // _PAGE_SIZE * _PAGE_SIZE
         if high > request:
             values["memory.high"] = high
 
 
 def _swap(request: int, limit: int, node: NodeMemory) -> int:
-    """The swap of a container that requests less memory than its limit, in proportion to its request (KEP-2400)."""
+    """Return the container's share of the swap, in proportion to its memory request (KEP-2400)."""
     if not node.swap or not node.memory or request > node.memory or request == limit:
         return 0
     return int(request / node.memory * node.swap)

@@ -1,23 +1,21 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How far a threshold of the kubelet is from what it observes.
+"""Eviction thresholds and the observed values of their signals.
 
-Kubernetes `pkg/kubelet/eviction` helpers.go makeSignalObservations, parseThresholdStatement, evictionMessage and
-api/types.go GetThresholdQuantity (1.28 - 1.37); `pkg/kubelet/server/stats/summary.go` adjustForHugePages (1.37).
+Source: Kubernetes `pkg/kubelet/eviction` makeSignalObservations, parseThresholdStatement and GetThresholdQuantity
+(1.28 - 1.37), and `pkg/kubelet/server/stats/summary.go` adjustForHugePages (1.37).
 """
 
 from __future__ import annotations
 
 import struct
-from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
 from ..api.errors import Problem
 from ..api.objects import integer, mapping, mappings
-from ..api.quantity import BINARY_SI, DECIMAL_SI, Quantity, QuantityError, parse_quantity
-
-Object = Mapping[str, Any]
+from ..api.quantity import BINARY_SI, DECIMAL_SI, ZERO, Quantity
+from .usage import quantity_option
 
 MEMORY_AVAILABLE = "memory.available"
 _EXPECTED = "a quantity such as 100Mi, or a percentage such as 10%"
@@ -25,115 +23,89 @@ _FILE_SYSTEMS = {"nodefs": ("fs",), "imagefs": ("runtime", "imageFs"), "containe
 
 
 class Observation(NamedTuple):
-    """What the kubelet sees of a signal: how much is left, and of how much; the latter may be unknown."""
+    """The available amount of a resource and, if known, its capacity."""
 
     available: Quantity
     capacity: Optional[Quantity]
 
-    def without(self, hugepages: int) -> Observation:
-        """The same memory when huge pages are not counted as available (gate HugepageAwareEviction)."""
-        reserved = Quantity(hugepages, format_=BINARY_SI)
-        return Observation(
-            _rest(self.available, reserved), None if self.capacity is None else _rest(self.capacity, reserved)
-        )
+    def without_hugepages(self, reserved: int) -> Observation:
+        """Subtract the bytes that are reserved as huge pages (feature gate HugepageAwareEviction)."""
+        hugepages = Quantity(reserved, format_=BINARY_SI)
+        capacity = None if self.capacity is None else max(self.capacity - hugepages, ZERO)
+        return Observation(max(self.available - hugepages, ZERO), capacity)
 
 
 class Threshold(NamedTuple):
-    """A threshold as an amount, beside what is observed."""
+    """An eviction threshold as an absolute quantity, and the observed amount."""
 
     quantity: Quantity
     available: Quantity
 
     @property
-    def text(self) -> str:
-        """The sentence in the status of a pod that is evicted for it."""
-        return f"Threshold quantity: {self.quantity.canonical()}, available: {self.available.canonical()}. "
+    def message(self) -> str:
+        """The threshold's part of the eviction message."""
+        return f"Threshold quantity: {self.quantity}, available: {self.available}. "
 
-    def told(self) -> dict[str, Any]:
-        return {
-            "quantity": self.quantity.canonical(),
-            "available": self.available.canonical(),
-            "met": self.available < self.quantity,
-        }
+    def as_dict(self) -> dict[str, Any]:
+        """Return the value `threshold` of eviction_info."""
+        return {"quantity": str(self.quantity), "available": str(self.available), "met": self.available < self.quantity}
 
 
 def observation_from_summary(summary: object, signal: str) -> Optional[Observation]:
-    """What the kubelet's summary tells of the signal, or None."""
-    node = mapping(mapping(summary).get("node"))
-    place, dummy, kind = signal.partition(".")
-    if place == "pid":
-        limit = mapping(node.get("rlimit"))
-        most, running = integer(limit.get("maxpid")), integer(limit.get("curproc"))
-        return None if most is None or running is None else _observed(most - running, most, DECIMAL_SI)
-    if place in ("memory", "allocatableMemory"):
-        memory = mapping((node if place == "memory" else _pods_of(node)).get("memory"))
-        available, working = integer(memory.get("availableBytes")), integer(memory.get("workingSetBytes"))
-        return None if available is None or working is None else _observed(available, available + working, BINARY_SI)
-    found = node
-    for name in _FILE_SYSTEMS.get(place, ("",)):
-        found = mapping(found.get(name))
-    inodes = kind == "inodesFree"
-    left = integer(found.get("inodesFree" if inodes else "availableBytes"))
-    whole = integer(found.get("inodes" if inodes else "capacityBytes"))
-    return None if left is None or whole is None else _observed(left, whole, DECIMAL_SI if inodes else BINARY_SI)
+    """Return the observation of a signal in the kubelet's stats summary, or None if it has none."""
+    stats = mapping(mapping(summary).get("node"))
+    source, _dot, metric = signal.partition(".")
+    if source == "pid":
+        rlimit = mapping(stats.get("rlimit"))
+        capacity, used = integer(rlimit.get("maxpid")), integer(rlimit.get("curproc"))
+        return None if capacity is None or used is None else _observed(capacity - used, capacity, DECIMAL_SI)
+    if source == "allocatableMemory":
+        # The summary lists the cgroup of all pods as a system container.
+        stats = next((entry for entry in mappings(stats.get("systemContainers")) if entry.get("name") == "pods"), {})
+    if source in ("memory", "allocatableMemory"):
+        memory = mapping(stats.get("memory"))
+        free, used = integer(memory.get("availableBytes")), integer(memory.get("workingSetBytes"))
+        return None if free is None or used is None else _observed(free, free + used, BINARY_SI)
+    for name in _FILE_SYSTEMS.get(source, ("",)):
+        stats = mapping(stats.get(name))
+    inodes = metric == "inodesFree"
+    free = integer(stats.get("inodesFree" if inodes else "availableBytes"))
+    capacity = integer(stats.get("inodes" if inodes else "capacityBytes"))
+    return None if free is None or capacity is None else _observed(free, capacity, DECIMAL_SI if inodes else BINARY_SI)
 
 
 def parse_observation(value: object, problems: list[Problem]) -> Optional[Observation]:
-    """The observation in the option `observed`; None where there is none, or where it has mistakes."""
-    if value is None:
-        return None
-    found: dict[str, Optional[Quantity]] = {}
-    for name in ("available", "capacity"):
-        amount = mapping(value).get(name)
-        try:
-            found[name] = None if amount is None else parse_quantity(amount)
-        except QuantityError as error:
-            problems.append(Problem(f"observed.{name}", f'"{amount}": {error}', "a quantity such as 100Mi"))
-    available = found.get("available")
-    return None if available is None else Observation(available, found.get("capacity"))
+    """Parse the option `observed`. Return None if it is not set or invalid."""
+    available = quantity_option(mapping(value).get("available"), "observed.available", problems)
+    capacity = quantity_option(mapping(value).get("capacity"), "observed.capacity", problems)
+    return None if available is None else Observation(available, capacity)
 
 
 def parse_threshold(text: str, observed: Optional[Observation], problems: list[Problem]) -> Optional[Threshold]:
-    """The kubelet's threshold, a quantity or a percentage of the capacity; None after a mistake."""
+    """Parse a quantity or a percentage of the capacity. If that fails, add a problem and return None."""
     if observed is None:
-        problems.append(
-            Problem("threshold", f'"{text}" without an observation', "observed, or stats_summary with its node")
-        )
+        problems.append(Problem("threshold", f'"{text}" without an observation', "observed or stats_summary.node"))
         return None
     if not text.endswith("%"):
-        try:
-            return Threshold(parse_quantity(text), observed.available)
-        except QuantityError as error:
-            problems.append(Problem("threshold", f'"{text}": {error}', _EXPECTED))
-            return None
+        quantity = quantity_option(text, "threshold", problems, _EXPECTED)
+        return None if quantity is None else Threshold(quantity, observed.available)
     try:
-        percentage = _float32(_float32(float(text[:-1])) / 100)
+        fraction = _float32(_float32(float(text[:-1])) / 100)
     except (OverflowError, ValueError):
-        percentage = -1.0
-    if not 0 <= percentage <= 1:
-        problems.append(Problem("threshold", f'"{text}" is no percentage', _EXPECTED))
+        fraction = -1.0
+    if not 0 <= fraction <= 1:
+        problems.append(Problem("threshold", f'"{text}" is not a valid percentage', _EXPECTED))
         return None
     if observed.capacity is None:
-        problems.append(Problem("observed.capacity", "not set", f"the capacity of which {text} are taken"))
+        problems.append(Problem("observed.capacity", "not set", f"the capacity that {text} refers to"))
         return None
-    amount = int(float(observed.capacity.value()) * percentage)
-    return Threshold(Quantity(amount, format_=BINARY_SI), observed.available)
+    return Threshold(Quantity(int(observed.capacity.value() * fraction), format_=BINARY_SI), observed.available)
 
 
 def _observed(available: int, capacity: int, format_: str) -> Observation:
     return Observation(Quantity(available, format_=format_), Quantity(capacity, format_=format_))
 
 
-def _rest(amount: Quantity, taken: Quantity) -> Quantity:
-    left = amount - taken
-    return left if left.sign() > 0 else Quantity(0, format_=BINARY_SI)
-
-
-def _pods_of(node: Object) -> Object:
-    """The cgroup of all pods, which the summary lists among the system's containers."""
-    return next((entry for entry in mappings(node.get("systemContainers")) if entry.get("name") == "pods"), {})
-
-
 def _float32(value: float) -> float:
-    """Percentages are kept in 32 bits."""
+    """The kubelet stores percentages as float32."""
     return float(struct.unpack("f", struct.pack("f", value))[0])

@@ -1,30 +1,28 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What running pods use, from the user's own numbers or the kubelet's summary.
+"""The resource usage of running pods, from module options or from the kubelet's stats summary.
 
-Kubernetes `pkg/kubelet/eviction/helpers.go` containerUsage and localVolumeNames, `pkg/volume/util/util.go`
-IsLocalEphemeralVolume and `staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1` (1.28 - 1.37).
+Source: Kubernetes `pkg/kubelet/eviction/helpers.go` containerUsage and localVolumeNames, and
+`k8s.io/kubelet/pkg/apis/stats/v1alpha1` (1.28 - 1.37).
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from ..api.errors import Problem
-from ..api.objects import int_or_default, mapping, mappings
-from ..api.quantity import QuantityError, parse_quantity
-
-Object = Mapping[str, Any]
+from ..api.objects import Object, int_or_default, mapping, mappings
+from ..api.quantity import ZERO, Quantity, QuantityError, parse_quantity
 
 ROOTFS, LOGS, VOLUMES = "rootfs", "logs", "volumes"
-PLACES = (ROOTFS, LOGS, VOLUMES)
-FIELDS = ("memory", *PLACES, *(f"{place}Inodes" for place in PLACES), "processes")
+FS_STATS = (ROOTFS, LOGS, VOLUMES)
+FIELDS = ("memory", *FS_STATS, *(f"{kind}Inodes" for kind in FS_STATS), "processes")
 
 
 class Usage(NamedTuple):
-    """What a pod uses: bytes of memory, processes, and bytes and inodes by place on disk."""
+    """A pod's memory in bytes, its processes, and its bytes and inodes for each of `FS_STATS`."""
 
     memory: int = 0
     processes: int = 0
@@ -32,32 +30,32 @@ class Usage(NamedTuple):
     inodes: Mapping[str, int] = {}
 
 
-def parse_usage(stated: object, spec: Object, place: str, problems: list[Problem]) -> Optional[Usage]:
-    """The usage that a user states; `volumes` is the sum of the local volumes, or a mapping where only they count."""
-    if stated is None:
+def parse_usage(usage: object, spec: Object, place: str, problems: list[Problem]) -> Optional[Usage]:
+    """Parse the option `pods[].usage`. `volumes` is a total, or a mapping in which only local volumes count."""
+    if usage is None:
         return None
-    if not isinstance(stated, Mapping):
-        problems.append(Problem(place, f"{type(stated).__name__} found", "a mapping"))
+    if not isinstance(usage, Mapping):
+        problems.append(Problem(place, f"{type(usage).__name__} found", "a mapping"))
         return None
-    unknown = [name for name in stated if name not in FIELDS]
-    problems.extend(Problem(f"{place}.{name}", "no such usage", f"one of {', '.join(FIELDS)}") for name in unknown)
+    unknown = [name for name in usage if name not in FIELDS]
+    problems.extend(Problem(f"{place}.{name}", "unknown key", f"one of {', '.join(FIELDS)}") for name in unknown)
 
     def amount(name: str) -> int:
-        value = stated.get(name)
+        value = usage.get(name)
+        parts = {name: value}
         if isinstance(value, Mapping) and name.startswith(VOLUMES):
-            local = set(local_volumes(spec))
-            return sum(_amount(each, f"{place}.{name}.{key}", problems) for key, each in value.items() if key in local)
-        return _amount(value, f"{place}.{name}", problems)
+            parts = {f"{name}.{volume}": size for volume, size in value.items() if volume in _local_volumes(spec)}
+        return sum((quantity_option(size, f"{place}.{key}", problems) or ZERO).value() for key, size in parts.items())
 
-    disk = {name: amount(name) for name in PLACES}
-    inodes = {name: amount(f"{name}Inodes") for name in PLACES}
+    disk = {name: amount(name) for name in FS_STATS}
+    inodes = {name: amount(f"{name}Inodes") for name in FS_STATS}
     return Usage(amount("memory"), amount("processes"), disk, inodes)
 
 
 def usage_from_summary(summary: Object, spec: Object) -> Usage:
-    """The usage that an entry of `pods` in the kubelet's summary tells."""
+    """Return the usage in a pod's entry of the kubelet's stats summary."""
     containers = list(mappings(summary.get("containers")))
-    local = set(local_volumes(spec))
+    local = set(_local_volumes(spec))
     volumes = [each for each in mappings(summary.get("volume")) if each.get("name") in local]
     filesystems = {
         ROOTFS: [mapping(entry.get(ROOTFS)) for entry in containers],
@@ -67,13 +65,13 @@ def usage_from_summary(summary: Object, spec: Object) -> Usage:
     return Usage(
         int_or_default(mapping(summary.get("memory")).get("workingSetBytes")),
         int_or_default(mapping(summary.get("process_stats")).get("process_count")),
-        {place: sum(int_or_default(each.get("usedBytes")) for each in found) for place, found in filesystems.items()},
-        {place: sum(int_or_default(each.get("inodesUsed")) for each in found) for place, found in filesystems.items()},
+        {kind: sum(int_or_default(each.get("usedBytes")) for each in stats) for kind, stats in filesystems.items()},
+        {kind: sum(int_or_default(each.get("inodesUsed")) for each in stats) for kind, stats in filesystems.items()},
     )
 
 
-def local_volumes(spec: Object) -> Iterator[str]:
-    """The volumes that lie on the node's disk and count for it: hostPath, gitRepo, configMap and emptyDir on disk."""
+def _local_volumes(spec: Object) -> Iterator[str]:
+    """Yield the names of the volumes that use the node's disk (localVolumeNames, IsLocalEphemeralVolume)."""
     for volume in spec.get("volumes") or ():
         empty_dir = volume.get("emptyDir")
         on_disk = empty_dir is not None and not empty_dir.get("medium")
@@ -81,9 +79,12 @@ def local_volumes(spec: Object) -> Iterator[str]:
             yield str(volume.get("name") or "")
 
 
-def _amount(value: object, place: str, problems: list[Problem]) -> int:
+def quantity_option(
+    value: object, place: str, problems: list[Problem], expected: str = "a quantity such as 100Mi"
+) -> Optional[Quantity]:
+    """Parse an optional quantity. If it is invalid, add a problem and return None."""
     try:
-        return parse_quantity(value).value()
+        return None if value is None else parse_quantity(value)
     except QuantityError as error:
-        problems.append(Problem(place, f'"{value}": {error}', "a quantity"))
-        return 0
+        problems.append(Problem(place, f'"{value}": {error}', expected))
+        return None

@@ -1,32 +1,31 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a namespace's LimitRanges make of a pod, and what they refuse.
+"""The defaults and constraints that LimitRanges apply to pods.
 
-Kubernetes `plugin/pkg/admission/limitranger/admission.go` and `pkg/apis/core/v1/defaults.go` SetDefaults_LimitRangeItem
-(1.28 - 1.37).
+Source: Kubernetes `plugin/pkg/admission/limitranger/admission.go` (1.28 - 1.37).
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from ..api.amount import MAX_INT64
+from ..api.objects import Object
 from ..api.quantity import ZERO, Quantity
 from ..api.versions import FeatureGates
 from .requests import aggregate_containers, pod_level_resources
-from .resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of, rounded_quantities
+from .resource_lists import LIMITS, REQUESTS, containers, init_containers, quantities, resources_of, rounded_quantities
 
-Object = Mapping[str, Any]
 Amounts = Mapping[str, Quantity]
 
 CONTAINER, POD = "Container", "Pod"
-_EXACT = MAX_INT64 // 1000
+_MAX_MILLI = MAX_INT64 // 1000
 
 
-class Bounds(NamedTuple):
-    """What one entry of a LimitRange allows."""
+class Constraints(NamedTuple):
+    """The constraints of one item of a LimitRange."""
 
     type: str
     minimum: Amounts
@@ -35,45 +34,39 @@ class Bounds(NamedTuple):
 
 
 class LimitRange(NamedTuple):
-    """A LimitRange after its own defaulting: what containers get, and what is allowed."""
+    """A defaulted LimitRange: the default requests and limits of containers, and the constraints."""
 
     name: str
     requests: Mapping[str, str]
     limits: Mapping[str, str]
-    bounds: tuple[Bounds, ...]
-
-    def changes(self, container: Object) -> bool:
-        """Whether a container lacks something that it would get."""
-        own = resources_of(container, REQUESTS), resources_of(container, LIMITS)
-        return any(name not in stated for stated, given in zip(own, (self.requests, self.limits)) for name in given)
+    constraints: tuple[Constraints, ...]
 
 
 def is_limit_range(document: Object) -> bool:
-    """Whether the object is a LimitRange."""
+    """Return whether the object is a LimitRange."""
     return document.get("kind") == "LimitRange" and document.get("apiVersion") in (None, "", "v1")
 
 
 def parse_limit_range(document: Object) -> LimitRange:
-    """The LimitRange of an object whose types are right; amounts are rounded up to thousandths."""
+    """Parse a LimitRange whose fields have the right types. Amounts are rounded up to thousandths."""
     requests: dict[str, str] = {}
     limits: dict[str, str] = {}
-    bounds = []
+    constraints = []
     for item in (document.get("spec") or {}).get("limits") or ():
         entry = item or {}
         kind = str(entry.get("type") or "")
-        bounds.append(
-            Bounds(kind, *(rounded_quantities(entry.get(name)) for name in ("min", "max", "maxLimitRequestRatio")))
-        )
+        bounds = (rounded_quantities(entry.get(name)) for name in ("min", "max", "maxLimitRequestRatio"))
+        constraints.append(Constraints(kind, *bounds))
         default, request = item_defaults(entry)
         if kind == CONTAINER:
             limits.update({name: amount.canonical() for name, amount in default.items()})
             requests.update({name: amount.canonical() for name, amount in request.items()})
     name = str((document.get("metadata") or {}).get("name") or "")
-    return LimitRange(name, requests, limits, tuple(bounds))
+    return LimitRange(name, requests, limits, tuple(constraints))
 
 
 def item_defaults(entry: Object) -> tuple[dict[str, Quantity], dict[str, Quantity]]:
-    """The limits and the requests that an entry gives, after its own defaulting where it is about containers."""
+    """Return the default limits and default requests of an item (SetDefaults_LimitRangeItem)."""
     limits, requests = rounded_quantities(entry.get("default")), rounded_quantities(entry.get("defaultRequest"))
     if entry.get("type") != CONTAINER:
         return limits, requests
@@ -82,100 +75,74 @@ def item_defaults(entry: Object) -> tuple[dict[str, Quantity], dict[str, Quantit
 
 
 def with_defaults(container: Object, ranges: Sequence[LimitRange]) -> Object:
-    """The container with what it lacks, the first range first (mergeContainerResources)."""
-    for each in ranges:
-        if each.changes(container):
-            stated: Object = container.get("resources") or {}
-            given = {
-                REQUESTS: {**each.requests, **resources_of(container, REQUESTS)},
-                LIMITS: {**each.limits, **resources_of(container, LIMITS)},
-            }
-            filled = {kind: amounts for kind, amounts in given.items() if amounts}
-            container = {**container, "resources": {**stated, **filled}}
+    """Return the container with default requests and limits. The first LimitRange wins (mergeContainerResources)."""
+    for limit_range in ranges:
+        defaults = {REQUESTS: limit_range.requests, LIMITS: limit_range.limits}
+        if any(name not in resources_of(container, kind) for kind, names in defaults.items() for name in names):
+            merged = {kind: {**each, **resources_of(container, kind)} for kind, each in defaults.items() if each}
+            container = {**container, "resources": {**(container.get("resources") or {}), **merged}}
     return container
 
 
 def violations(spec: Object, ranges: Sequence[LimitRange], gates: FeatureGates) -> list[str]:
-    """Why the API server forbids the finished pod, in its own words; each would be one entry of its list."""
-    return [text for each in ranges for bounds in each.bounds for text in _violations(spec, bounds, gates)]
+    """Return the messages with which the API server forbids a defaulted pod."""
+    return [
+        message
+        for limit_range in ranges
+        for item in limit_range.constraints
+        for requests, limits in _constrained_resources(spec, item.type, gates)
+        for check in (_check_minimum, _check_maximum, _check_ratio)
+        for message in check(item, requests, limits)
+    ]
 
 
-def _violations(spec: Object, bounds: Bounds, gates: FeatureGates) -> Iterator[str]:
-    if bounds.type == CONTAINER:
-        regular_first = [*(spec.get("containers") or ()), *(spec.get("initContainers") or ())]
+def _constrained_resources(spec: Object, item_type: str, gates: FeatureGates) -> Iterator[list[Amounts]]:
+    regular_first = [*containers(spec), *init_containers(spec)]
+    if item_type == CONTAINER:
         for container in regular_first:
-            yield from _refusals(
-                bounds, quantities(resources_of(container, REQUESTS)), quantities(resources_of(container, LIMITS))
-            )
-    elif bounds.type == POD and any(True for _each in all_containers(spec)):
-        requests, limits = (
-            {**aggregate_containers(spec, kind), **pod_level_resources(spec, kind, gates)}
-            for kind in (REQUESTS, LIMITS)
-        )
-        yield from _refusals(bounds, requests, limits)
+            yield [quantities(resources_of(container, kind)) for kind in (REQUESTS, LIMITS)]
+    elif item_type == POD and regular_first:
+        yield [aggregate_containers(spec, kind) | pod_level_resources(spec, kind, gates) for kind in (REQUESTS, LIMITS)]
 
 
-def _refusals(bounds: Bounds, requests: Amounts, limits: Amounts) -> Iterator[str]:
-    checks = (
-        (bounds.minimum, _below_minimum),
-        (bounds.maximum, _above_maximum),
-        (bounds.ratio, _above_ratio),
-    )
-    for amounts, check in checks:
-        for name, enforced in amounts.items():
-            text = check(name, bounds.type, enforced, requests.get(name), limits.get(name))
-            if text:
-                yield text
+def _check_minimum(item: Constraints, requests: Amounts, limits: Amounts) -> Iterator[str]:
+    for name, enforced in item.minimum.items():
+        request, limit, minimum = comparable_values(requests.get(name), limits.get(name), enforced)
+        rule = f"minimum {name} usage per {item.type} is {enforced}"
+        if name not in requests:
+            yield f"{rule}.  No request is specified"
+        elif request < minimum:
+            yield f"{rule}, but request is {requests[name]}"
+        elif name in limits and limit < minimum:
+            yield f"{rule}, but limit is {limits[name]}"
 
 
-def _below_minimum(
-    name: str, kind: str, enforced: Quantity, request: Optional[Quantity], limit: Optional[Quantity]
-) -> str:
-    asked, allowed, bound = comparable_values(request, limit, enforced)
-    rule = f"minimum {name} usage per {kind} is {enforced.canonical()}"
-    if request is None:
-        return f"{rule}.  No request is specified"
-    if asked < bound:
-        return f"{rule}, but request is {request.canonical()}"
-    if limit is not None and allowed < bound:
-        return f"{rule}, but limit is {limit.canonical()}"
-    return ""
+def _check_maximum(item: Constraints, requests: Amounts, limits: Amounts) -> Iterator[str]:
+    for name, enforced in item.maximum.items():
+        request, limit, maximum = comparable_values(requests.get(name), limits.get(name), enforced)
+        rule = f"maximum {name} usage per {item.type} is {enforced}"
+        if name not in limits:
+            yield f"{rule}.  No limit is specified"
+        elif limit > maximum:
+            yield f"{rule}, but limit is {limits[name]}"
+        elif name in requests and request > maximum:
+            yield f"{rule}, but request is {requests[name]}"
 
 
-def _above_maximum(
-    name: str, kind: str, enforced: Quantity, request: Optional[Quantity], limit: Optional[Quantity]
-) -> str:
-    asked, allowed, bound = comparable_values(request, limit, enforced)
-    rule = f"maximum {name} usage per {kind} is {enforced.canonical()}"
-    if limit is None:
-        return f"{rule}.  No limit is specified"
-    if allowed > bound:
-        return f"{rule}, but limit is {limit.canonical()}"
-    if request is not None and asked > bound:
-        return f"{rule}, but request is {request.canonical()}"
-    return ""
+def _check_ratio(item: Constraints, requests: Amounts, limits: Amounts) -> Iterator[str]:
+    for name, enforced in item.ratio.items():
+        request, limit, _ratio = comparable_values(requests.get(name), limits.get(name), enforced)
+        scale, maximum = (1000, enforced.milli_value()) if enforced.value() <= _MAX_MILLI else (1, enforced.value())
+        rule = f"{name} max limit to request ratio per {item.type} is {enforced}"
+        if not request:
+            yield f"{rule}, but no request is specified or request is 0"
+        elif not limit:
+            yield f"{rule}, but no limit is specified or limit is 0"
+        elif limit / request * scale > float(maximum):
+            yield f"{rule}, but provided ratio is {limit / request:.6f}"
 
 
-def _above_ratio(
-    name: str, kind: str, enforced: Quantity, request: Optional[Quantity], limit: Optional[Quantity]
-) -> str:
-    asked, allowed, _bound = comparable_values(request, limit, enforced)
-    rule = f"{name} max limit to request ratio per {kind} is {enforced.canonical()}"
-    if not asked:
-        return f"{rule}, but no request is specified or request is 0"
-    if not allowed:
-        return f"{rule}, but no limit is specified or limit is 0"
-    exact = enforced.value() <= _EXACT
-    ratio = allowed / asked
-    bound = float(enforced.milli_value() if exact else enforced.value())
-    return f"{rule}, but provided ratio is {ratio:.6f}" if ratio * (1000 if exact else 1) > bound else ""
-
-
-def comparable_values(*amounts: Optional[Quantity]) -> tuple[int, int, int]:
-    """The amounts in thousandths, or in whole units where one of them is too large for that."""
-    known = [amount if amount is not None else ZERO for amount in amounts]
-    if all(amount.value() <= _EXACT for amount in known):
-        first, second, third = (amount.milli_value() for amount in known)
-    else:
-        first, second, third = (amount.value() for amount in known)
-    return first, second, third
+def comparable_values(*amounts: Optional[Quantity]) -> list[int]:
+    """Return the amounts in thousandths, or in units if one would overflow (requestLimitEnforcedValues)."""
+    values = [(amount or ZERO).value() for amount in amounts]
+    return values if max(values) > _MAX_MILLI else [(amount or ZERO).milli_value() for amount in amounts]

@@ -1,22 +1,22 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A pod's quality of service class, and why it is that one.
+"""The QoS class of a pod, and the reason for it.
 
 - BestEffort: nothing requests or limits cpu or memory.
 - Guaranteed: everything has a limit for both cpu and memory, and requests equal to them.
-- Burstable: all else.
+- Burstable: any other pod.
 
-Init containers count, sidecars or not; a zero counts as absent; nothing but cpu and memory counts. Up to 1.36 the sums
-over the pod are compared, from 1.37 on each container by itself, which is the same for every pod that passes validation
-(Kubernetes `pkg/apis/core/v1/helper/qos/qos.go`, 1.28 - 1.37).
+Init containers count, and zero counts as absent. Up to 1.36 upstream compares the sums, since 1.37 each container;
+the results differ only for invalid pods. Source: Kubernetes `pkg/apis/core/v1/helper/qos/qos.go` (1.28 - 1.37).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
+from ..api.objects import Object
 from ..api.quantity import parse_quantity
 from ..api.versions import FeatureGates
 from .requests import is_pod_level_set
@@ -32,17 +32,15 @@ from .resource_lists import (
 )
 from .resource_names import CPU, MEMORY
 
-Object = Mapping[str, Any]
-
 GUARANTEED, BURSTABLE, BEST_EFFORT = "Guaranteed", "Burstable", "BestEffort"
 QOS_CLASSES = (GUARANTEED, BURSTABLE, BEST_EFFORT)
-COUNTED = (CPU, MEMORY)
+QOS_RESOURCES = (CPU, MEMORY)
 
-_SHOWN_REASONS = 4
+_MAX_REASONS = 4
 
 
-class Holder(NamedTuple):
-    """A part of a pod specification that has resources: what people call it, its path there, and the part itself."""
+class ResourceOwner(NamedTuple):
+    """A container or the pod spec itself, with its name in messages and its path prefix."""
 
     title: str
     path: str
@@ -50,9 +48,9 @@ class Holder(NamedTuple):
 
 
 def qos_class(spec: Object, gates: FeatureGates) -> str:
-    """The class of a defaulted pod specification."""
-    parts = (spec,) if decides_pod_level(spec, gates) else tuple(all_containers(spec))
-    blocks = [(resources_of(part, REQUESTS), resources_of(part, LIMITS)) for part in parts]
+    """Return the QoS class of a defaulted pod spec."""
+    owners = (spec,) if uses_pod_level(spec, gates) else tuple(all_containers(spec))
+    blocks = [(resources_of(owner, REQUESTS), resources_of(owner, LIMITS)) for owner in owners]
     if not gates.has("qos compares each container"):
         return _class_of_sums(blocks)
     classes = {_class_of(requests, limits) for requests, limits in blocks}
@@ -61,58 +59,58 @@ def qos_class(spec: Object, gates: FeatureGates) -> str:
     return classes.pop() if classes else BEST_EFFORT
 
 
-def decides_pod_level(spec: Object, gates: FeatureGates) -> bool:
-    """Whether `spec.resources` decides the class alone: from 1.37 on only where it names what it supports."""
+def uses_pod_level(spec: Object, gates: FeatureGates) -> bool:
+    """Return whether `spec.resources` alone decides the class. Since 1.37, it must set a supported resource."""
     if spec.get("resources") is None or not gates.enabled("PodLevelResources"):
         return False
     return not gates.enabled("PodLevelResourcesFixKubeletQOSClass") or is_pod_level_set(spec, gates)
 
 
-def holders(spec: Object, pod_level: bool) -> Iterator[Holder]:
-    """What decides the class: the pod level, or every init and regular container."""
+def resource_owners(spec: Object, pod_level: bool) -> Iterator[ResourceOwner]:
+    """Yield the pod spec if `pod_level` is true, otherwise all init and regular containers."""
     if pod_level:
-        yield Holder("the pod level", "", spec)
+        yield ResourceOwner("the pod level", "", spec)
         return
     for index, container in enumerate(init_containers(spec)):
         title = "sidecar" if is_sidecar(container) else "init container"
-        yield Holder(f'{title} "{container.get("name")}"', f"initContainers[{index}].", container)
+        yield ResourceOwner(f'{title} "{container.get("name")}"', f"initContainers[{index}].", container)
     for index, container in enumerate(containers(spec)):
-        yield Holder(f'container "{container.get("name")}"', f"containers[{index}].", container)
+        yield ResourceOwner(f'container "{container.get("name")}"', f"containers[{index}].", container)
 
 
-def qos_reason(spec: Object, gates: FeatureGates, found: str) -> str:
-    """Why the defaulted specification is of the class found, in terms of its own containers or pod level."""
-    pod_level = decides_pod_level(spec, gates)
-    if found == GUARANTEED:
+def qos_reason(spec: Object, gates: FeatureGates, qos: str) -> str:
+    """Explain why a defaulted pod spec has the class `qos`."""
+    pod_level = uses_pod_level(spec, gates)
+    if qos == GUARANTEED:
         where = "at the pod level" if pod_level else "in every container"
         return f"cpu and memory have limits {where}, and the requests equal them"
-    if found == BEST_EFFORT:
+    if qos == BEST_EFFORT:
         if not pod_level:
             return "no container requests or limits cpu or memory"
-        return "spec.resources is set, which silences the containers, and requests or limits neither cpu nor memory"
-    gaps = [f"{holder.title} {gap}" for holder in holders(spec, pod_level) for gap in _gaps(holder.value)]
-    more = f"; {len(gaps) - _SHOWN_REASONS} more" if len(gaps) > _SHOWN_REASONS else ""
-    return "; ".join(gaps[:_SHOWN_REASONS]) + more
+        return "spec.resources overrides the containers and sets neither cpu nor memory"
+    owners = resource_owners(spec, pod_level)
+    reasons = [f"{owner.title} {reason}" for owner in owners for reason in _burstable_reasons(owner.value)]
+    more = f"; {len(reasons) - _MAX_REASONS} more" if len(reasons) > _MAX_REASONS else ""
+    return "; ".join(reasons[:_MAX_REASONS]) + more
 
 
-def _gaps(value: Object) -> Iterator[str]:
-    """What keeps a part of the specification from being guaranteed."""
+def _burstable_reasons(value: Object) -> Iterator[str]:
     requests, limits = resources_of(value, REQUESTS), resources_of(value, LIMITS)
-    for name in COUNTED:
+    for name in QOS_RESOURCES:
         request, limit = _positive(requests, name), _positive(limits, name)
         if not limit:
             yield f"has no {name} limit" if request else f"neither requests nor limits {name}"
         elif request != limit:
-            asked = parse_quantity(requests[name]).canonical() if name in requests else "none"
-            yield f"has a {name} request ({asked}) that isn't its limit ({parse_quantity(limits[name]).canonical()})"
+            requested = parse_quantity(requests[name]).canonical() if name in requests else "none"
+            yield f"has a {name} request ({requested}) that isn't its limit ({parse_quantity(limits[name])})"
 
 
 def _class_of(requests: Object, limits: Object) -> str:
-    """The class of one block of requirements (1.37, requirementsQOS)."""
+    """Return the class of one container or of the pod level (requirementsQOS, since 1.37)."""
     if not requests and not limits:
         return BEST_EFFORT
     amounts = []
-    for name in COUNTED:
+    for name in QOS_RESOURCES:
         request = in_millis(requests[name]) if name in requests else 0
         limit = in_millis(limits[name]) if name in limits else 0
         if request != limit:
@@ -124,12 +122,12 @@ def _class_of(requests: Object, limits: Object) -> str:
 
 
 def _class_of_sums(blocks: list[tuple[Object, Object]]) -> str:
-    """The class by the sums of all positive amounts (until 1.36, ComputePodQOS)."""
-    requests = {name: sum(_positive(block[0], name) for block in blocks) for name in COUNTED}
-    limits = {name: sum(_positive(block[1], name) for block in blocks) for name in COUNTED}
+    """Return the class from the sums of all positive amounts (ComputePodQOS, up to 1.36)."""
+    requests = {name: sum(_positive(block[0], name) for block in blocks) for name in QOS_RESOURCES}
+    limits = {name: sum(_positive(block[1], name) for block in blocks) for name in QOS_RESOURCES}
     if not any(requests.values()) and not any(limits.values()):
         return BEST_EFFORT
-    complete = all(_positive(block[1], name) for block in blocks for name in COUNTED)
+    complete = all(_positive(block[1], name) for block in blocks for name in QOS_RESOURCES)
     return GUARANTEED if complete and requests == limits else BURSTABLE
 
 

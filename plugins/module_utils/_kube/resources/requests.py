@@ -1,28 +1,25 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a pod asks of a node: containers, sidecars, start, pod level and overhead.
+"""The total requests and limits of a pod, with sidecars, pod-level resources, overhead and in-place resizes.
 
-component-helpers `resource/helpers.go` PodRequests and PodLimits (0.28 - 0.37). Specifications are expected to be
-defaulted (`defaulting.py`); what is no quantity raises `QuantityError`.
+Pod specs must be defaulted. An invalid quantity raises `QuantityError`.
+Source: component-helpers `resource/helpers.go` PodRequests and PodLimits (0.28 - 0.37).
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Optional
+from collections.abc import Mapping, Sequence
+from typing import Any, Optional, TypeVar
 
-from ..api.quantity import Quantity, parse_quantity
+from ..api.amount import MAX_INT64
+from ..api.objects import Object
+from ..api.quantity import Quantity
 from ..api.versions import FeatureGates
-from . import resize
 from .resource_lists import (
     LIMITS,
     REQUESTS,
-    Object,
-    add,
-    combined,
-    containers,
-    in_units,
+    all_containers,
     init_containers,
     is_sidecar,
     millis,
@@ -31,45 +28,39 @@ from .resource_lists import (
 )
 from .resource_names import CPU, is_pod_level
 
+Amount = TypeVar("Amount", int, Quantity)
+Millis = dict[str, int]
+
+_RESIZE_FIELDS = ("allocatedResources", "resources")
+_STATUS_LISTS = ("containerStatuses", "initContainerStatuses")
+_POD_LEVEL_RESIZE = "InPlacePodLevelResourcesVerticalScaling"
+
 
 def pod_requests(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
-    """The total requests of a pod specification, overhead included."""
-    totals = aggregate_containers(spec, REQUESTS)
-    totals.update(pod_level_resources(spec, REQUESTS, gates))
-    add(totals, quantities(spec.get("overhead")))
-    return totals
+    """Return the total requests, including overhead."""
+    totals = aggregate_containers(spec, REQUESTS) | pod_level_resources(spec, REQUESTS, gates)
+    return _add(totals, quantities(spec.get("overhead")))
 
 
 def pod_limits(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
-    """The total limits of a pod specification; overhead is added where there is a limit that is not zero."""
-    totals = aggregate_containers(spec, LIMITS)
-    totals.update(pod_level_resources(spec, LIMITS, gates))
-    add(totals, {name: amount for name, amount in quantities(spec.get("overhead")).items() if totals.get(name)})
-    return totals
+    """Return the total limits. Overhead is added only to limits that are not zero."""
+    totals = aggregate_containers(spec, LIMITS) | pod_level_resources(spec, LIMITS, gates)
+    return _add(totals, {name: amount for name, amount in quantities(spec.get("overhead")).items() if totals.get(name)})
 
 
 def aggregate_containers(spec: Object, kind: str) -> dict[str, Quantity]:
-    """The containers' requests or limits together: after the start, or at its highest moment where that is more."""
-    return combined(
-        (quantities(resources_of(container, kind)) for container in containers(spec)),
-        ((quantities(resources_of(container, kind)), is_sidecar(container)) for container in init_containers(spec)),
-    )
+    """Return the containers' total requests or limits, or the peak during initialization if that is higher."""
+    return _aggregate(spec, [quantities(resources_of(container, kind)) for container in all_containers(spec)])
 
 
 def pod_level_resources(spec: Object, kind: str, gates: FeatureGates) -> dict[str, Quantity]:
-    """What `spec.resources` says of the resources that it supports."""
-    if not spec.get("resources") or not gates.enabled("PodLevelResources"):
-        return {}
-    return {
-        name: parse_quantity(value) for name, value in resources_of(spec, kind).items() if is_pod_level(name, gates)
-    }
+    """Return the requests or limits in `spec.resources`, for the resources that it supports."""
+    return quantities(_pod_level(spec, kind, gates))
 
 
 def is_pod_level_set(spec: Object, gates: FeatureGates) -> bool:
-    """Whether `spec.resources` names a resource that the pod level supports, in any amount (IsPodLevelResourcesSet)."""
-    if not spec.get("resources") or not gates.enabled("PodLevelResources"):
-        return False
-    return any(is_pod_level(name, gates) for kind in (REQUESTS, LIMITS) for name in resources_of(spec, kind))
+    """Return whether `spec.resources` sets a supported resource, even to zero (IsPodLevelResourcesSet)."""
+    return bool(_pod_level(spec, REQUESTS, gates) or _pod_level(spec, LIMITS, gates))
 
 
 def effective_requests(
@@ -80,27 +71,138 @@ def effective_requests(
     use_pod_level: bool = True,
     missing: Optional[Mapping[str, int]] = None,
 ) -> dict[str, int]:
-    """What the scheduler counts for a pod, overhead and resizes included: cpu in thousandths, all else in whole units.
+    """Return the requests that the scheduler counts: cpu in thousandths, other resources rounded up to units.
 
-    `missing` says, in the same units, what a container counts for that requests nothing at all of a resource.
+    `missing` has the amounts, in the same units, for containers that do not request a resource.
     """
-    fill = {name: amount if name == CPU else amount * 1000 for name, amount in (missing or {}).items()}
-    if status and not (gates.enabled("InPlacePodVerticalScaling") and resize.tells(status)):
-        status = None
-    if status:
-        totals = resize.container_requests(spec, status, gates, fill)
+    defaults = {name: amount if name == CPU else amount * 1000 for name, amount in (missing or {}).items()}
+    status = resize_status(status) if status and gates.enabled("InPlacePodVerticalScaling") else {}
+    if not status:
+        totals = _spec_requests(spec, defaults)
+    elif gates.has("resize compares totals"):
+        totals = _max_of_totals(spec, status, defaults, gates)
     else:
-        totals = combined(
-            (_requests(container, fill) for container in containers(spec)),
-            ((_requests(container, fill), is_sidecar(container)) for container in init_containers(spec)),
-        )
-    if use_pod_level and spec.get("resources") and gates.enabled("PodLevelResources"):
-        stated = {name: value for name, value in resources_of(spec, REQUESTS).items() if is_pod_level(name, gates)}
-        totals.update(resize.pod_level_requests(stated, status, gates) if stated else {})
-    add(totals, millis(spec.get("overhead")))
-    return {name: in_units(name, amount) for name, amount in totals.items()}
+        totals = _total_of_maxima(spec, status, defaults)
+    if use_pod_level:
+        totals.update(_pod_level_requests(spec, status, gates))
+    _add(totals, millis(spec.get("overhead")))
+    return {name: min(amount if name == CPU else -(-amount // 1000), MAX_INT64) for name, amount in totals.items()}
 
 
-def _requests(container: Object, fill: Mapping[str, int]) -> dict[str, int]:
-    amounts = millis(resources_of(container, REQUESTS))
-    return {**fill, **amounts} if fill else amounts
+def resize_status(status: Object) -> dict[str, Any]:
+    """Return the fields of a pod status that affect `effective_requests`, or an empty mapping if there are none."""
+    result = {name: status[name] for name in _RESIZE_FIELDS if status.get(name) is not None}
+    entries = (entry for kind in _STATUS_LISTS for entry in status.get(kind) or ())
+    if not (result or _is_infeasible(status) or any(name in entry for entry in entries for name in _RESIZE_FIELDS)):
+        return {}
+    fields = ("name", *_RESIZE_FIELDS)
+    for kind in _STATUS_LISTS:
+        result[kind] = [{name: entry[name] for name in fields if name in entry} for entry in status.get(kind) or ()]
+    result["conditions"] = [each for each in status.get("conditions") or () if each.get("type") == "PodResizePending"]
+    return result
+
+
+def _spec_requests(spec: Object, defaults: Millis) -> Millis:
+    return _aggregate(spec, [defaults | millis(resources_of(each, REQUESTS)) for each in all_containers(spec)])
+
+
+def _total_of_maxima(spec: Object, status: Object, defaults: Millis) -> Millis:
+    """Up to 1.36, each running container counts the largest of its desired, allocated and actuated requests."""
+    amounts = []
+    for index, (container, entry) in enumerate(_with_statuses(spec, status)):
+        requests = millis(resources_of(container, REQUESTS))
+        running = index >= len(init_containers(spec)) or is_sidecar(container)
+        if running and entry.get("resources") is not None:
+            requests = _max_with_status({} if _is_infeasible(status) else requests, entry)
+        amounts.append(defaults | requests)
+    return _aggregate(spec, amounts)
+
+
+def _max_of_totals(spec: Object, status: Object, defaults: Millis, gates: FeatureGates) -> Millis:
+    """Since 1.37, the desired, allocated and actuated requests are summed separately, and the largest sum counts."""
+    infeasible = _is_infeasible(status)
+    allocated, actuated = _allocated_and_actuated(status)
+    if gates.enabled(_POD_LEVEL_RESIZE) and allocated is not None and actuated is not None:
+        totals = _maximize(millis(allocated), millis(actuated))
+    else:
+        all_allocated, all_actuated = [], []
+        for container, entry in _with_statuses(spec, status):
+            allocated, actuated = _allocated_and_actuated(entry)
+            if allocated is None and not infeasible:
+                allocated = resources_of(container, REQUESTS)
+            all_allocated.append(defaults | millis(allocated))
+            all_actuated.append(defaults | millis(allocated if actuated is None else actuated))
+        totals = _maximize(_aggregate(spec, all_allocated), _aggregate(spec, all_actuated))
+    return totals if infeasible else _maximize(totals, _spec_requests(spec, defaults))
+
+
+def _pod_level_requests(spec: Object, status: Object, gates: FeatureGates) -> Millis:
+    desired = millis(_pod_level(spec, REQUESTS, gates))
+    if not desired or status.get("resources") is None or not gates.enabled(_POD_LEVEL_RESIZE):
+        return desired
+    totals = _max_with_status({} if _is_infeasible(status) else dict(desired), status)
+    if gates.has("resize compares totals"):
+        return {name: amount for name, amount in totals.items() if is_pod_level(name, gates)}
+    return {name: totals.get(name, 0) for name in desired}
+
+
+def _pod_level(spec: Object, kind: str, gates: FeatureGates) -> Object:
+    if not spec.get("resources") or not gates.enabled("PodLevelResources"):
+        return {}
+    return {name: value for name, value in resources_of(spec, kind).items() if is_pod_level(name, gates)}
+
+
+def _is_infeasible(status: Object) -> bool:
+    """Return whether the kubelet has rejected the pending resize. The desired requests do not count then."""
+    for condition in status.get("conditions") or ():
+        if condition.get("type") == "PodResizePending":
+            return bool(condition.get("reason") == "Infeasible")
+    return False
+
+
+def _with_statuses(spec: Object, status: Object) -> list[tuple[Object, Object]]:
+    entries = [entry for kind in _STATUS_LISTS for entry in status[kind]]
+    by_name = {entry.get("name"): entry for entry in reversed(entries)}
+    return [(container, by_name.get(container.get("name"), {})) for container in all_containers(spec)]
+
+
+def _allocated_and_actuated(status: Object) -> tuple[Optional[Object], Optional[Object]]:
+    return status.get("allocatedResources"), (status.get("resources") or {}).get(REQUESTS)
+
+
+def _max_with_status(desired: Millis, status: Object) -> Millis:
+    allocated, actuated = _allocated_and_actuated(status)
+    return _maximize(_maximize(desired, millis(actuated)), millis(allocated))
+
+
+def _aggregate(spec: Object, amounts: Sequence[dict[str, Amount]]) -> dict[str, Amount]:
+    """Combine one resource list per container, in the order of `all_containers` (aggregateContainerResourcesByFn)."""
+    running: dict[str, Amount] = {}
+    sidecars: dict[str, Amount] = {}
+    peak: dict[str, Amount] = {}
+    init = init_containers(spec)
+    for resources in amounts[len(init) :]:
+        _add(running, resources)
+    for container, resources in zip(init, amounts):
+        # A sidecar keeps running while all later containers run (KEP-753).
+        if is_sidecar(container):
+            _add(running, resources)
+            _maximize(peak, _add(sidecars, resources))
+        else:
+            _maximize(peak, _add(dict(resources), sidecars))
+    return _maximize(running, peak)
+
+
+def _add(totals: dict[str, Amount], amounts: Mapping[str, Amount]) -> dict[str, Amount]:
+    """Add `amounts` to `totals` in place, and return `totals`."""
+    for name, amount in amounts.items():
+        totals[name] = totals[name] + amount if name in totals else amount
+    return totals
+
+
+def _maximize(totals: dict[str, Amount], amounts: Mapping[str, Amount]) -> dict[str, Amount]:
+    """Raise `totals` to `amounts` in place, and return `totals`."""
+    for name, amount in amounts.items():
+        if name not in totals or amount > totals[name]:
+            totals[name] = amount
+    return totals

@@ -1,26 +1,20 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `eviction_info` tells of the pods of a node."""
+"""The eviction prediction for the pods of one node."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..api.errors import InputError, Problem
+from ..api.objects import Object, mapping, mappings
 from ..api.versions import FeatureGates
-from ..api.workloads import PodTemplateRef, pod_templates
+from ..api.workloads import pod_templates
+from ..kubelet import eviction
 from ..kubelet.admission import CONDITIONS, rejection_message
-from ..kubelet.eviction import (
-    SIGNALS,
-    DiskLayout,
-    RunningPod,
-    eviction_order,
-    is_critical,
-    starved_resource,
-    threshold_order,
-)
+from ..kubelet.eviction import SIGNAL_RESOURCES, SIGNALS, DiskLayout, RunningPod, is_critical
 from ..kubelet.messages import eviction_message, local_storage_message
 from ..kubelet.oom import oom_score_adj
 from ..kubelet.thresholds import Threshold
@@ -30,52 +24,87 @@ from ..resources.qos import QOS_CLASSES, qos_class
 from ..resources.resource_lists import containers, init_containers, is_sidecar
 from .qos import mistakes_of
 
-Object = Mapping[str, Any]
 
-_FINISHED = ("Succeeded", "Failed")
+class PodMessage(NamedTuple):
+    """A pod with the status message that the kubelet gives it and, in the eviction order, the reason for its rank."""
+
+    pod: RunningPod
+    message: str
+    reason: str = ""
 
 
-class Running:
-    """The pods of a node that have not finished, with what they use."""
+class OomScore(NamedTuple):
+    """The oom_score_adj of a container."""
+
+    namespace: str
+    name: str
+    container: str
+    role: str
+    oom_score_adj: int
+
+
+class EvictionResult(NamedTuple):
+    """The prediction for a node. The module eviction_info documents the fields."""
+
+    over_limits: list[PodMessage]
+    order: list[PodMessage]
+    never_evicted: list[RunningPod]
+    threshold_order: list[str]
+    oom_scores: list[OomScore]
+    threshold: Optional[Threshold]
+    admission: list[PodMessage]
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return the result of eviction_info."""
+        return {
+            "over_limits": [_entry(each.pod, message=each.message) for each in self.over_limits],
+            "order": [_entry(each.pod, reason=each.reason, message=each.message) for each in self.order],
+            "never_evicted": [_entry(pod) for pod in self.never_evicted],
+            "threshold_order": self.threshold_order,
+            "oom_scores": [score._asdict() for score in self.oom_scores],
+            "threshold": self.threshold.as_dict() if self.threshold else {},
+            "admission": [_entry(each.pod, admitted=not each.message, message=each.message) for each in self.admission],
+        }
+
+
+class NodePods:
+    """Collects the active pods of a node with their usage, and the problems in that input."""
 
     def __init__(self, gates: FeatureGates, namespace: str = "default") -> None:
-        self.candidates: list[RunningPod] = []
+        self.pods: list[RunningPod] = []
         self.problems: list[Problem] = []
-        self._classes: list[str] = []
         self.gates = gates
         self._namespace = namespace
 
-    def add_stated(self, entries: Sequence[object]) -> None:
-        """Adds entries of `pod` and `usage`."""
+    def add_with_usage(self, entries: Sequence[object]) -> None:
+        """Add the entries of the option `pods`."""
         for index, entry in enumerate(entries):
             place = f"pods[{index}]"
             if not isinstance(entry, Mapping) or not isinstance(entry.get("pod"), Mapping):
-                self.problems.append(Problem(place, "no pod found", "a mapping with a pod, and its usage"))
+                self.problems.append(Problem(place, "no pod found", "a mapping with pod and usage"))
                 continue
-            usage = entry.get("usage")
-            refs = list(self._pods(entry["pod"], f"{place}.pod"))
-            if not refs:
-                parse_usage(usage, {}, f"{place}.usage", self.problems)
-            for ref in refs:
-                self._add(ref, lambda spec, at=place, told=usage: parse_usage(told, spec, f"{at}.usage", self.problems))
+            pods = list(self._parse(entry["pod"], f"{place}.pod"))
+            if not pods:  # Report problems in the usage anyway.
+                parse_usage(entry.get("usage"), {}, f"{place}.usage", self.problems)
+            for pod in pods:
+                usage = parse_usage(entry.get("usage"), pod.spec, f"{place}.usage", self.problems)
+                self.pods.append(pod._replace(usage=usage))
 
-    def add_summarized(self, pods: Sequence[Object], summary: object) -> None:
-        """Adds pods with what the kubelet's summary says of them, found by namespace and name."""
-        entries = summary.get("pods") if isinstance(summary, Mapping) else None
+    def add_with_summary(self, documents: Sequence[Object], summary: object) -> None:
+        """Add Pod objects, and look up their usage in the kubelet's stats summary."""
+        entries = mapping(summary).get("pods")
         if not isinstance(entries, list):
             self.problems.append(Problem("stats_summary", "no list of pods found", "the kubelet's /stats/summary"))
             return
-        found = {
-            (ref.get("namespace"), ref.get("name")): entry
-            for entry in entries
-            if isinstance(entry, Mapping) and isinstance(ref := entry.get("podRef"), Mapping)
-        }
-        for index, pod in enumerate(pods):
-            for ref in self._pods(pod, f"pod {index + 1}"):
-                told = found.get((ref.namespace, ref.name))
-                self._add(ref, lambda spec, told=told: None if told is None else usage_from_summary(told, spec), told)
+        refs = [(mapping(entry.get("podRef")), entry) for entry in mappings(entries)]
+        by_name = {(ref.get("namespace"), ref.get("name")): entry for ref, entry in refs}
+        for number, document in enumerate(documents, 1):
+            for pod in self._parse(document, f"pod {number}"):
+                stats = by_name.get((pod.namespace, pod.name))
+                usage = usage_from_summary(stats, pod.spec) if stats else None
+                self.pods.append(pod._replace(usage=usage, summary=stats))
 
-    def told(
+    def predict(
         self,
         signal: Optional[str],
         signals: Sequence[str],
@@ -83,82 +112,57 @@ class Running:
         memory: Optional[int],
         threshold: Optional[Threshold] = None,
         conditions: Sequence[str] = (),
-    ) -> dict[str, Any]:
-        """The module's result; mistakes raise one `InputError`."""
-        for place, name in [("signal", signal), *((f"signals[{index}]", name) for index, name in enumerate(signals))]:
-            if name is not None and name not in SIGNALS:
-                self.problems.append(Problem(place, f'"{name}" is no eviction signal', f"one of {', '.join(SIGNALS)}"))
-        for index, name in enumerate(conditions):
-            if name not in CONDITIONS:
-                found = f'"{name}" is no condition of pressure'
-                self.problems.append(Problem(f"conditions[{index}]", found, f"one of {', '.join(CONDITIONS)}"))
+    ) -> EvictionResult:
+        """Return the prediction for a node with `memory` bytes, or raise an `InputError` with all problems."""
+        choices = [("signal", signal, SIGNALS)] if signal is not None else []
+        choices += [(f"signals[{index}]", name, SIGNALS) for index, name in enumerate(signals)]
+        choices += [(f"conditions[{index}]", name, CONDITIONS) for index, name in enumerate(conditions)]
+        for place, name, valid in choices:
+            if name not in valid:
+                self.problems.append(Problem(place, f'unknown value "{name}"', f"one of {', '.join(valid)}"))
         if self.problems:
             raise InputError(self.problems)
-        order = eviction_order(self.candidates, signal, layout, self.gates) if signal else []
-        return {
-            "over_limits": list(self._over_limits(layout)),
-            "order": [
-                {
-                    **_named(place.candidate),
-                    "reason": place.reason,
-                    "message": self._message(place.candidate, signal or "", threshold),
-                }
-                for place in order
-            ],
-            "never_evicted": [_named(candidate) for candidate in self.candidates if is_critical(candidate)],
-            "threshold_order": threshold_order(signals),
-            "oom_scores": list(self._oom_scores(memory)) if memory else [],
-            "threshold": threshold.told() if threshold else {},
-            "admission": list(self._admission(conditions)) if conditions else [],
-        }
+        admission = [PodMessage(pod, rejection_message(pod, conditions, self.gates)) for pod in self.pods]
+        return EvictionResult(
+            over_limits=list(self._over_limits(layout.dedicated_image_fs or layout.split_image_fs)),
+            order=list(self._order(signal, layout, threshold.message if threshold else "")) if signal else [],
+            never_evicted=[pod for pod in self.pods if is_critical(pod)],
+            threshold_order=eviction.threshold_order(signals),
+            oom_scores=list(self._oom_scores(memory)) if memory else [],
+            threshold=threshold,
+            admission=admission if conditions else [],
+        )
 
-    def _admission(self, conditions: Sequence[str]) -> Iterator[dict[str, Any]]:
-        for candidate, qos in zip(self.candidates, self._classes):
-            text = rejection_message(candidate, qos, conditions, self.gates)
-            yield {**_named(candidate), "admitted": not text, "message": text}
-
-    def _over_limits(self, layout: DiskLayout) -> Iterator[dict[str, Any]]:
-        for candidate in self.candidates:
-            if candidate.summary is not None and not is_critical(candidate):
-                text = local_storage_message(candidate.spec, candidate.summary, layout.dedicated_image_fs, self.gates)
-                if text:
-                    yield {**_named(candidate), "message": text}
-
-    def _message(self, candidate: RunningPod, signal: str, threshold: Optional[Threshold]) -> str:
-        resource, sentence = starved_resource(signal), threshold.text if threshold else ""
-        return eviction_message(candidate.name, candidate.spec, candidate.summary, resource, self.gates, sentence)
-
-    def _pods(self, document: Object, place: str) -> Iterator[PodTemplateRef]:
+    def _parse(self, document: Object, place: str) -> Iterator[RunningPod]:
         refs = [ref for ref in pod_templates({"kind": "Pod", **document}, namespace=self._namespace) if ref.is_pod]
         if not refs:
             self.problems.append(Problem(place, f"{document.get('kind')} found", "a Pod"))
         for ref in refs:
-            mistakes = mistakes_of(ref)
-            self.problems.extend(Problem(place, mistake, "a value of the field's type") for mistake in mistakes)
-            phase = (ref.owner.get("status") or {}).get("phase") if not mistakes else _FINISHED[0]
-            if phase not in _FINISHED:
-                yield ref
+            errors, status = mistakes_of(ref), mapping(ref.owner.get("status"))
+            self.problems.extend(Problem(place, error, "a value of the field's type") for error in errors)
+            if not errors and status.get("phase") not in ("Succeeded", "Failed"):
+                spec = default_pod_spec(ref.spec, self.gates)
+                qos = status["qosClass"] if status.get("qosClass") in QOS_CLASSES else qos_class(spec, self.gates)
+                yield RunningPod(ref.namespace, ref.name, spec, ref.metadata, usage=None, qos_class=qos)
 
-    def _add(self, ref: PodTemplateRef, usage: Any, summary: Optional[Object] = None) -> None:
-        spec = default_pod_spec(ref.spec, self.gates)
-        stored = (ref.owner.get("status") or {}).get("qosClass")
-        self._classes.append(stored if stored in QOS_CLASSES else qos_class(spec, self.gates))
-        self.candidates.append(RunningPod(ref.namespace, ref.name, spec, ref.metadata, usage(spec), summary))
+    def _over_limits(self, has_image_fs: bool) -> Iterator[PodMessage]:
+        for pod in self.pods:
+            message = local_storage_message(pod.spec, pod.summary, has_image_fs, self.gates) if pod.summary else ""
+            if message and not is_critical(pod):
+                yield PodMessage(pod, message)
 
-    def _oom_scores(self, memory: int) -> Iterator[dict[str, Any]]:
-        for candidate, qos in zip(self.candidates, self._classes):
-            spec = candidate.spec
-            for container in init_containers(spec):
-                sidecar = is_sidecar(container)
-                score = oom_score_adj(container, spec, qos, memory, self.gates, sidecar=sidecar)
-                yield _score(candidate, container, "sidecar" if sidecar else "init", score)
-            for container in containers(spec):
-                yield _score(candidate, container, "container", oom_score_adj(container, spec, qos, memory, self.gates))
+    def _order(self, signal: str, layout: DiskLayout, threshold: str) -> Iterator[PodMessage]:
+        for pod, _key, reason in eviction.eviction_order(self.pods, signal, layout, self.gates):
+            message = eviction_message(pod.name, pod.spec, pod.summary, SIGNAL_RESOURCES[signal], self.gates, threshold)
+            yield PodMessage(pod, message, reason)
 
-
-def _named(candidate: RunningPod) -> dict[str, Any]:
-    return {"namespace": candidate.namespace, "name": candidate.name}
+    def _oom_scores(self, memory: int) -> Iterator[OomScore]:
+        for pod in self.pods:
+            roles = [(each, "sidecar" if is_sidecar(each) else "init") for each in init_containers(pod.spec)]
+            for container, role in roles + [(each, "container") for each in containers(pod.spec)]:
+                score = oom_score_adj(container, pod.spec, pod.qos_class, memory, self.gates, sidecar=role == "sidecar")
+                yield OomScore(pod.namespace, pod.name, container.get("name") or "", role, score)
 
 
-def _score(candidate: RunningPod, container: Object, role: str, score: int) -> dict[str, Any]:
-    return {**_named(candidate), "container": container.get("name") or "", "role": role, "oom_score_adj": score}
+def _entry(pod: RunningPod, **fields: object) -> dict[str, Any]:
+    return {"namespace": pod.namespace, "name": pod.name, **fields}

@@ -47,10 +47,10 @@ REFUSED = [
         "expected a pod or workload, found List with 2 pods",
     ),
     ("wrong | quorum.kube.qos_class", "spec.containers: Invalid value"),
-    ("pod | quorum.kube.qos_class(kubernetes_version='1.99')", 'kubernetes_version: "1.99" is no release'),
-    ("pod | quorum.kube.qos_class(feature_gates={'PodLevelResorces': true})", "near ones are PodLevelResources"),
+    ("pod | quorum.kube.qos_class(kubernetes_version='1.99')", 'kubernetes_version: "1.99" is not a supported version'),
+    ("pod | quorum.kube.qos_class(feature_gates={'PodLevelResorces': true})", "similar names: PodLevelResources"),
     ("5 | quorum.kube.label_errors", "expected a mapping with key and value"),
-    ("{'key': 5} | quorum.kube.label_errors", "key: 5 is no text (quote it)"),
+    ("{'key': 5} | quorum.kube.label_errors", "key: 5 is not a string (quote it)"),
 ]
 
 VARIABLES = {

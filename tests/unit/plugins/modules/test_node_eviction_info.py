@@ -8,7 +8,7 @@ from __future__ import annotations
 from ansible_collections.quorum.kube.plugins.module_utils._clients.kubelet import KubeletStats
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import DiskLayout
-from ansible_collections.quorum.kube.plugins.modules.node_eviction_info import told
+from ansible_collections.quorum.kube.plugins.modules.node_eviction_info import node_result
 
 POD = {
     "apiVersion": "v1",
@@ -25,9 +25,9 @@ def node(**changes):
 
 
 def test_the_pods_are_ranked_by_what_their_kubelet_says():
-    found = told(node(), default_feature_gates(), "memory.available", DiskLayout(False, False))
+    found = node_result(node(), default_feature_gates(), "memory.available", DiskLayout(False, False))
 
-    assert ("n", "", ["MemoryPressure"]) == (found["name"], found["silent"], found["pressures"])
+    assert ("n", "", ["MemoryPressure"]) == (found["name"], found["error"], found["pressures"])
     assert [("web", "uses 3Mi and requests 1Mi, 2Mi over; priority 0")] == [
         (each["name"], each["reason"]) for each in found["order"]
     ]
@@ -35,11 +35,11 @@ def test_the_pods_are_ranked_by_what_their_kubelet_says():
 
 
 def test_nothing_is_guessed_where_the_kubelet_is_silent():
-    found = told(
-        node(summary={}, silent="its kubelet does not answer"),
+    found = node_result(
+        node(summary={}, error="the kubelet does not respond"),
         default_feature_gates(),
         "memory.available",
         DiskLayout(),
     )
 
-    assert ("its kubelet does not answer", [], []) == (found["silent"], found["order"], found["oom_scores"])
+    assert ("the kubelet does not respond", [], []) == (found["error"], found["order"], found["oom_scores"])

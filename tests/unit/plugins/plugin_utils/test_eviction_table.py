@@ -14,7 +14,7 @@ def test_the_order_of_eviction_is_a_table_for_each_node():
         "nodes": [
             {
                 "name": "node-1",
-                "silent": "",
+                "error": "",
                 "pressures": ["MemoryPressure"],
                 "over_limits": [{"namespace": "shop", "name": "logs", "message": "Pod exceeds its limit. "}],
                 "order": [{"namespace": "shop", "name": "web", "reason": "uses 2Mi and requests 1Mi, 1Mi over"}],
@@ -22,7 +22,7 @@ def test_the_order_of_eviction_is_a_table_for_each_node():
             },
             {
                 "name": "node-2",
-                "silent": "its kubelet does not answer: 503 Service Unavailable",
+                "error": "the kubelet does not respond: 503 Service Unavailable",
                 "pressures": [],
                 "over_limits": [],
                 "order": [],
@@ -32,15 +32,15 @@ def test_the_order_of_eviction_is_a_table_for_each_node():
     }
 
     expected = """\
-when memory.available runs short:
+eviction order for memory.available:
 
 node-1 (MemoryPressure now)
-         pod                      why
+         pod                      reason
   now    shop/logs                Pod exceeds its limit.
   1      shop/web                 uses 2Mi and requests 1Mi, 1Mi over
-  never  kube-system/etcd-node-1  static, or of a critical priority
+  never  kube-system/etcd-node-1  static pod or critical priority
 
 node-2
-  its kubelet does not answer: 503 Service Unavailable"""
+  the kubelet does not respond: 503 Service Unavailable"""
 
     assert expected == eviction_table(eviction)

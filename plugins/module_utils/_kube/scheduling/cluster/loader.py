@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from ...api.errors import InputError, Problem
 from ...api.objects import mapping, string_map, text
 from ...api.versions import FeatureGates
-from ...resources import resize
+from ...resources import requests
 from ...resources.defaulting import default_pod_spec
 from ...validation.field import ErrorList
 from ...validation.schema.check import schema_errors
@@ -72,7 +72,7 @@ class _Shapes:
     def of(self, document: Document) -> PodInfo:
         metadata, status = mapping(document.get("metadata")), mapping(document.get("status"))
         spec = {name: value for name, value in mapping(document.get("spec")).items() if name != "nodeName"}
-        told = resize.resize_status(status) if self._gates.enabled("InPlacePodVerticalScaling") else {}
+        told = requests.resize_status(status) if self._gates.enabled("InPlacePodVerticalScaling") else {}
         namespace, labels = place_of(document)[0], string_map(metadata.get("labels"))
         key = repr((namespace, labels, spec, told))
         shape = self._known.get(key)

@@ -87,4 +87,4 @@
 
 - name: Compare the error
   ansible.builtin.assert:
-    that: __schedule_info_found.msg is match('snapshot\[0\]. /nowhere/cluster.yml leads to no file')
+    that: __schedule_info_found.msg is match('snapshot\[0\]. /nowhere/cluster.yml matches no file')

@@ -64,9 +64,9 @@ SCALARS = [
 
 BROKEN = [
     ("a list", "- a\n", 1, "the document is a list, expected a mapping"),
-    ("a text", "text\n", 1, "the document is a text, expected a mapping"),
+    ("a text", "text\n", 1, "the document is a string, expected a mapping"),
     ("no kind", "apiVersion: v1\n", 1, "kind is missing"),
-    ("a kind that is no text", "kind: 5\n", 1, "kind is no text"),
+    ("a kind that is not a string", "kind: 5\n", 1, "kind is not a string"),
     ("a duplicate key", "kind: Pod\na: 1\n\na: 2\n", 4, 'duplicate key "a" (lines 2 and 4)'),
     ("a duplicate key by value", "kind: Pod\nx: {1: a, '1': b}\n", 2, 'duplicate key "1" (lines 2 and 2)'),
     (
@@ -82,7 +82,7 @@ BROKEN = [
         "a template",
         "kind: Pod\nname: {{ name }}\n",
         2,
-        "a key is no text: the line looks like a template, which has to be rendered first",
+        "a key is not a string: the line looks like a template, which has to be rendered first",
     ),
     (
         "a template at the beginning",
@@ -104,7 +104,7 @@ BROKEN = [
     ),
     ("an unknown alias", "kind: *a\n", 1, "found undefined alias"),
     ("an alias of itself", "kind: Pod\nx: &a [*a]\n", 2, "an anchor's value contains itself"),
-    ("a value that JSON lacks", "kind: Pod\nx: .nan\n", 2, ".nan is no value that JSON can hold"),
+    ("a value that JSON lacks", "kind: Pod\nx: .nan\n", 2, ".nan is not a valid JSON value"),
     ("a merge of a text", "kind: Pod\n<<: text\n", 2, "map merge requires map or sequence of maps as the value"),
     ("a wrong tag, maybe of a Secret's value", "kind: Secret\nx: !!int a\n", 2, "cannot decode the value as a !!int"),
     ("wrong base64", "kind: Pod\nx: !!binary a\n", 2, "!!binary value contains invalid base64 data"),
@@ -112,7 +112,7 @@ BROKEN = [
     ("no UTF-8", b"kind: \xff\n", 1, "invalid leading UTF-8 octet"),
     ("JSON with a duplicate key", '{"kind": "Pod", "a": 1, "a": 2}', 1, 'duplicate key "a"'),
     ("JSON cut off", '{"kind": "Pod",\n', 2, "Expecting property name enclosed in double quotes"),
-    ("JSON with NaN", '{"kind": "Pod", "a": NaN}', 1, "NaN is no value that JSON can hold"),
+    ("JSON with NaN", '{"kind": "Pod", "a": NaN}', 1, "NaN is not a valid JSON value"),
     ("deep YAML", "kind: Pod\nx: " + "[" * 300 + "]" * 300, 2, "nested deeper than 200 levels"),
     ("very deep blocks", "- " * 100_000, 1, "nested deeper than 200 levels"),
     ("very deep flows", "kind: Pod\nx: " + "[" * 100_000, 2, "nested deeper than 200 levels"),
@@ -209,7 +209,7 @@ def test_lists_are_expanded_with_their_own_lines():
             "[null, 3, {kind: Pod}]",
             ["items[0] is null, expected a mapping", "items[1] is a number, expected a mapping"],
         ),
-        ("[{kind: PodList, items: [a]}]", ["items[0].items[0] is a text, expected a mapping"]),
+        ("[{kind: PodList, items: [a]}]", ["items[0].items[0] is a string, expected a mapping"]),
     ],
 )
 def test_what_is_no_object_in_a_list_is_told(items, messages):
@@ -259,7 +259,7 @@ def test_paths_that_lead_nowhere_are_all_named(tmp_path):
     with pytest.raises(InputError) as refused:
         load(src=[str(tmp_path), str(tmp_path / "x.yml"), str(tmp_path / "*.yml")])
 
-    assert ["holds no manifests", "leads to no file", "leads to no file"] == [
+    assert ["contains no manifests", "matches no file", "matches no file"] == [
         problem.found.partition(" ")[2] for problem in refused.value.problems
     ]
 

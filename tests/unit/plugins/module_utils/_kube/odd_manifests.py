@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, DiskLayout
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import NodePods
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import ODD, paths, replaced
 
@@ -79,11 +79,11 @@ def ask_for_eviction(seed):
     """The same of a pod and what it uses."""
     randomly = random.Random(seed)
     pod, odd = replaced(POD, randomly.choice(list(paths(POD))), randomly.choice(ODD)), randomly.choice(ODD)
-    running = Running(randomly.choice(GATES))
-    running.add_stated([{"pod": pod, "usage": randomly.choice([None, odd, {"memory": odd}, {"volumes": odd}])}])
-    running.add_summarized([POD], randomly.choice([odd, {"pods": odd}, {"pods": [{"podRef": odd, "volume": odd}]}]))
+    running = NodePods(randomly.choice(GATES))
+    running.add_with_usage([{"pod": pod, "usage": randomly.choice([None, odd, {"memory": odd}, {"volumes": odd}])}])
+    running.add_with_summary([POD], randomly.choice([odd, {"pods": odd}, {"pods": [{"podRef": odd, "volume": odd}]}]))
     try:
-        found = running.told(randomly.choice(SIGNALS), [], DiskLayout(), 2**30)
+        found = running.predict(randomly.choice(SIGNALS), [], DiskLayout(), 2**30).as_dict()
     except InputError as refused:
         assert refused.problems
         return True

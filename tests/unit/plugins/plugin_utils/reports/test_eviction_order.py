@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import DiskLayout
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import NodePods
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports.eviction_order import by_node, standings
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import MANIFESTS, gated
 
@@ -35,12 +35,12 @@ def pod(number: int, choice: random.Random) -> dict[str, Any]:
 def test_the_order_is_that_of_the_engine() -> None:
     choice = random.Random(7)
     pods = [pod(number, choice) for number in range(200)]
-    running = Running(default_feature_gates())
+    running = NodePods(default_feature_gates())
     for each in pods:
         limits = each["spec"]["containers"][0]["resources"].get("limits", {})
-        running.add_stated([{"pod": each, "usage": {"memory": limits.get("memory", ALL_THERE_IS)}}])
+        running.add_with_usage([{"pod": each, "usage": {"memory": limits.get("memory", ALL_THERE_IS)}}])
 
-    engine = running.told("memory.available", (), DiskLayout(), None)
+    engine = running.predict("memory.available", (), DiskLayout(), None).as_dict()
     result = gated(definition=pods).result
     told = [{**entry, "priority": each["spec"]["priority"]} for entry, each in zip(result["pods"], pods, strict=True)]
     found = standings({**result, "pods": told})

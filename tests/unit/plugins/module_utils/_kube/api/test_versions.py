@@ -67,8 +67,8 @@ def test_other_versions_are_refused_with_what_is_known(version):
     with pytest.raises(InputError) as refused:
         parse_feature_gates(version, None)
 
-    assert f'kubernetes_version: "{version}" is no release that the gate knows' in str(refused.value)
-    assert "a release from 1.28 to 1.37" in str(refused.value)
+    assert f'kubernetes_version: "{version}" is not a supported version' in str(refused.value)
+    assert "a version from 1.28 to 1.37" in str(refused.value)
 
 
 def test_the_number_that_yaml_makes_of_a_release_is_explained():
@@ -87,11 +87,11 @@ def test_all_mistakes_are_told_at_once_with_near_names():
     with pytest.raises(InputError) as refused:
         parse_feature_gates("1.36", settings)
 
-    near = "one of its feature gates; near ones are PodLevelResources, PodLevelResourceManagers"
+    near = "one of its feature gates; similar names: PodLevelResources, PodLevelResourceManagers"
     assert (
         f"feature_gates.PodLevelResorces: Kubernetes 1.36 has no such feature gate (expected {near})",
-        "feature_gates.InPlacePodVerticalScaling: locked to true in Kubernetes 1.36 (expected no setting of its own)",
-        'feature_gates.MemoryQoS: "on" is no boolean (expected true or false)',
+        "feature_gates.InPlacePodVerticalScaling: locked to true in Kubernetes 1.36 (expected no override)",
+        'feature_gates.MemoryQoS: "on" is not a boolean (expected true or false)',
     ) == tuple(map(str, refused.value.problems))
 
 

@@ -12,11 +12,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction
     DiskLayout,
     RunningPod,
     eviction_order,
-    request,
+    resource_request,
     threshold_order,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.usage import Usage, usage_from_summary
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import NodePods
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import amounts, container
 from hypothesis import given
 from hypothesis import strategies as st
@@ -44,7 +44,7 @@ def disk(rootfs=0, logs=0, volumes=0):
 
 
 def order(candidates, signal):
-    return [place.candidate.name for place in eviction_order(candidates, signal, DiskLayout(), NEWEST)]
+    return [place.pod.name for place in eviction_order(candidates, signal, DiskLayout(), NEWEST)]
 
 
 STORAGE = {"ephemeral-storage": "1k"}
@@ -155,11 +155,11 @@ def test_from_1_34_on_only_the_pod_level_counts_where_it_is_set(version, expecte
         "overhead": {"memory": "5"},
     }
 
-    assert expected == request(spec, "memory", parse_feature_gates(version, None))
+    assert expected == resource_request(spec, "memory", parse_feature_gates(version, None))
 
 
 def test_overhead_counts_only_beside_a_request():
-    assert 0 == request({"containers": [container()], "overhead": {"memory": "5"}}, "memory", NEWEST)
+    assert 0 == resource_request({"containers": [container()], "overhead": {"memory": "5"}}, "memory", NEWEST)
 
 
 def test_memory_is_handled_before_all_other_thresholds():
@@ -201,8 +201,8 @@ def pod(name, **fields):
 
 
 def test_stated_pods_are_told_whole():
-    running = Running(NEWEST)
-    running.add_stated(
+    running = NodePods(NEWEST)
+    running.add_with_usage(
         [
             {"pod": pod("done", status={"phase": "Succeeded"}), "usage": {"memory": "9Gi"}},
             {"pod": pod("web", status={"qosClass": "Burstable"}), "usage": {"memory": "1Gi", "volumes": {"x": "1Gi"}}},
@@ -226,17 +226,17 @@ def test_stated_pods_are_told_whole():
         ],
         "threshold": {},
         "admission": [],
-    } == running.told("memory.available", ["pid.available"], DiskLayout(), GIB)
+    } == running.predict("memory.available", ["pid.available"], DiskLayout(), GIB).as_dict()
 
 
 def test_all_mistakes_are_told_at_once():
-    running = Running(NEWEST)
+    running = NodePods(NEWEST)
     wrong = {"metadata": {"name": "x"}, "spec": {"containers": [container(requests="1/1Gb")]}}
-    running.add_stated([{"pod": wrong, "usage": {"memory": "x", "disk": 1}}, {"pod": {"kind": "Service"}}, {}])
-    running.add_summarized([pod("a")], {"pods": 5})
+    running.add_with_usage([{"pod": wrong, "usage": {"memory": "x", "disk": 1}}, {"pod": {"kind": "Service"}}, {}])
+    running.add_with_summary([pod("a")], {"pods": 5})
 
     with pytest.raises(InputError) as refused:
-        running.told("memory", ["disk"], DiskLayout(), None)
+        running.predict("memory", ["disk"], DiskLayout(), None).as_dict()
 
     assert [
         "pods[0].pod",
@@ -271,7 +271,7 @@ def test_every_pod_has_one_place(found, signal):
 @given(candidates, st.randoms())
 def test_pods_over_their_request_go_before_all_others(found, randomly):
     placed = eviction_order(randomly.sample(found, len(found)), "memory.available", DiskLayout(), NEWEST)
-    known = [place.candidate for place in placed if place.candidate.usage is not None]
-    over = [each.usage.memory > request(each.spec, "memory", NEWEST) for each in known]
+    known = [place.pod for place in placed if place.pod.usage is not None]
+    over = [each.usage.memory > resource_request(each.spec, "memory", NEWEST) for each in known]
 
     assert sorted(over, reverse=True) == over

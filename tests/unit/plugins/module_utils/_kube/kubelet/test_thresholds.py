@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.threshol
     parse_observation,
     parse_threshold,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import Running
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import NodePods
 
 NEWEST = default_feature_gates()
 GIB, MIB = 2**30, 2**20
@@ -82,7 +82,7 @@ def test_a_threshold_is_a_quantity_or_a_percentage_of_32_bits(text, observed, ex
     found = parse_threshold(text, parse_observation(observed, problems), problems)
 
     assert [] == problems
-    assert expected == found.told()
+    assert expected == found.as_dict()
 
 
 @pytest.mark.parametrize(
@@ -106,19 +106,19 @@ def test_mistakes_are_named(text, observed, places):
 
 
 def test_huge_pages_are_not_available_memory():
-    without = observation_from_summary(SUMMARY, "memory.available").without(2 * GIB)
-    with_none_left = observation_from_summary(SUMMARY, "memory.available").without(4 * GIB)
+    without = observation_from_summary(SUMMARY, "memory.available").without_hugepages(2 * GIB)
+    with_none_left = observation_from_summary(SUMMARY, "memory.available").without_hugepages(4 * GIB)
 
     assert ("1Gi", "6Gi") == tuple(amount.canonical() for amount in without)
     assert "0" == with_none_left.available.canonical()
 
 
 def test_the_sentence_on_the_threshold_stands_in_the_message():
-    running = Running(NEWEST)
-    running.add_stated([{"pod": {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "a"}]}}}])
+    running = NodePods(NEWEST)
+    running.add_with_usage([{"pod": {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "a"}]}}}])
     threshold = parse_threshold("100Mi", parse_observation({"available": "90Mi"}, []), [])
 
-    told = running.told("memory.available", [], DiskLayout(), None, threshold)
+    told = running.predict("memory.available", [], DiskLayout(), None, threshold).as_dict()
 
     assert ["The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. "] == [
         entry["message"] for entry in told["order"]
@@ -179,11 +179,11 @@ REFUSED = "The node had condition: [MemoryPressure]. "
     ],
 )
 def test_who_is_let_in_under_pressure(pod, qos, conditions, expected):
-    assert expected == rejection_message(pod, qos, conditions, NEWEST)
+    assert expected == rejection_message(pod._replace(qos_class=qos), conditions, NEWEST)
 
 
 def test_admission_is_told_of_every_pod():
-    running = Running(parse_feature_gates("1.30", None))
+    running = NodePods(parse_feature_gates("1.30", None))
     pods = [
         {"metadata": {"name": "a"}, "spec": {"containers": [{"name": "c"}]}},
         {
@@ -191,12 +191,12 @@ def test_admission_is_told_of_every_pod():
             "spec": {"containers": [{"name": "c", "resources": {"requests": {"cpu": "1"}}}]},
         },
     ]
-    running.add_stated([{"pod": pod} for pod in pods])
+    running.add_with_usage([{"pod": pod} for pod in pods])
 
     assert [
         {"namespace": "default", "name": "a", "admitted": False, "message": REFUSED},
         {"namespace": "default", "name": "b", "admitted": True, "message": ""},
-    ] == running.told(None, [], DiskLayout(), None, conditions=["MemoryPressure"])["admission"]
+    ] == running.predict(None, [], DiskLayout(), None, conditions=["MemoryPressure"]).as_dict()["admission"]
     with pytest.raises(InputError) as refused:
-        running.told(None, [], DiskLayout(), None, conditions=["Ready"])
+        running.predict(None, [], DiskLayout(), None, conditions=["Ready"]).as_dict()
     assert ["conditions[0]"] == [problem.place for problem in refused.value.problems]
