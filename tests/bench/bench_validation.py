@@ -92,7 +92,7 @@ def ratio(measured: list[float], base: list[float]) -> float:
 
 def generate(folder: Path) -> None:
     for number in range(PODS):
-        pod = Generator(number, mistakes=0.0).pod()
+        pod = Generator(number, error_rate=0.0).pod()
         pod["metadata"]["name"] = f"pod-{number}"
         (folder / f"pod-{number:04}.yml").write_text(yaml.safe_dump(pod, sort_keys=False), encoding="utf-8")
 

@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Odd values anywhere in manifests, clusters and usages: everything is answered or refused in words.
+"""Fuzz the gate with odd values in manifests, clusters and usage: each input must be accepted or rejected cleanly.
 
-`run COUNT [FIRST_SEED]` asks about one input a seed on all processors, tells how far it is, and ends with what it
-found. An input that raises, or that takes too long, is told with its seed, and where it is one object with the smallest
-one that still raises; `run 1 SEED` asks about it again.
+`run COUNT [FIRST_SEED]` checks one input per seed on all CPUs. An exception or a timeout is reported with its seed and,
+for a single object, with a minimal example. `run 1 SEED` reproduces it.
 """
 
 from __future__ import annotations
@@ -26,8 +25,8 @@ from ansible_collections.quorum.kube.tests.fuzz.subjects import Subject, subject
 from ansible_collections.quorum.kube.tests.kubernetes.shrinking import smallest
 
 STEPS = 20
-MOST_MIB = 1024
-MOST_SECONDS = 10
+MAX_MIB = 1024
+MAX_SECONDS = 10
 SHOWN = 5
 
 
@@ -37,86 +36,86 @@ class Failure(NamedTuple):
     text: str
 
 
-class Part(NamedTuple):
-    """What came of some seeds in one process; `slowest` is the input that took most time of the processor."""
+class BatchResult(NamedTuple):
+    """The result of a range of seeds. `slowest` has the CPU seconds and the seed of the slowest input."""
 
-    asked: Counter[str]
-    refused: int
+    checked: Counter[str]
+    rejected: int
     failures: list[Failure]
     peak_mib: int
     slowest: tuple[float, int]
 
 
-def run_part(seeds: range) -> Part:
-    """Asks about every seed, whatever becomes of the others."""
-    asked: Counter[str] = Counter()
-    refused, failures, slowest = 0, [], (0.0, seeds.start)
+def run_batch(seeds: range) -> BatchResult:
+    """Check all seeds, and continue after failures."""
+    checked: Counter[str] = Counter()
+    rejected, failures, slowest = 0, [], (0.0, seeds.start)
     signal.signal(signal.SIGVTALRM, _out_of_time)
     for seed in seeds:
         subject, started = subject_of(seed), time.process_time()
-        asked[subject.name] += 1
-        signal.setitimer(signal.ITIMER_VIRTUAL, MOST_SECONDS)
+        checked[subject.name] += 1
+        signal.setitimer(signal.ITIMER_VIRTUAL, MAX_SECONDS)
         try:
-            refused += subject.ask(seed)
+            rejected += subject.run(seed)
         except Exception:
             failures.append(Failure(seed, subject.name, traceback.format_exc(limit=-6)))
         slowest = max(slowest, (time.process_time() - started, seed))
     signal.setitimer(signal.ITIMER_VIRTUAL, 0)
-    return Part(asked, refused, failures, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024, slowest)
+    return BatchResult(checked, rejected, failures, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024, slowest)
 
 
 def _out_of_time(_signal: int, _frame: object) -> None:
-    raise TimeoutError(f"no answer within {MOST_SECONDS} s of the processor's time")
+    raise TimeoutError(f"no result within {MAX_SECONDS} s of CPU time")
 
 
 def smallest_failing(subject: Subject, seed: int) -> str:
-    """The smallest object that still raises, as JSON where it can be; empty where the input is no single object."""
-    if subject.draw is None or subject.judge is None:
+    """Return the smallest object that still raises as JSON, or an empty string if the input is not one object."""
+    if subject.generate is None or subject.check is None:
         return ""
-    judge = subject.judge
+    check = subject.check
 
     def raises(value: dict[str, object]) -> bool:
         try:
-            judge(value, seed)
+            check(value, seed)
         except Exception:
             return True
         return False
 
-    return json.dumps(smallest(subject.draw(seed), raises), default=repr)[:2000]
+    return json.dumps(smallest(subject.generate(seed), raises), default=repr)[:2000]
 
 
 def main(count: int, first: int) -> int:
     started = time.monotonic()
     bounds = [first + count * step // STEPS for step in range(STEPS + 1)]
-    parts = [range(*each) for each in zip(bounds, bounds[1:]) if each[0] < each[1]]
-    asked: Counter[str] = Counter()
-    refused, peak, slowest, failures = 0, 0, (0.0, first), list[Failure]()
-    workers = min(os.cpu_count() or 1, len(parts))
+    batches = [range(*each) for each in zip(bounds, bounds[1:]) if each[0] < each[1]]
+    checked: Counter[str] = Counter()
+    rejected, peak, slowest, failures = 0, 0, (0.0, first), list[Failure]()
+    workers = min(os.cpu_count() or 1, len(batches))
     print(f"{count} inputs from seed {first} in {workers} processes", flush=True)
     with ProcessPoolExecutor(workers) as pool:
-        for part in pool.map(run_part, parts):
-            asked, refused, peak = asked + part.asked, refused + part.refused, max(peak, part.peak_mib)
-            slowest, failures = max(slowest, part.slowest), failures + part.failures
-            done, took = asked.total(), time.monotonic() - started
+        for batch in pool.map(run_batch, batches):
+            checked, rejected, peak = checked + batch.checked, rejected + batch.rejected, max(peak, batch.peak_mib)
+            slowest, failures = max(slowest, batch.slowest), failures + batch.failures
+            done, elapsed = checked.total(), time.monotonic() - started
             print(
-                f"  {done:>9,} of {count:,} after {took:4.0f} s: {refused:,} refused, {len(failures)} raised, "
-                f"{peak} MiB at most, {done / took:,.0f} a second",
+                f"  {done:>9,} of {count:,} after {elapsed:4.0f} s: {rejected:,} rejected, {len(failures)} raised, "
+                f"{peak} MiB at most, {done / elapsed:,.0f} a second",
                 flush=True,
             )
-    counts = ", ".join(f"{number:,} for {name}" for name, number in sorted(asked.items()))
+    counts = ", ".join(f"{number:,} for {name}" for name, number in sorted(checked.items()))
     print(f"{counts}; the slowest took {slowest[0]:.2f} s (seed {slowest[1]}, {subject_of(slowest[1]).name})")
     for failure in failures[:SHOWN]:
-        told = smallest_failing(subject_of(failure.seed), failure.seed)
-        print(f"seed {failure.seed} ({failure.subject}) raises; again with: make fuzz N=1 SEED={failure.seed}")
-        print(f"{told}\n{failure.text}" if told else failure.text)
-    if peak > MOST_MIB:
-        print(f"a process took {peak} MiB (expected at most {MOST_MIB})")
-    return 1 if failures or peak > MOST_MIB else 0
+        example = smallest_failing(subject_of(failure.seed), failure.seed)
+        print(f"seed {failure.seed} ({failure.subject}) raises; reproduce with: make fuzz N=1 SEED={failure.seed}")
+        print(f"{example}\n{failure.text}" if example else failure.text)
+    if peak > MAX_MIB:
+        print(f"a process took {peak} MiB (expected at most {MAX_MIB})")
+    return 1 if failures or peak > MAX_MIB else 0
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("count", type=int)
     parser.add_argument("first_seed", type=int, nargs="?", default=1)
-    words = parser.parse_args()
-    sys.exit(main(words.count, words.first_seed))
+    arguments = parser.parse_args()
+    sys.exit(main(arguments.count, arguments.first_seed))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the fuzzer asks: subjects that draw an input from a seed and raise where the answer is none."""
+"""The fuzz targets. Each generates an input from a seed, and raises if the gate does not handle it."""
 
 from __future__ import annotations
 
@@ -19,27 +19,27 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd_manifests import (
-    ask_for_classes,
-    ask_for_eviction,
+    fuzz_eviction,
+    fuzz_qos,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.odd_schedules import (
     ask_for_a_schedule,
 )
 
-RELEASES = ("1.28", "1.33", "1.36", "1.37")
+VERSIONS = ("1.28", "1.33", "1.36", "1.37")
 
 
 class Subject(NamedTuple):
-    """`ask` says whether the input of a seed was refused. Where an object alone is the input, `judge` asks about it."""
+    """`run` returns whether a seed's input was rejected. `generate` and `check` allow shrinking a single object."""
 
     name: str
-    ask: Callable[[int], bool]
-    draw: Optional[Callable[[int], dict[str, Any]]] = None
-    judge: Optional[Callable[[dict[str, Any], int], bool]] = None
+    run: Callable[[int], bool]
+    generate: Optional[Callable[[int], dict[str, Any]]] = None
+    check: Optional[Callable[[dict[str, Any], int], bool]] = None
 
 
-def spoilt_object(seed: int) -> dict[str, Any]:
-    """A pod, a workload or a node that people could have written, with one to three odd values in it."""
+def odd_object(seed: int) -> dict[str, Any]:
+    """Generate a realistic pod, workload or node with one to three odd values."""
     draw = Generator(seed)
     source = random.Random(seed)
     value: dict[str, Any] = source.choice((draw.pod, draw.workload, draw.node))()
@@ -47,9 +47,9 @@ def spoilt_object(seed: int) -> dict[str, Any]:
     return value
 
 
-def judge_object(value: dict[str, Any], seed: int) -> bool:
-    """What affinity_info and pod_qos_info say of it."""
-    document, (gates, report) = Document(value, "", 1, None), _of_release(RELEASES[seed % len(RELEASES)])
+def check_object(value: dict[str, Any], seed: int) -> bool:
+    """Run the logic of affinity_info and pod_qos_info, and return whether the object is invalid."""
+    document, (gates, report) = Document(value, "", 1, None), _for_version(VERSIONS[seed % len(VERSIONS)])
     told = report.told(document)
     json.dumps(told, default=str)
     if value.get("kind") != "Node":
@@ -58,19 +58,19 @@ def judge_object(value: dict[str, Any], seed: int) -> bool:
 
 
 @cache
-def _of_release(release: str) -> tuple[FeatureGates, Report]:
-    gates = parse_feature_gates(release, None)
+def _for_version(version: str) -> tuple[FeatureGates, Report]:
+    gates = parse_feature_gates(version, None)
     return gates, Report(gates, {}, "default")
 
 
 SUBJECTS = (
-    Subject("validity", lambda seed: judge_object(spoilt_object(seed), seed), spoilt_object, judge_object),
-    Subject("classes", ask_for_classes),
+    Subject("validity", lambda seed: check_object(odd_object(seed), seed), odd_object, check_object),
+    Subject("classes", fuzz_qos),
     Subject("schedules", ask_for_a_schedule),
-    Subject("eviction", ask_for_eviction),
+    Subject("eviction", fuzz_eviction),
 )
 _TURNS = (0, 0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 3)
-"""Of twenty seeds in turn: eight are asked for validity, six for classes, five for schedules, one for eviction."""
+"""The index in SUBJECTS for each of 20 consecutive seeds."""
 
 
 def subject_of(seed: int) -> Subject:

@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A client whose changes the API server's admission has seen when they return.
+"""A client that waits until the API server's admission plugins have seen each change.
 
-Admission reads classes, limits and quotas from caches that follow with a delay (KK plugin/pkg/admission, 1.37). One
-watch a kind feeds such a cache and tells changes in their order: as soon as a mark that was made last has its effect on
-a pod, everything before it has been seen.
+Admission reads classes, LimitRanges and quotas from informer caches, which lag (Kubernetes `plugin/pkg/admission`).
+A cache receives changes in order: once a new marker object affects a pod, the cache has all earlier changes too.
 """
 
 from __future__ import annotations
@@ -19,104 +18,104 @@ from ansible_collections.quorum.kube.tests.kubernetes.client import Answer, Clie
 Manifest = dict[str, Any]
 
 NAMESPACES = {"LimitRange": "mark-limits", "PriorityClass": "mark-priorities", "ResourceQuota": "mark-quotas"}
-"""Where a mark of each kind is, and a pod tried; one of another namespace tells nothing of it."""
+"""The namespace for the marker and the probe pod of each kind, so that markers do not interfere."""
 
-SECONDS = 20
-"""Less than the 30 s for which admission remembers that a namespace has neither limits nor a quota."""
+TIMEOUT_SECONDS = 20
+"""Less than the 30 s for which admission caches that a namespace has no LimitRange or quota."""
 
 
-class FollowedClient(Client):
-    """A client that returns from a change of what admission has in a cache when the cache has it as well."""
+class AdmissionSyncClient(Client):
+    """A client whose writes return only when the admission caches contain them."""
 
     def __init__(self, host: str, port: int, token: str) -> None:
         super().__init__(host, port, token)
-        self._marks = 0
+        self._markers = 0
 
     def create(self, manifest: Manifest, *, dry_run: bool = False, strict: bool = False) -> Answer:
-        answer = super().create(manifest, dry_run=dry_run, strict=strict)
-        return answer if dry_run else self._followed(manifest, answer)
+        response = super().create(manifest, dry_run=dry_run, strict=strict)
+        return response if dry_run else self._sync(manifest, response)
 
     def replace(self, manifest: Manifest, subresource: str = "") -> Answer:
-        return self._followed(manifest, super().replace(manifest, subresource))
+        return self._sync(manifest, super().replace(manifest, subresource))
 
     def delete(self, manifest: Manifest) -> Answer:
-        return self._followed(manifest, super().delete(manifest), deleted=True)
+        return self._sync(manifest, super().delete(manifest), deleted=True)
 
-    def _followed(self, manifest: Manifest, answer: Answer, deleted: bool = False) -> Answer:
+    def _sync(self, manifest: Manifest, response: Answer, deleted: bool = False) -> Answer:
         kind = manifest["kind"]
-        if not answer.accepted or kind not in (*MARKS, "RuntimeClass"):
-            return answer
-        if not self._marks:
+        if not response.accepted or kind not in (*MARKERS, "RuntimeClass"):
+            return response
+        if not self._markers:
             self._prepare()
-        if kind in MARKS:
-            self._mark(kind)
+        if kind in MARKERS:
+            self._wait_for_marker(kind)
         elif deleted:
-            self._wait_without(manifest["metadata"]["name"])
-        return answer
+            self._wait_for_deletion(manifest["metadata"]["name"])
+        return response
 
     def _prepare(self) -> None:
-        """A pod is tried where there is no mark yet: admission asks for what it does not know, and remembers that."""
+        """Probe before any marker exists: on a cache miss, admission does a live lookup and caches the result."""
         for name in NAMESPACES.values():
             self._post(_object("v1", "Namespace", name))
             self._post(_object("v1", "ServiceAccount", "default", name))
-            assert self._tried(name).accepted, f"no pod is taken in {name}"
+            assert self._probe(name).accepted, f"the probe pod is rejected in {name}"
 
-    def _wait_without(self, runtime_class: str) -> None:
-        """For a class that its cache does not have, admission asks; so only one that was deleted is waited for."""
-        place = NAMESPACES["PriorityClass"]
-        _until(
-            lambda: not self._tried(place, runtimeClassName=runtime_class).accepted,
-            f"pods are still taken with the class {runtime_class}",
+    def _wait_for_deletion(self, runtime_class: str) -> None:
+        """Only a deletion needs a wait, because admission looks up a RuntimeClass that its cache lacks."""
+        namespace = NAMESPACES["PriorityClass"]
+        _wait_until(
+            lambda: not self._probe(namespace, runtimeClassName=runtime_class).accepted,
+            f"pods are still admitted with the class {runtime_class}",
         )
 
-    def _mark(self, kind: str) -> None:
-        """A new mark takes the place of the one before, and a pod tells when admission has seen it."""
-        self._marks += 1
-        mark, spec, seen = MARKS[kind](f"mark-{self._marks}", self._marks)
-        old = [each for each in self.list(kind, mark["apiVersion"]) if each["metadata"]["name"].startswith("mark-")]
-        stored = self._post(mark)
-        if "status" in mark:
-            self.request("PUT", f"{object_path(mark)}/status", {**mark, "metadata": stored["metadata"]})
+    def _wait_for_marker(self, kind: str) -> None:
+        """Replace the marker of a kind, and wait until it affects the probe pod."""
+        self._markers += 1
+        marker, spec, seen = MARKERS[kind](f"mark-{self._markers}", self._markers)
+        old = [each for each in self.list(kind, marker["apiVersion"]) if each["metadata"]["name"].startswith("mark-")]
+        stored = self._post(marker)
+        if "status" in marker:
+            self.request("PUT", f"{object_path(marker)}/status", {**marker, "metadata": stored["metadata"]})
         for each in old:
             self.request("DELETE", object_path(each))
-        _until(lambda: seen(self._tried(NAMESPACES[kind], **spec)), f"admission has not seen the last {kind}")
+        _wait_until(lambda: seen(self._probe(NAMESPACES[kind], **spec)), f"admission has not seen the last {kind}")
 
     def _post(self, manifest: Manifest) -> Manifest:
-        answer = self.request("POST", collection_path(manifest), manifest)
-        assert answer.accepted, answer.message
-        return answer.body
+        response = self.request("POST", collection_path(manifest), manifest)
+        assert response.accepted, response.message
+        return response.body
 
-    def _tried(self, namespace: str, **spec: Any) -> Answer:
-        """What admission says of a small pod, which is not kept."""
+    def _probe(self, namespace: str, **spec: Any) -> Answer:
+        """Create a small pod as a dry run."""
         container = {"name": "c", "image": "i", "resources": {"requests": {"cpu": "1m"}}}
         pod = _object("v1", "Pod", "tried", namespace, spec={"containers": [container], **spec})
         return self.request("POST", collection_path(pod), pod, dryRun="All")
 
 
-Mark = tuple[Manifest, Manifest, Callable[[Answer], bool]]
-"""The object, what the pod has for its sake, and whether the answer to the pod tells of this object and no other."""
+Marker = tuple[Manifest, Manifest, Callable[[Answer], bool]]
+"""The marker object, extra fields of the probe pod, and a test of whether a response reflects this marker."""
 
 
-def _limit(name: str, number: int) -> Mark:
+def _limit(name: str, number: int) -> Marker:
     limits = {"memory": f"{number}Mi"}
     spec = {"limits": [{"type": "Container", "default": limits}]}
-    mark = _object("v1", "LimitRange", name, NAMESPACES["LimitRange"], spec=spec)
-    return mark, {}, lambda answer: answer.body["spec"]["containers"][0]["resources"].get("limits") == limits
+    marker = _object("v1", "LimitRange", name, NAMESPACES["LimitRange"], spec=spec)
+    return marker, {}, lambda response: response.body["spec"]["containers"][0]["resources"].get("limits") == limits
 
 
-def _priority(name: str, number: int) -> Mark:
-    mark = _object("scheduling.k8s.io/v1", "PriorityClass", name, value=number)
-    return mark, {"priorityClassName": name}, lambda answer: answer.accepted
+def _priority(name: str, number: int) -> Marker:
+    marker = _object("scheduling.k8s.io/v1", "PriorityClass", name, value=number)
+    return marker, {"priorityClassName": name}, lambda response: response.accepted
 
 
-def _quota(name: str, number: int) -> Mark:
+def _quota(name: str, number: int) -> Marker:
     hard = {"requests.cpu": str(number)}
     parts = {"spec": {"hard": hard}, "status": {"hard": hard, "used": hard}}
-    mark = _object("v1", "ResourceQuota", name, NAMESPACES["ResourceQuota"], **parts)
-    return mark, {}, lambda answer: f"exceeded quota: {name}," in answer.message
+    marker = _object("v1", "ResourceQuota", name, NAMESPACES["ResourceQuota"], **parts)
+    return marker, {}, lambda response: f"exceeded quota: {name}," in response.message
 
 
-MARKS: dict[str, Callable[[str, int], Mark]] = {
+MARKERS: dict[str, Callable[[str, int], Marker]] = {
     "LimitRange": _limit,
     "PriorityClass": _priority,
     "ResourceQuota": _quota,
@@ -128,8 +127,8 @@ def _object(version: str, kind: str, name: str, namespace: str = "", **parts: An
     return {"apiVersion": version, "kind": kind, "metadata": metadata, **parts}
 
 
-def _until(holds: Callable[[], bool], otherwise: str) -> None:
-    until = time.monotonic() + SECONDS
-    while not holds():
-        assert time.monotonic() < until, f"{otherwise} within {SECONDS} s"
+def _wait_until(condition: Callable[[], bool], message: str) -> None:
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    while not condition():
+        assert time.monotonic() < deadline, f"{message} within {TIMEOUT_SECONDS} s"
         time.sleep(0.01)

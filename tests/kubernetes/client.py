@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A small HTTP client of the real API server: one connection kept open, answers as they come, refusals included."""
+"""A small API client with one persistent connection. It returns error responses instead of raising."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ CLUSTER_SCOPED = frozenset(
 
 
 class Answer(NamedTuple):
-    """What the API server said: the HTTP status, the body (an object or a Status), and its Warning headers."""
+    """The HTTP status, the body (an object or a Status) and the Warning headers."""
 
     status: int
     body: dict[str, Any]
@@ -78,22 +78,22 @@ class Answer(NamedTuple):
 
     @property
     def message(self) -> str:
-        """The Status's sentence, empty for an accepted object."""
+        """The message of the Status, or an empty string on success."""
         return "" if self.accepted else str(self.body.get("message", ""))
 
     @property
     def causes(self) -> list[dict[str, Any]]:
-        """Each field error of a refusal: `field`, `reason`, `message`."""
+        """The field errors of a rejection, each with `field`, `reason` and `message`."""
         return list((self.body.get("details") or {}).get("causes") or [])
 
 
 class Client:
-    """Requests as a cluster administrator to `https://HOST:PORT`."""
+    """Sends requests as a cluster administrator."""
 
     def __init__(self, host: str, port: int, token: str) -> None:
         self.address = f"https://{host}:{port}"
         self._token = token
-        context = ssl._create_unverified_context()  # the server's certificate is its own, made for this run
+        context = ssl._create_unverified_context()  # the server's certificate is self-signed
         self._connection = http.client.HTTPSConnection(host, port, timeout=30, context=context)
 
     def close(self) -> None:
@@ -102,7 +102,7 @@ class Client:
     def request(
         self, method: str, path: str, body: Any = None, content_type: str = "application/json", **query: str
     ) -> Answer:
-        """One request; a connection that the server has closed meanwhile is opened again once."""
+        """Send a request, and retry once if the server has closed the connection."""
         target = path + (f"?{urlencode(query)}" if query else "")
         payload = None if body is None else body if isinstance(body, bytes) else json.dumps(body).encode()
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": content_type, "Accept": "application/json"}
@@ -113,7 +113,7 @@ class Client:
         try:
             return self._exchange(method, target, payload, headers)
         except http.client.RemoteDisconnected:
-            return Answer(PANICKED, {"message": "the server closed the connection without an answer: it panicked"})
+            return Answer(PANICKED, {"message": "the server closed the connection without a response: it panicked"})
 
     def _exchange(self, method: str, target: str, payload: bytes | None, headers: dict[str, str]) -> Answer:
         try:
@@ -130,7 +130,7 @@ class Client:
         return Answer(response.status, content, tuple(response.headers.get_all("Warning") or ()))
 
     def create(self, manifest: dict[str, Any], *, dry_run: bool = False, strict: bool = False) -> Answer:
-        """Creates an object, or only asks what would come of it; `strict` refuses unknown fields as kubectl does."""
+        """Create an object. `strict` rejects unknown fields, as kubectl does."""
         query = {"fieldManager": "quorum-kube-tests", "fieldValidation": "Strict" if strict else "Ignore"}
         if dry_run:
             query["dryRun"] = "All"
@@ -143,22 +143,22 @@ class Client:
         return self.request("PUT", object_path(manifest) + (f"/{subresource}" if subresource else ""), manifest)
 
     def delete(self, manifest: dict[str, Any]) -> Answer:
-        """Deletes an object at once, without grace."""
+        """Delete an object without a grace period."""
         return self.request(
             "DELETE", object_path(manifest), {"gracePeriodSeconds": 0, "propagationPolicy": "Background"}
         )
 
     def list(self, kind: str, api_version: str = "v1", namespace: str = "", **query: str) -> list[dict[str, Any]]:
-        """All objects of a kind, of one namespace or of all."""
+        """List the objects of a kind, by default in all namespaces."""
         path = _root(api_version) + (f"/namespaces/{namespace}" if namespace else "")
-        answer = self.request("GET", f"{path}/{RESOURCES[api_version][kind]}", **query)
-        if not answer.accepted:
-            raise AssertionError(f"listing {kind}: {answer.status} {answer.message}")
-        return [{"apiVersion": api_version, "kind": kind, **item} for item in answer.body.get("items") or []]
+        response = self.request("GET", f"{path}/{RESOURCES[api_version][kind]}", **query)
+        if not response.accepted:
+            raise AssertionError(f"listing {kind}: {response.status} {response.message}")
+        return [{"apiVersion": api_version, "kind": kind, **item} for item in response.body.get("items") or []]
 
 
 def collection_path(manifest: dict[str, Any]) -> str:
-    """Where an object of this kind and namespace is created."""
+    """Return the URL path at which the object is created."""
     kind, version = manifest["kind"], manifest["apiVersion"]
     if kind in CLUSTER_SCOPED:
         return f"{_root(version)}/{RESOURCES[version][kind]}"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the real API server and the gate say of the same object, and how the two differ."""
+"""Comparison of the validation errors of the real API server and the gate."""
 
 from __future__ import annotations
 
@@ -14,47 +14,47 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.valid
 from ansible_collections.quorum.kube.tests.kubernetes.client import Answer, Client
 
 _UID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-# Said by the server alone (docs/differences.md): the control plane of the tests runs without the ServiceAccount
-# admission, which gives every pod an account first; users of files of a second type are not dropped with their gate.
-_SERVER_ALONE = re.compile(
+# Server-only errors (docs/differences.md). The tests disable the ServiceAccount admission plugin, which gives
+# every pod an account, and the disabled feature gate does not drop the user fields of a volume's second source.
+_SERVER_ONLY = re.compile(
     r"must not be specified when serviceAccountName is not set$|^[^ ]*\.(user|defaultUser): Invalid value: \d"
 )
 _NODE_AMOUNTS = ("status.capacity.", "status.allocatable.")
-# Errors found while upstream walks a map come in no order: those that speak of its keys or of its values.
+# Errors that upstream finds while it iterates over a map have no defined order.
 _UNORDERED = re.compile(
     r"(labels|annotations|nodeSelector|matchLabels|options|limits|requests|selector|overhead|resources)(\[.*\])?(\.\w+)?$"
 )
 
 
-def server_lines(answer: Answer) -> list[str]:
-    """The field errors of a refusal, each as the server prints it, in its order; uids that it drew are one word."""
-    lines = (f"{cause.get('field')}: {cause.get('message')}" for cause in answer.causes)
-    return [_UID.sub("uid-of-the-job", line) for line in lines if not _SERVER_ALONE.search(line)]
+def server_lines(response: Answer) -> list[str]:
+    """Return the field errors of a rejection in the server's order, with generated UIDs masked."""
+    lines = (f"{cause.get('field')}: {cause.get('message')}" for cause in response.causes)
+    return [_UID.sub("uid-of-the-job", line) for line in lines if not _SERVER_ONLY.search(line)]
 
 
-def validity_difference(client: Client, judge: Validator, manifest: dict[str, Any]) -> str:
-    """How the gate's verdict differs from the server's; empty where it doesn't, or where admission alone refused."""
-    return compare(client.create(manifest, dry_run=True), judge, manifest)
+def validity_difference(client: Client, validator: Validator, manifest: dict[str, Any]) -> str:
+    """Describe how the gate differs from the server. Empty if they agree or if only admission rejects the object."""
+    return compare(client.create(manifest, dry_run=True), validator, manifest)
 
 
-def compare(answer: Answer, judge: Validator, manifest: dict[str, Any]) -> str:
-    own = [error.text for error in judge.validate(manifest)]
-    if answer.accepted:
-        return _listed("the server accepts it, the gate says", own) if own else ""
-    if answer.status in (403, 404) or answer.status >= 500:
+def compare(response: Answer, validator: Validator, manifest: dict[str, Any]) -> str:
+    predicted = [error.text for error in validator.validate(manifest)]
+    if response.accepted:
+        return _listed("the server accepts it, the gate reports", predicted) if predicted else ""
+    if response.status in (403, 404) or response.status >= 500:
         return ""
-    if answer.status == 400:
-        return "" if own else f"the server cannot read it, the gate accepts it: {answer.message}"
-    theirs = server_lines(answer)
-    if not own:
-        return _listed("the gate accepts it, the server says", theirs)
-    if Counter(own) != Counter(theirs):
-        missing, extra = Counter(theirs) - Counter(own), Counter(own) - Counter(theirs)
-        return _listed("only the server says", list(missing.elements())) + _listed(
-            "only the gate says", list(extra.elements())
+    if response.status == 400:
+        return "" if predicted else f"the server cannot read it, the gate accepts it: {response.message}"
+    actual = server_lines(response)
+    if not predicted:
+        return _listed("the gate accepts it, the server reports", actual)
+    if Counter(predicted) != Counter(actual):
+        missing, extra = Counter(actual) - Counter(predicted), Counter(predicted) - Counter(actual)
+        return _listed("only the server reports", list(missing.elements())) + _listed(
+            "only the gate reports", list(extra.elements())
         )
-    if _ordered(own) != _ordered(theirs):
-        return _listed("the server's order is", _ordered(theirs)) + _listed("the gate's order is", _ordered(own))
+    if _ordered(predicted) != _ordered(actual):
+        return _listed("the server's order is", _ordered(actual)) + _listed("the gate's order is", _ordered(predicted))
     return ""
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fixtures of the tests against the real programs: `control_plane` is started once a session."""
+"""Fixtures for tests against the real Kubernetes binaries. `control_plane` starts once per session."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs, 
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("kubernetes", "comparison with the real Kubernetes programs")
     group.addoption("--pods", type=int, default=int(os.environ.get("N", "1500")), help="generated pods per comparison")
-    group.addoption("--seed", type=int, default=int(os.environ.get("SEED", "0")), help="first seed; 0 takes a new one")
-    group.addoption("--release", default=os.environ.get("QUORUM_KUBE_VERSION", ""), help="release of the programs")
+    group.addoption("--seed", type=int, default=int(os.environ.get("SEED", "0")), help="first seed; 0 picks one")
+    group.addoption("--release", default=os.environ.get("QUORUM_KUBE_VERSION", ""), help="Kubernetes version")
 
 
 @pytest.fixture(scope="session")
 def programs(pytestconfig: pytest.Config) -> Programs:
-    """The real programs, or the tests are left out with the reason; where they are said to be, they must be."""
+    """Find the binaries. If they are missing, skip the tests, or fail if KUBERNETES_ASSETS is set."""
     try:
         return find(pytestconfig.getoption("release"))
     except ProgramsMissing as reason:
@@ -49,28 +49,28 @@ def client(control_plane: ControlPlane) -> Client:
 
 @pytest.fixture(scope="session")
 def release(control_plane: ControlPlane) -> str:
-    """The version that the running API server tells, such as `1.37.2`."""
+    """The version of the running API server, such as `1.37.2`."""
     return control_plane.release
 
 
 @pytest.fixture(scope="session")
 def seed(pytestconfig: pytest.Config) -> int:
-    """The first seed of this run; a failure prints the one it needs."""
+    """The first seed of this run. A failure prints the seed that reproduces it."""
     return int(pytestconfig.getoption("seed")) or random.Random(time.time_ns()).randrange(1, 10**9)
 
 
 @pytest.fixture(scope="session")
 def count(pytestconfig: pytest.Config) -> int:
-    """How many generated objects each comparison asks about."""
+    """The number of generated objects per comparison."""
     return int(pytestconfig.getoption("pods"))
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """What the session compared, in numbers."""
-    told = totals.lines()
-    if told:
+    """Show how many objects were compared."""
+    lines = totals.lines()
+    if lines:
         terminalreporter.section("compared with the real programs")
-    for line in told:
+    for line in lines:
         terminalreporter.line(line)
 
 

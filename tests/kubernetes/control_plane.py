@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A real control plane on loopback: etcd, kube-apiserver and kube-scheduler in a folder of their own."""
+"""A real control plane on loopback: etcd, kube-apiserver and kube-scheduler in a temporary directory."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, Callable
 
-from ansible_collections.quorum.kube.tests.kubernetes.admission import FollowedClient
+from ansible_collections.quorum.kube.tests.kubernetes.admission import AdmissionSyncClient
 from ansible_collections.quorum.kube.tests.kubernetes.client import Answer, Client
 from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 
@@ -31,15 +31,14 @@ PR_SET_PDEATHSIG = 1
 
 
 class ControlPlaneError(Exception):
-    """A program ended early or did not become ready; the text carries the end of its log."""
+    """A process exited early or did not become ready. The message includes the end of its log."""
 
 
 class ControlPlane:
-    """A running control plane; as a context manager it ends its programs by process id whatever happens.
+    """A context manager that starts the processes and always stops them.
 
-    `feature_gates` go to the API server and the scheduler, `scheduler_config` is a KubeSchedulerConfiguration
-    without its client connection. With `scheduler=False` pods stay as they are created. From verbosity 10 on the
-    scheduler logs what each plugin scores for each feasible node.
+    `feature_gates` apply to the API server and the scheduler. `scheduler_config` is a KubeSchedulerConfiguration
+    without `clientConnection`. At verbosity 10, the scheduler logs each plugin's score for each feasible node.
     """
 
     def __init__(
@@ -54,22 +53,22 @@ class ControlPlane:
     ) -> None:
         self.programs = programs
         self._gates = ",".join(f"{name}={str(state).lower()}" for name, state in sorted((feature_gates or {}).items()))
-        self._wants_scheduler = scheduler
+        self._with_scheduler = scheduler
         self._scheduler_config = scheduler_config
         self._admission_off = admission_off
         self._scheduler_verbosity = scheduler_verbosity
         self._processes: dict[str, subprocess.Popen[bytes]] = {}
-        self._folder = Path()
+        self._directory = Path()
         self._token = secrets.token_hex(16)
         self._port = 0
         self.client: Client
         self.etcd_address: str
 
     def __enter__(self) -> ControlPlane:
-        self._folder = Path(tempfile.mkdtemp(prefix="quorum-kube-"))
+        self._directory = Path(tempfile.mkdtemp(prefix="quorum-kube-"))
         try:
             self._start_etcd_and_apiserver()
-            if self._wants_scheduler:
+            if self._with_scheduler:
                 self.start_scheduler(self._scheduler_config)
         except BaseException:
             self.stop()
@@ -83,37 +82,37 @@ class ControlPlane:
 
     @property
     def release(self) -> str:
-        """The running API server's own version, such as `1.37.2`."""
+        """The version of the running API server, such as `1.37.2`."""
         return str(self.client.request("GET", "/version").body["gitVersion"]).lstrip("v")
 
     def log(self, name: str) -> Path:
-        """The log file of a program, which is gone with the run."""
-        return self._folder / f"{name}.log"
+        """Return the log file of a process. `stop` deletes it."""
+        return self._directory / f"{name}.log"
 
     @property
     def kubeconfig(self) -> Path:
-        """A file for clients of this API server, written when the scheduler starts, or by `write_kubeconfig`."""
-        return self._folder / "kubeconfig"
+        """The administrator's kubeconfig. It exists after `start_scheduler` or `write_kubeconfig`."""
+        return self._directory / "kubeconfig"
 
     def write_kubeconfig(self, token: str = "") -> Path:
-        """A file for clients of this API server: its administrator's, or that of whom the token belongs to."""
+        """Write a kubeconfig for a token, by default the administrator's."""
         return self._write("token.kubeconfig" if token else "kubeconfig", json.dumps(self._kubeconfig(token)))
 
     def new_client(self) -> Client:
-        """One more client, for another thread; who asks for it closes it."""
+        """Return a client for another thread. The caller closes it."""
         return Client(HOST, self._port, self._token)
 
     def stop(self) -> None:
-        """Ends scheduler, API server and etcd, in this order, and removes their folder."""
+        """Stop the processes and remove their directory."""
         if hasattr(self, "client"):
             self.client.close()
         for name in ("kube-scheduler", "kube-apiserver", "etcd"):
-            self._end(name)
-        shutil.rmtree(self._folder, ignore_errors=True)
+            self._terminate(name)
+        shutil.rmtree(self._directory, ignore_errors=True)
 
     def start_scheduler(self, config: dict[str, Any] | None = None) -> None:
-        """Starts the scheduler, or starts it again with another configuration."""
-        self._end("kube-scheduler")
+        """Start or restart the scheduler."""
+        self._terminate("kube-scheduler")
         port = _free_port()
         kubeconfig = self.write_kubeconfig()
         settings: dict[str, Any] = {
@@ -127,7 +126,7 @@ class ControlPlane:
         settings.setdefault("podMaxBackoffSeconds", 1)
         file = self._write("scheduler.json", json.dumps(settings))
         arguments = [f"--config={file}", f"--secure-port={port}", f"--bind-address={HOST}"]
-        arguments += [f"--cert-dir={self._folder / 'scheduler'}", *self._gate_arguments()]
+        arguments += [f"--cert-dir={self._directory / 'scheduler'}", *self._gate_arguments()]
         arguments += [f"--v={self._scheduler_verbosity}"]
         self._start("kube-scheduler", self.programs.kube_scheduler, arguments)
         probe = Client(HOST, port, self._token)
@@ -144,7 +143,7 @@ class ControlPlane:
             "etcd",
             self.programs.etcd,
             [
-                f"--data-dir={self._folder / 'etcd'}",
+                f"--data-dir={self._directory / 'etcd'}",
                 f"--listen-client-urls={etcd}",
                 f"--advertise-client-urls={etcd}",
                 f"--listen-peer-urls={peer}",
@@ -161,7 +160,7 @@ class ControlPlane:
             self.programs.kube_apiserver,
             [
                 f"--etcd-servers={etcd}",
-                f"--cert-dir={self._folder / 'apiserver'}",
+                f"--cert-dir={self._directory / 'apiserver'}",
                 f"--secure-port={self._port}",
                 f"--bind-address={HOST}",
                 "--service-account-issuer=https://kubernetes.default",
@@ -176,14 +175,14 @@ class ControlPlane:
                 *self._gate_arguments(),
             ],
         )
-        self.client = FollowedClient(HOST, self._port, self._token)
+        self.client = AdmissionSyncClient(HOST, self._port, self._token)
         self._wait("kube-apiserver", lambda: self.client.request("GET", "/readyz").status == 200)
         self._wait("kube-apiserver", lambda: self.client.request("GET", "/api/v1/namespaces/default").status == 200)
         priorities = "/apis/scheduling.k8s.io/v1/priorityclasses/system-node-critical"
         self._wait("kube-apiserver", lambda: self.client.request("GET", priorities).status == 200)
 
     def _service_account_key(self) -> Path:
-        path = self._folder / "service-account.key"
+        path = self._directory / "service-account.key"
         command = ["openssl", "genrsa", "-out", str(path), "2048"]
         subprocess.run(command, check=True, stdin=subprocess.DEVNULL, capture_output=True)
         return path
@@ -202,24 +201,24 @@ class ControlPlane:
         return [f"--feature-gates={self._gates}"] if self._gates else []
 
     def _write(self, name: str, text: str) -> Path:
-        path = self._folder / name
+        path = self._directory / name
         path.write_text(text)
         path.chmod(0o600)
         return path
 
-    def _start(self, name: str, program: Path, arguments: list[str]) -> None:
-        with open(self._folder / f"{name}.log", "wb") as log:
+    def _start(self, name: str, binary: Path, arguments: list[str]) -> None:
+        with open(self._directory / f"{name}.log", "wb") as log:
             self._processes[name] = subprocess.Popen(
-                [str(program), *arguments],
+                [str(binary), *arguments],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=subprocess.STDOUT,
-                cwd=self._folder,
+                cwd=self._directory,
                 start_new_session=True,
                 preexec_fn=_die_with_parent,  # noqa: PLW1509 - it calls nothing but prctl
             )
 
-    def _end(self, name: str) -> None:
+    def _terminate(self, name: str) -> None:
         process = self._processes.pop(name, None)
         if process is None:
             return
@@ -231,26 +230,28 @@ class ControlPlane:
             process.wait()
 
     def _wait(self, name: str, ready: Callable[[], bool]) -> None:
-        until = time.monotonic() + READY_SECONDS
-        while time.monotonic() < until:
+        deadline = time.monotonic() + READY_SECONDS
+        while time.monotonic() < deadline:
             try:
                 if ready():
                     return
             except OSError:
                 pass
             if self._processes[name].poll() is not None:
-                raise ControlPlaneError(f"{name} ended with {self._processes[name].returncode}: {self._log_end(name)}")
+                raise ControlPlaneError(
+                    f"{name} exited with {self._processes[name].returncode}: {self._log_tail(name)}"
+                )
             time.sleep(0.05)
-        raise ControlPlaneError(f"{name} was not ready within {READY_SECONDS} s: {self._log_end(name)}")
+        raise ControlPlaneError(f"{name} was not ready within {READY_SECONDS} s: {self._log_tail(name)}")
 
-    def _log_end(self, name: str) -> str:
-        return (self._folder / f"{name}.log").read_text(errors="replace")[-2000:]
+    def _log_tail(self, name: str) -> str:
+        return (self._directory / f"{name}.log").read_text(errors="replace")[-2000:]
 
 
-def must(answer: Answer) -> dict[str, Any]:
-    """The object of an accepted answer; a refusal is a mistake of the test."""
-    assert answer.accepted, f"{answer.status}: {answer.message}"
-    return answer.body
+def must(response: Answer) -> dict[str, Any]:
+    """Assert that a request succeeded, and return the object."""
+    assert response.accepted, f"{response.status}: {response.message}"
+    return response.body
 
 
 def _free_port() -> int:
@@ -260,12 +261,12 @@ def _free_port() -> int:
 
 
 def _health(url: str) -> bool:
-    with urllib.request.urlopen(url, timeout=2) as answer:
-        return b"true" in answer.read()
+    with urllib.request.urlopen(url, timeout=2) as response:
+        return b"true" in response.read()
 
 
 def _die_with_parent() -> None:
-    """The kernel ends the program when this process is gone, even when it was killed and could not say so (Linux)."""
+    """Have Linux kill the child when this process exits, even after SIGKILL."""
     ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
     if os.getppid() == 1:
         os._exit(1)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Real manifests of other projects, where the machine has a folder with them."""
+"""Real manifests of other projects, from an optional directory."""
 
 from __future__ import annotations
 
@@ -15,25 +15,24 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, load
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 
-BESIDE = Path(__file__).resolve().parents[2].parent / "shared" / "corpus"
-CORPUS = Path(os.environ.get("QUORUM_KUBE_CORPUS") or BESIDE)
-"""The folder that QUORUM_KUBE_CORPUS names, or the one beside the checkout; it need not be there."""
+DEFAULT = Path(__file__).resolve().parents[2].parent / "shared" / "corpus"
+CORPUS = Path(os.environ.get("QUORUM_KUBE_CORPUS") or DEFAULT)
 
 
 def folder() -> Path:
-    """The folder of real manifests; where there is none, the test is left out."""
+    """Return the corpus directory, or skip the test if it is missing."""
     if not CORPUS.is_dir():
-        pytest.skip(f"real manifests are left out: {CORPUS} is no folder (QUORUM_KUBE_CORPUS names another)")
+        pytest.skip(f"the corpus {CORPUS} is not a directory (set QUORUM_KUBE_CORPUS)")
     return CORPUS
 
 
 def documents(kinds: frozenset[str]) -> list[Document]:
-    """Every readable object of these kinds."""
+    """Return all readable objects of these kinds."""
     return load([str(folder())], None, lambda value: value.get("kind") in kinds).documents
 
 
 def in_default_namespace(value: Any) -> dict[str, Any]:
-    """A copy of an object for a control plane in which there is no other namespace, and no class of others."""
+    """Return a copy in the namespace `default`, because the test control plane lacks the others."""
     result: dict[str, Any] = copy.deepcopy(dict(value))
     meta = result.setdefault("metadata", {})
     if result.get("kind") != "Node" and isinstance(meta, dict):
@@ -42,7 +41,7 @@ def in_default_namespace(value: Any) -> dict[str, Any]:
 
 
 def pods(value: Any) -> Iterator[dict[str, Any]]:
-    """The pods that an object's templates stand for."""
+    """Yield a Pod for each template, without references to a PriorityClass or RuntimeClass."""
     for ref in pod_templates(value):
         spec = {**ref.spec}
         for name in ("priorityClassName", "priority", "runtimeClassName", "overhead"):

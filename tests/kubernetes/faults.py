@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Inputs with exactly one fault each, inputs without any, and pods that no node takes: tables over one base."""
+"""Tables of inputs with exactly one fault, valid inputs, and unschedulable pods."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def _named(version: str, kind: str, name: str, **fields: Any) -> Manifest:
 
 
 def node(name: str, cpu: str, zone: str, **spec: Any) -> Manifest:
-    """A node that is ready for pods."""
+    """Return a ready node."""
     amounts = {"cpu": cpu, "memory": "8Gi", "pods": "110"}
     labels = {HOSTNAME: name, ZONE: zone, "kubernetes.io/os": "linux"}
     return {
@@ -45,12 +45,12 @@ NODES = (
 
 
 def config_map(name: str) -> Manifest:
-    """The object that stands beside each fault, and would be applied before it."""
+    """Return the valid object that accompanies each fault and would be applied first."""
     return _named("v1", "ConfigMap", name, data={"key": "value"})
 
 
 def deployment(name: str = "web") -> Manifest:
-    """A Deployment with nothing wrong in it."""
+    """Return a valid Deployment."""
     labels = {"app": name}
     container = {
         "name": "main",
@@ -64,23 +64,23 @@ def deployment(name: str = "web") -> Manifest:
 
 
 def service(name: str = "web", **spec: Any) -> Manifest:
-    """A Service for the pods of the Deployment of its name."""
+    """Return a Service for the Deployment of the same name."""
     return _named("v1", "Service", name, spec={"selector": {"app": name}, "ports": [{"port": 80}], **spec})
 
 
 def pod(name: str, **spec: Any) -> Manifest:
-    """A small pod."""
+    """Return a small Pod."""
     container = {"name": "main", "image": "i", "resources": {"requests": {"cpu": "10m", "memory": "16Mi"}}}
     return _named("v1", "Pod", name, spec={"containers": [container], **spec})
 
 
 def budget(name: str, **spec: Any) -> Manifest:
-    """A PodDisruptionBudget for the pods of the Deployment of its name."""
+    """Return a PodDisruptionBudget for the Deployment of the same name."""
     return _named("policy/v1", "PodDisruptionBudget", name, spec={"selector": {"matchLabels": {"app": "web"}}, **spec})
 
 
 def changed(manifest: Manifest, changes: Mapping[str, Any]) -> Manifest:
-    """A copy with other values at dotted paths; `DELETED` takes a field away."""
+    """Return a copy with new values at dotted paths. `DELETED` removes a field."""
     result = copy.deepcopy(manifest)
     for path, value in changes.items():
         steps = [int(step) if step.isdigit() else step for step in path.replace("]", "").replace("[", ".").split(".")]
@@ -97,7 +97,7 @@ def changed(manifest: Manifest, changes: Mapping[str, Any]) -> Manifest:
 
 
 class Fault(NamedTuple):
-    """An input, the rule that has to refuse it, and a part of the sentence."""
+    """An input, the rule that must reject it, and a part of the message."""
 
     name: str
     rule: str
@@ -105,7 +105,7 @@ class Fault(NamedTuple):
     objects: tuple[Manifest, ...]
 
 
-# What is wrong with one Deployment: the fault in words, its changes, the rule and a part of the sentence.
+# Faults of a Deployment: description, changes, rule and a part of the message.
 _OF_A_DEPLOYMENT: tuple[tuple[str, dict[str, Any], str, str], ...] = (
     ("a name with capitals", {"metadata.name": "Web"}, "invalid", "RFC 1123"),
     ("a label with a space", {"metadata.labels": {"a": "b c"}}, "invalid", "a valid label"),
@@ -242,7 +242,7 @@ _QUOTA = _named("v1", "ResourceQuota", "one-pod", spec={"hard": {"pods": "1"}})
 _ROLE = _named(f"{RBAC}/v1", "Role", "reader", rules=[{"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}])
 _BINDING = _named(f"{RBAC}/v1", "RoleBinding", "reader", roleRef={"apiGroup": RBAC, "kind": "Role", "name": "reader"})
 
-# What is wrong with other objects: the fault in words, the rule, a part of the sentence, and the objects.
+# Faults of other objects: description, rule, a part of the message, and the objects.
 _OF_OTHERS: tuple[tuple[str, str, str, tuple[Manifest, ...]], ...] = (
     ("a kind that is not served", "refused", "no matches for kind", (_named("x.example/v1", "Widget", "w"),)),
     ("a version that is gone", "invalid", "no matches", (changed(deployment(), {"apiVersion": "apps/v1beta2"}),)),
@@ -272,7 +272,7 @@ _OF_OTHERS: tuple[tuple[str, str, str, tuple[Manifest, ...]], ...] = (
     ("more pods than the quota allows", "quota-exceeded", "", (_QUOTA, deployment())),
 )
 
-# Texts that are no manifests.
+# Texts that are not manifests.
 _UNREADABLE: tuple[tuple[str, str], ...] = (
     ("a key that stands twice", "kind: Pod\nkind: Job\n"),
     ("a tab", "kind: Pod\nmetadata:\n\tname: a\n"),
@@ -282,7 +282,7 @@ _UNREADABLE: tuple[tuple[str, str], ...] = (
 
 
 def faults() -> Iterator[Fault]:
-    """Every fault, each with a good object that must not be applied for its sake."""
+    """Return each fault with a valid object that must not be applied either."""
     for name, changes, rule, sentence in _OF_A_DEPLOYMENT:
         yield Fault(name, rule, sentence, (config_map("beside"), changed(deployment(), changes)))
     for name, rule, sentence, objects in _OF_OTHERS:
@@ -290,7 +290,7 @@ def faults() -> Iterator[Fault]:
 
 
 def texts() -> Iterator[tuple[str, str]]:
-    """Every unreadable document behind a good one."""
+    """Return each unreadable document, preceded by a valid one."""
     for name, text in _UNREADABLE:
         yield (
             name,
@@ -298,7 +298,7 @@ def texts() -> Iterator[tuple[str, str]]:
         )
 
 
-# What is right with a pod: its name, and what its specification has.
+# Valid pods: name and spec fields.
 _SPREAD = {"maxSkew": 1, "topologyKey": ZONE, "labelSelector": {"matchLabels": {"app": "x"}}}
 _NODE_TERMS = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms"
 _GOOD_PODS: tuple[tuple[str, dict[str, Any]], ...] = (
@@ -343,7 +343,7 @@ _GOOD_PODS: tuple[tuple[str, dict[str, Any]], ...] = (
 
 
 def good() -> Iterator[Manifest]:
-    """Objects with nothing wrong in them; every pod among them finds a node."""
+    """Return valid objects whose pods are all schedulable."""
     yield from (_ROLE, _BINDING, service(), budget("web", maxUnavailable=1), _CRON_JOB)
     yield from (config_map(f"good-{number}") for number in range(5))
     yield from (deployment(name) for name in ("web", "api", "worker"))
@@ -357,7 +357,7 @@ def good() -> Iterator[Manifest]:
         yield changed(pod(name), {f"spec.{path}": value for path, value in spec.items()})
 
 
-# Pods that no node takes, by what keeps them from it.
+# Unschedulable pods, by cause.
 _PENDING_PODS: tuple[tuple[str, dict[str, Any]], ...] = (
     ("too-large", {"containers[0].resources.requests.cpu": "9"}),
     ("too-much-memory", {"containers[0].resources.requests.memory": "9Gi"}),
@@ -389,6 +389,6 @@ _PENDING_PODS: tuple[tuple[str, dict[str, Any]], ...] = (
 
 
 def pending() -> Iterator[Manifest]:
-    """Pods that stay pending, each for a reason of its own."""
+    """Return pods that stay pending, each for a different reason."""
     for name, spec in _PENDING_PODS:
         yield changed(pod(name), {f"spec.{path}": value for path, value in spec.items()})

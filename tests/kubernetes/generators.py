@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Random pods, workloads and nodes for comparison with the real programs: one seed, one object, always the same.
+"""Random pods, workloads and nodes for differential tests. The same seed gives the same object.
 
-Most of an object is what people write; `mistakes` says how often a value is wrong, and `strange_fields` adds fields of
-any kind from the API's own schema.
+Most values are realistic. `error_rate` is the probability of an invalid one, and `strange_fields` adds arbitrary
+fields from the API schema.
 """
 
 from __future__ import annotations
@@ -54,12 +54,12 @@ EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
 class Generator:
-    """Draws objects from one seed; strange fields are among those `served`, by type, where that is given."""
+    """Generates objects from a seed. `served` limits arbitrary fields to those that the server knows, by type."""
 
-    def __init__(self, seed: int, mistakes: float | None = None, served: Optional[Fields] = None) -> None:
+    def __init__(self, seed: int, error_rate: float | None = None, served: Optional[Fields] = None) -> None:
         self.random = random.Random(seed)
         self._served = served
-        self.mistakes = self.random.choice((0.0, 0.01, 0.05, 0.2)) if mistakes is None else mistakes
+        self.error_rate = self.random.choice((0.0, 0.01, 0.05, 0.2)) if error_rate is None else error_rate
 
     # -- choices
 
@@ -70,7 +70,7 @@ class Generator:
         return self.random.random() < share
 
     def wrong(self) -> bool:
-        return self.random.random() < self.mistakes
+        return self.random.random() < self.error_rate
 
     def good_or_bad(self, good: Sequence[Any], bad: Sequence[Any]) -> Any:
         return self.one(bad if self.wrong() else good)
@@ -146,7 +146,7 @@ class Generator:
         return result
 
     def fitting_resources(self) -> Object:
-        """Resources in which no request exceeds its limit; often the same in both."""
+        """Generate resources whose requests do not exceed, and often equal, their limits."""
         result: Object = {}
         pairs = {"cpu": (("100m", "1"), ("250m", "250m"), ("0", "500m"), (1, "1"), ("0", "0")), "memory": ()}
         pairs["memory"] = (("64Mi", "128Mi"), ("1Gi", "1024Mi"), ("0", "1Gi"), (1048576, "1Mi"), ("0.1m", "1"))
@@ -406,7 +406,7 @@ class Generator:
             )
         elif self.wrong():
             result["restartPolicy"] = self.one(("Always", "Never", "Sometimes"))
-        probes = 0.15 if role == "containers" or result.get("restartPolicy") == "Always" else self.mistakes
+        probes = 0.15 if role == "containers" or result.get("restartPolicy") == "Always" else self.error_rate
         for kind in ("livenessProbe", "readinessProbe", "startupProbe"):
             self.maybe(result, kind, probes, self.probe)
         self.maybe(result, "lifecycle", probes, self.lifecycle)
@@ -552,7 +552,7 @@ class Generator:
         count = self.random.randint(0, 2) if self.wrong() else 1
         return {kind: kinds[kind]() for kind in self.random.sample(sorted(kinds), count)}
 
-    # -- pods and what makes them
+    # -- pods and workloads
 
     def pod_spec(self) -> Object:
         volumes = self.some(self.volume, 3) if self.chance(0.35) else []
@@ -683,10 +683,10 @@ class Generator:
     def amount(self) -> Any:
         return self.good_or_bad((0, 1, 2, "25%", "100%"), (-1, "a", "101%", "-1%", "5", ""))
 
-    # -- anything at all
+    # -- arbitrary fields
 
     def strange_fields(self, value: Object, type_name: str, count: int) -> None:
-        """Sets fields of any kind that the schema knows, `count` of them, somewhere below an object of this type."""
+        """Set `count` arbitrary fields of the schema anywhere below an object of this type."""
         for dummy in range(count):
             place, kind = value, type_name
             for _depth in range(8):
@@ -705,14 +705,14 @@ class Generator:
                     break
 
     def _fields(self, kind: str) -> Mapping[str, str]:
-        """The fields of a type that both sides know."""
+        """Return the fields of a type that both the gate and the server know."""
         own = fields_of(kind)
         if self._served is None:
             return own
         return {name: own[name] for name in own if name in self._served.get(kind, ())}
 
     def of_kind(self, kind: str, depth: int) -> Any:
-        """A value of a kind of the schema, right in type and random in all else."""
+        """Generate a random value of a schema type."""
         if kind[0] == "[":
             return [self.of_kind(kind[1:], depth + 1) for dummy in range(self.random.randint(0, 2))]
         if kind[0] == "{":

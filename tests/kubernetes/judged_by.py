@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Random objects of the kinds by which the gate judges pods: ranges, quotas, budgets and classes."""
+"""Random objects that affect pods: LimitRanges, quotas, budgets, claims, Services and classes."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ SCOPES = (
 
 
 class JudgedBy(Generator):
-    """Draws one object of each kind; `KINDS` are the names of the methods."""
+    """Generates objects. `KINDS` lists the methods."""
 
     KINDS = ("budget", "claim", "limit_range", "priority_class", "quota", "runtime_class", "service")
 

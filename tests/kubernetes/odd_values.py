@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values that nobody means to write: put anywhere into an object, they must lead to an answer, never to a traceback."""
+"""Odd values for fuzzing. Wherever they appear in an object, they must not cause a traceback."""
 
 from __future__ import annotations
 
@@ -59,12 +59,12 @@ ODD: tuple[Any, ...] = (
 )
 
 
-ALIKE = 0.6
-"""How often an odd value is of the type of the one that it replaces, and so gets past the types."""
+SAME_TYPE = 0.6
+"""The probability that an odd value has the type of the one it replaces, and so passes the schema check."""
 
 
 def places(value: Any, found: list[tuple[Any, Any]]) -> list[tuple[Any, Any]]:
-    """Every container and key below a value."""
+    """Collect each (collection, key) pair below a value."""
     entries = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
     for key, item in list(entries):
         found.append((value, key))
@@ -73,12 +73,12 @@ def places(value: Any, found: list[tuple[Any, Any]]) -> list[tuple[Any, Any]]:
 
 
 def spoil(value: dict[str, Any], source: random.Random) -> None:
-    """Puts one to three odd values anywhere into the object."""
+    """Insert one to three odd values at random positions."""
     for dummy in range(source.randint(1, 3)):
         found = places(value, [])
         owner, key = source.choice(found)
-        alike = [value for value in ODD if type(value) is type(owner[key])]
-        odd = copy.deepcopy(source.choice(alike if alike and source.random() < ALIKE else ODD))
+        same_type = [value for value in ODD if type(value) is type(owner[key])]
+        odd = copy.deepcopy(source.choice(same_type if same_type and source.random() < SAME_TYPE else ODD))
         if isinstance(owner, dict) and source.random() < 0.1:
             owner[odd if isinstance(odd, (str, int, float, bool, type(None))) else "odd"] = odd
         else:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fields that the real kube-apiserver publishes, written as our own table writes them."""
+"""The OpenAPI schema of the real kube-apiserver, in the notation of the gate's schema table."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ SCALARS = {"boolean": "b", "number": "f"}
 
 
 def kind_of(schema: dict[str, Any], types: dict[str, Any]) -> str:
-    """A field of the published schema as our table writes it."""
+    """Convert the schema of a field to the table's notation."""
     reference = schema.get("$ref") or (schema.get("allOf") or [{}])[0].get("$ref")
     if reference:
         name = reference.rsplit("/", 1)[1]
@@ -33,7 +33,7 @@ def kind_of(schema: dict[str, Any], types: dict[str, Any]) -> str:
 
 
 def published(client: Client) -> dict[str, dict[str, str]]:
-    """Every type that the judged kinds lead to, with its fields."""
+    """Return the fields of all types that the validated kinds refer to."""
     types: dict[str, Any] = {}
     for group in ("api/v1", "apis/apps/v1", "apis/batch/v1"):
         types.update(client.request("GET", f"/openapi/v3/{group}").body["components"]["schemas"])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where the real programs of a Kubernetes release lie on this machine."""
+"""Discovery of the Kubernetes and etcd binaries on this host."""
 
 from __future__ import annotations
 
@@ -15,47 +15,47 @@ NEEDED = ("etcd", "kube-apiserver", "kube-scheduler")
 
 
 class Programs(NamedTuple):
-    """One set of programs that belong together."""
+    """The binaries of one control plane."""
 
-    release: str
+    version: str
     etcd: Path
     kube_apiserver: Path
     kube_scheduler: Path
 
 
 class ProgramsMissing(Exception):
-    """This machine has no complete set; the text names the folders that were looked through."""
+    """A binary is missing. The message lists the searched directories."""
 
 
-def find(release: str = "") -> Programs:
-    """The programs of `release` (`1.37` or `1.37.2`), by default of the newest release present.
+def find(version: str = "") -> Programs:
+    """Return the binaries of `version` (`1.37` or `1.37.2`), by default the newest in the cache.
 
-    The folders of `KUBERNETES_ASSETS`, separated by colons, go before the cache; which release lies in them is asked of
-    the program itself when it runs, so that `release` is not looked at then.
+    If `KUBERNETES_ASSETS` lists directories (separated by colons), use those and ignore `version`.
     """
     assets = [Path(text) for text in os.environ.get("KUBERNETES_ASSETS", "").split(":") if text]
     if assets:
-        return _from_folders(assets, "")
+        return _from_directories(assets, "")
     root = Path(os.environ.get("QUORUM_KUBE_CACHE") or _cache_home() / "quorum.kube") / "programs"
-    kubernetes = [folder for folder in _versions(root, "kubernetes-v") if _is_of(folder, release)]
+    kubernetes = [directory for directory in _versions(root, "kubernetes-v") if _has_version(directory, version)]
     etcd = _versions(root, "etcd-v")
     if not kubernetes or not etcd:
         raise ProgramsMissing(
-            f"no kubernetes-v{release or '*'} with etcd-v* under {root}, and KUBERNETES_ASSETS is unset"
+            f"no kubernetes-v{version or '*'} with etcd-v* under {root}, and KUBERNETES_ASSETS is unset"
         )
-    return _from_folders([kubernetes[-1], etcd[-1]], kubernetes[-1].name[len("kubernetes-v") :])
+    return _from_directories([kubernetes[-1], etcd[-1]], kubernetes[-1].name[len("kubernetes-v") :])
 
 
-def _from_folders(folders: Sequence[Path], release: str) -> Programs:
-    """Each program from the first of the folders that has it."""
+def _from_directories(directories: Sequence[Path], version: str) -> Programs:
+    """Take each binary from the first directory that has it."""
     found = {
-        name: next((folder / name for folder in folders if os.access(folder / name, os.X_OK)), None) for name in NEEDED
+        name: next((directory / name for directory in directories if os.access(directory / name, os.X_OK)), None)
+        for name in NEEDED
     }
     missing = [name for name, path in found.items() if path is None]
     if missing:
-        raise ProgramsMissing(f"{', '.join(missing)}: no program in {', '.join(map(str, folders))}")
+        raise ProgramsMissing(f"{', '.join(missing)}: not found in {', '.join(map(str, directories))}")
     etcd, apiserver, scheduler = (path for path in found.values() if path is not None)
-    return Programs(release, etcd, apiserver, scheduler)
+    return Programs(version, etcd, apiserver, scheduler)
 
 
 def _cache_home() -> Path:
@@ -63,10 +63,10 @@ def _cache_home() -> Path:
 
 
 def _versions(root: Path, prefix: str) -> list[Path]:
-    folders = (path for path in root.glob(prefix + "*") if re.fullmatch(r"\d+(\.\d+)*", path.name[len(prefix) :]))
-    return sorted(folders, key=lambda path: [int(part) for part in path.name[len(prefix) :].split(".")])
+    directories = (path for path in root.glob(prefix + "*") if re.fullmatch(r"\d+(\.\d+)*", path.name[len(prefix) :]))
+    return sorted(directories, key=lambda path: [int(part) for part in path.name[len(prefix) :].split(".")])
 
 
-def _is_of(folder: Path, release: str) -> bool:
-    version = folder.name[len("kubernetes-v") :]
-    return version == release or version.startswith(release + ".") or not release
+def _has_version(directory: Path, version: str) -> bool:
+    actual = directory.name[len("kubernetes-v") :]
+    return actual == version or actual.startswith(version + ".") or not version

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The real kube-scheduler as an oracle: a cluster is put in place, then pods are asked about one by one."""
+"""The real kube-scheduler as a test oracle: create a cluster, then schedule pods one at a time."""
 
 from __future__ import annotations
 
@@ -42,9 +42,9 @@ _SCORED = re.compile(r'"Plugin scored node for pod" pod="([^"]+)" plugin="([^"]+
 
 
 class Decision(NamedTuple):
-    """What the scheduler made of a pod: the nodes it found feasible and what its plugins scored there, or its sentence.
+    """The scheduler's result for a pod: the feasible nodes and their scores, or the failure message.
 
-    `changes` says that the cluster is no longer as it was: pods were preempted, or volumes chosen for claims.
+    `changes` is true if scheduling modified the cluster, by preemption or by binding volumes.
     """
 
     feasible: frozenset[str]
@@ -54,7 +54,7 @@ class Decision(NamedTuple):
 
 
 class Oracle:
-    """Asks a running scheduler of verbosity 10; what it logs of a pod says which nodes were feasible."""
+    """Reads the decisions from the log of a scheduler that runs at verbosity 10."""
 
     def __init__(self, control_plane: ControlPlane) -> None:
         self.client: Client = control_plane.client
@@ -65,10 +65,10 @@ class Oracle:
 
     @contextmanager
     def cluster(self, manifests: list[Manifest]) -> Iterator[list[Manifest]]:
-        """Puts the objects in place, statuses included, and tells all objects as the API server has them.
+        """Create the objects with their statuses, and yield all objects as the API server stores them.
 
-        Finished pods come before the others: the scheduler keeps the host ports of a node as a set (HostPortInfo), so
-        what a pod leaves by finishing is free to it even where another pod holds the same port.
+        Finished pods are created first. The scheduler keeps a node's host ports in a set (HostPortInfo), so a pod that
+        finishes frees its port even if another pod uses the same one.
         """
         created: list[Manifest] = []
         try:
@@ -96,8 +96,8 @@ class Oracle:
         return {**stored, **_kind(manifest)}
 
     def _remove(self, manifest: Manifest) -> None:
-        answer = self.client.delete(manifest)
-        if answer.accepted and (answer.body.get("metadata") or {}).get("finalizers"):
+        response = self.client.delete(manifest)
+        if response.accepted and (response.body.get("metadata") or {}).get("finalizers"):
             found = self.client.get(manifest)
             if found.accepted:
                 found.body["metadata"]["finalizers"] = []
@@ -107,60 +107,59 @@ class Oracle:
         return [found for version, kind in SNAPSHOT for found in self.client.list(kind, version)]
 
     def has_evicted(self, snapshot: list[Manifest]) -> bool:
-        """Whether a pod of the snapshot has had to go for an asked one, which no message says up to 1.36."""
+        """Return whether a pod of the snapshot was preempted. Up to 1.36, no message reports that."""
         staying = {_name(found) for found in self.client.list("Pod") if "deletionTimestamp" not in found["metadata"]}
         placed = (found for found in snapshot if found["kind"] == "Pod")
         return any(_name(pod) not in staying for pod in placed if "deletionTimestamp" not in pod["metadata"])
 
     def ask(self, pod: Manifest) -> Decision | None:
-        """Creates the pod, waits for the scheduler's word and takes it away again.
+        """Create the pod, wait for the decision and delete the pod.
 
-        None where the API refuses it, and where the scheduler itself fails on it (`SchedulerError`).
+        Return None if the API server rejects it or the scheduler fails with `SchedulerError`.
         """
         self._log.seek(0, 2)
-        answer = self.client.create(pod)
-        if not answer.accepted:
+        response = self.client.create(pod)
+        if not response.accepted:
             return None
-        name = "{namespace}/{name}".format(**answer.body["metadata"])
+        name = "{namespace}/{name}".format(**response.body["metadata"])
         try:
-            return self._decided(pod, name)
+            return self._wait_for_decision(pod, name)
         finally:
             self._remove(pod)
 
-    def _decided(self, pod: Manifest, name: str) -> Decision | None:
-        """A pod whose claims wait for the volume controller, which isn't there, is decided when that is logged."""
-        until = time.monotonic() + SECONDS
-        lines, begun = [], ""
-        while time.monotonic() < until:
+    def _wait_for_decision(self, pod: Manifest, name: str) -> Decision | None:
+        """No volume controller runs, so a pod with unbound claims counts as scheduled once binding is logged."""
+        deadline = time.monotonic() + SECONDS
+        lines, partial = [], ""
+        while time.monotonic() < deadline:
             stored = must(self.client.get(pod))
-            *whole, begun = (begun + self._log.read()).split("\n")
-            lines += whole
-            message = next(_told(_NO_FIT, lines, name), "")
+            *complete, partial = (partial + self._log.read()).split("\n")
+            lines += complete
+            message = next(_log_matches(_NO_FIT, lines, name), "")
             if message:
                 return Decision(frozenset(), json.loads(message), {}, changes="preemption: found" in message)
             if _condition(stored).get("reason") == "SchedulerError":
                 return None
             if _condition(stored):
                 continue
-            chosen = next(_told(_BINDS_VOLUMES, lines, name), "")
+            chosen = next(_log_matches(_BINDS_VOLUMES, lines, name), "")
             node = stored["spec"].get("nodeName") or chosen
             if node:
                 scores = _scores(lines, name)
                 return Decision(frozenset(scores) or frozenset([node]), "", scores, changes=bool(chosen))
             time.sleep(0.002)
-        told = "\n".join(line for line in lines if name in line)
-        raise AssertionError(f"{name}: no decision within {SECONDS} s: {told[-2000:]}")
+        log = "\n".join(line for line in lines if name in line)
+        raise AssertionError(f"{name}: no decision within {SECONDS} s: {log[-2000:]}")
 
 
 def _order(manifest: Manifest) -> int:
-    """Finished pods after what they refer to, and before all other pods."""
+    """Sort finished pods after the objects that they refer to, and before other pods."""
     if manifest["kind"] != "Pod":
         return 0
     return 1 if (manifest.get("status") or {}).get("phase") in ("Succeeded", "Failed") else 2
 
 
-def _told(pattern: re.Pattern[str], lines: list[str], name: str) -> Iterator[str]:
-    """What the log says of the pod, oldest first."""
+def _log_matches(pattern: re.Pattern[str], lines: list[str], name: str) -> Iterator[str]:
     return (match[2] for line in lines if (match := pattern.search(line)) and match[1] == name)
 
 
@@ -174,7 +173,7 @@ def _scores(lines: list[str], name: str) -> dict[str, dict[str, int]]:
 
 
 def _condition(pod: Manifest) -> Manifest:
-    """Why the pod has no node; empty as long as nothing has been said."""
+    """Return the PodScheduled condition if it is false, otherwise an empty mapping."""
     for condition in pod.get("status", {}).get("conditions") or []:
         if condition["type"] == "PodScheduled" and condition["status"] == "False":
             return dict(condition)

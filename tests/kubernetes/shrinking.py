@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From an object that shows a difference to the smallest one that still does, by leaving things out."""
+"""Shrinking of a failing object to a minimal example."""
 
 from __future__ import annotations
 
@@ -12,26 +12,26 @@ from typing import Any, Callable
 Path = tuple[Any, ...]
 
 
-def smallest(value: dict[str, Any], differs: Callable[[dict[str, Any]], bool], most: int = 400) -> dict[str, Any]:
-    """The object without everything that can go while `differs` holds; asks at most `most` times."""
-    current, asked, progress = copy.deepcopy(value), 0, True
-    while progress and asked < most:
+def smallest(value: dict[str, Any], differs: Callable[[dict[str, Any]], bool], limit: int = 400) -> dict[str, Any]:
+    """Remove fields as long as `differs` stays true, calling it at most `limit` times."""
+    current, attempts, progress = copy.deepcopy(value), 0, True
+    while progress and attempts < limit:
         progress = False
         for path in sorted(_paths(current), key=len):
             smaller = _without(current, path)
             if smaller is None:
                 continue
-            asked += 1
+            attempts += 1
             if differs(smaller):
                 current, progress = smaller, True
                 break
-            if asked >= most:
+            if attempts >= limit:
                 break
     return current
 
 
 def _paths(value: Any, path: Path = ()) -> Iterator[Path]:
-    """Every place that can be left out; what names the object stays."""
+    """Yield the paths of all fields except those that identify the object."""
     entries = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
     for key, item in entries:
         place = (*path, key)
@@ -41,7 +41,7 @@ def _paths(value: Any, path: Path = ()) -> Iterator[Path]:
 
 
 def _without(value: dict[str, Any], path: Path) -> dict[str, Any] | None:
-    """A copy without the entry at `path`; None where that has gone with another one."""
+    """Return a copy without the entry at `path`, or None if there is no such entry."""
     result = copy.deepcopy(value)
     owner: Any = result
     try:

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tasks with actions and modules, run one after another by one Ansible process.
+"""Runs Ansible tasks in one long-lived subprocess.
 
-As a program it reads a task from each line of its input and writes each result as a line: Ansible's loader of
-collections wants to be there before anything else of theirs is imported, so a process of its own is what it gets.
+As a script, it reads one task per line and writes one result per line. It needs a separate process because Ansible's
+collection loader must be installed before any collection is imported.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from typing import Any
 
 
 class Tasks:
-    """A running Ansible that takes tasks; as a context manager it ends its process."""
+    """A context manager for the subprocess."""
 
     def __init__(self) -> None:
         environment = {name: value for name, value in os.environ.items() if not name.startswith("K8S_AUTH_")}
@@ -40,20 +40,20 @@ class Tasks:
             self._process.terminate()
 
     def run(self, name: str, options: dict[str, Any], *, check: bool = False) -> dict[str, Any]:
-        """The result of a task on the controller."""
+        """Run a task on the controller and return its result."""
         if self._process.stdin is None or self._process.stdout is None:
             raise AssertionError("a process without pipes")
         self._process.stdin.write(json.dumps({"name": name, "options": options, "check": check}) + "\n")
         self._process.stdin.flush()
-        answer = self._process.stdout.readline()
-        assert answer, f"{name} ended its process"
-        result: dict[str, Any] = json.loads(answer)
+        response = self._process.stdout.readline()
+        assert response, f"{name} ended its process"
+        result: dict[str, Any] = json.loads(response)
         return result
 
 
 def _serve() -> None:
-    """Answers tasks until the input ends; what Ansible prints goes to stderr."""
-    answers = os.fdopen(os.dup(1), "w", encoding="utf-8")
+    """Run tasks until the input ends. Ansible's output goes to stderr."""
+    responses = os.fdopen(os.dup(1), "w", encoding="utf-8")
     os.dup2(2, 1)
     from ansible.parsing.dataloader import DataLoader
     from ansible.playbook.play_context import PlayContext
@@ -63,13 +63,13 @@ def _serve() -> None:
 
     plugins.init_plugin_loader([])
     for line in sys.stdin:
-        wanted = json.loads(line)
-        task = Task.load({"action": wanted["name"], "args": wanted["options"]})
-        task.check_mode = wanted["check"]
+        request = json.loads(line)
+        task = Task.load({"action": request["name"], "args": request["options"]})
+        task.check_mode = request["check"]
         context, loader = PlayContext(), DataLoader()
-        own = plugins.action_loader.has_plugin(wanted["name"])
+        has_action = plugins.action_loader.has_plugin(request["name"])
         action = plugins.action_loader.get(
-            wanted["name"] if own else "ansible.builtin.normal",
+            request["name"] if has_action else "ansible.builtin.normal",
             task=task,
             connection=plugins.connection_loader.get("local", context),
             play_context=context,
@@ -78,7 +78,7 @@ def _serve() -> None:
             shared_loader_obj=plugins,
         )
         result = action.run(task_vars={"ansible_python_interpreter": sys.executable})
-        print(json.dumps(result, default=str), file=answers, flush=True)
+        print(json.dumps(result, default=str), file=responses, flush=True)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The harness itself: the real programs answer, and nothing of a run is left."""
+"""Tests of the harness: the control plane works and cleans up."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ POD = {
 }
 
 
-def test_a_dry_run_answers_with_the_class_and_keeps_nothing(client: Client) -> None:
+def test_a_dry_run_returns_the_qos_class_and_stores_nothing(client: Client) -> None:
     created = must(client.create(POD, dry_run=True))
 
     assert created["status"]["qosClass"] == "Guaranteed"
@@ -37,8 +37,8 @@ def test_the_scheduler_places_a_pod_on_a_node_created_with_allocatable(client: C
     must(client.create(node))
     must(client.create(POD))
     try:
-        until = time.monotonic() + 20
-        while not must(client.get(POD))["spec"].get("nodeName") and time.monotonic() < until:
+        deadline = time.monotonic() + 20
+        while not must(client.get(POD))["spec"].get("nodeName") and time.monotonic() < deadline:
             time.sleep(0.05)
 
         assert must(client.get(POD))["spec"].get("nodeName") == "probe-node"
@@ -47,11 +47,11 @@ def test_the_scheduler_places_a_pod_on_a_node_created_with_allocatable(client: C
         client.delete(node)
 
 
-def test_nothing_is_left_of_a_run(programs: Programs) -> None:
+def test_stop_leaves_no_processes_or_files(programs: Programs) -> None:
     with ControlPlane(programs, scheduler=False) as running:
-        folder = running._folder
+        directory = running._directory
         pids = [process.pid for process in running._processes.values()]
 
     assert len(pids) == 2
     assert [pid for pid in pids if os.path.exists(f"/proc/{pid}")] == []
-    assert not folder.exists()
+    assert not directory.exists()

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Classes and defaults: what the real kube-apiserver stores of a pod, and what the gate says it will store."""
+"""The gate predicts the QoS class and the defaults that the real kube-apiserver stores."""
 
 from __future__ import annotations
 
@@ -30,19 +30,19 @@ def gates(release: str) -> FeatureGates:
 
 
 def amounts(resources: Any) -> dict[str, dict[str, str]]:
-    """Requests and limits in canonical text; nothing where there are none."""
-    stated = resources or {}
+    """Return the requests and limits as canonical quantities."""
+    lists = resources or {}
     return {
-        kind: {name: parse_quantity(value).canonical() for name, value in sorted(stated[kind].items())}
+        kind: {name: parse_quantity(value).canonical() for name, value in sorted(lists[kind].items())}
         for kind in ("requests", "limits")
-        if stated.get(kind)
+        if lists.get(kind)
     }
 
 
-def seen(spec: Any, found: str) -> dict[str, Any]:
-    """What is compared of a stored pod: its class, its resources, its ports, and the scalars that matter."""
+def compared_fields(spec: Any, qos: str) -> dict[str, Any]:
+    """Return the fields of a stored pod that the tests compare."""
     return {
-        "class": found,
+        "class": qos,
         "pod level": amounts(spec.get("resources")),
         "resources": {role: [amounts(each.get("resources")) for each in spec.get(role) or ()] for role in ROLES},
         "ports": {
@@ -58,19 +58,21 @@ def seen(spec: Any, found: str) -> dict[str, Any]:
 
 
 def difference(client: Client, gates: FeatureGates, pod: dict[str, Any]) -> str:
-    """How the stored pod differs from the gate's; empty where it doesn't or where the server refuses the pod."""
-    answer = client.create(pod, dry_run=True)
-    if not answer.accepted:
+    """Describe how the stored pod differs from the prediction. Empty if they agree or the server rejects the pod."""
+    response = client.create(pod, dry_run=True)
+    if not response.accepted:
         return ""
-    stored = seen(answer.body["spec"], answer.body["status"]["qosClass"])
+    stored = compared_fields(response.body["spec"], response.body["status"]["qosClass"])
     spec = default_pod_spec(pod["spec"], gates)
-    own = seen(spec, qos_class(spec, gates))
+    predicted = compared_fields(spec, qos_class(spec, gates))
     return "".join(
-        f"{name}: stored {stored[name]}, computed {own[name]}\n" for name in own if own[name] != stored[name]
+        f"{name}: stored {stored[name]}, computed {predicted[name]}\n"
+        for name in predicted
+        if predicted[name] != stored[name]
     )
 
 
-def asked(client: Client, gates: FeatureGates, pods: Iterable[tuple[str, dict[str, Any]]]) -> None:
+def assert_no_differences(client: Client, gates: FeatureGates, pods: Iterable[tuple[str, dict[str, Any]]]) -> None:
     total, differing = 0, []
     for origin, pod in pods:
         total += 1
@@ -88,14 +90,14 @@ def asked(client: Client, gates: FeatureGates, pods: Iterable[tuple[str, dict[st
 
 
 def test_generated_pods(client: Client, gates: FeatureGates, seed: int, count: int) -> None:
-    """Pods without mistakes, so that nearly all are accepted; resources of every style, pod level and sidecars too."""
+    """Use valid pods with all kinds of resources, including pod-level resources and sidecars."""
     print(f"seeds {seed} to {seed + count - 1}")
-    draws = ((number, Generator(number, mistakes=0.0)) for number in range(seed, seed + count))
-    asked(client, gates, ((f"seed {number}", simple_pod(draw)) for number, draw in draws))
+    draws = ((number, Generator(number, error_rate=0.0)) for number in range(seed, seed + count))
+    assert_no_differences(client, gates, ((f"seed {number}", simple_pod(draw)) for number, draw in draws))
 
 
 def simple_pod(draw: Generator) -> dict[str, Any]:
-    """A pod of resources and ports alone: little else that the server could refuse."""
+    """Generate a pod with only resources and ports, so that the server rarely rejects it."""
     complete = {"limits": {"cpu": draw.one(("1", "500m")), "memory": draw.one(("64Mi", "1G"))}}
     style = draw.one((draw.fitting_resources, draw.fitting_resources, draw.resources, dict, lambda: complete))
     containers = {role: draw.containers(role, (), role == "containers") for role in ROLES}
@@ -111,22 +113,22 @@ def simple_pod(draw: Generator) -> dict[str, Any]:
 
 
 def test_real_manifests(client: Client, gates: FeatureGates) -> None:
-    found = [
+    pods = [
         (f"{document.file} document {document.document}", pod)
         for document in corpus.documents(frozenset(WORKLOADS))
         for pod in corpus.pods(document.value)
         if isinstance(pod["spec"], dict)
     ]
-    asked(client, gates, found)
+    assert_no_differences(client, gates, pods)
 
 
 def test_every_class_is_among_the_generated(client: Client, gates: FeatureGates, seed: int, count: int) -> None:
-    """The comparison above means something: no class is missing, and most pods are accepted."""
+    """Check that the comparison is meaningful: all classes occur, and most pods are accepted."""
     classes: Counter[str] = Counter()
     for number in range(seed, seed + min(count, 300)):
-        answer = client.create(simple_pod(Generator(number, mistakes=0.0)), dry_run=True)
-        classes[answer.body["status"]["qosClass"] if answer.accepted else "refused"] += 1
+        response = client.create(simple_pod(Generator(number, error_rate=0.0)), dry_run=True)
+        classes[response.body["status"]["qosClass"] if response.accepted else "rejected"] += 1
     print(dict(classes))
 
     assert {"Guaranteed", "Burstable", "BestEffort"} <= set(classes)
-    assert classes["refused"] < sum(classes.values()) / 2
+    assert classes["rejected"] < sum(classes.values()) / 2

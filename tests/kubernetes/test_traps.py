@@ -26,7 +26,7 @@ def test_warnings_of_the_server(client: Client, release: str, seed: int, count: 
     missing, told = [], 0
     asked = max(count // 3, FEWEST)
     for number in range(seed, seed + asked):
-        pod = Generator(number, mistakes=0.0).pod()
+        pod = Generator(number, error_rate=0.0).pod()
         answer = client.create(pod, dry_run=True)
         own = {f"{each['field']}: {each['message']}" for each in report.told(Document(pod, "", 1, None))["warnings"]}
         for header in answer.warnings if answer.accepted else ():

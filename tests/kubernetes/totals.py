@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How much was compared in a session, told at its end."""
+"""Counts of the comparisons, for the summary of a test session."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ TOTALS: Counter[str] = Counter()
 DIFFERENCES: Counter[str] = Counter()
 
 
-def count(what: str, compared: int, differing: int) -> None:
-    """Adds to the totals of the session."""
-    TOTALS[what] += compared
-    DIFFERENCES[what] += differing
+def count(category: str, compared: int, differing: int) -> None:
+    """Add to the totals."""
+    TOTALS[category] += compared
+    DIFFERENCES[category] += differing
 
 
 def lines() -> list[str]:
-    """One line for each thing that was compared."""
-    return [f"{TOTALS[what]:>8,} {what}, {DIFFERENCES[what]} differences" for what in TOTALS]
+    """Return one line per category."""
+    return [f"{TOTALS[category]:>8,} {category}, {DIFFERENCES[category]} differences" for category in TOTALS]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Generated clusters and pods that meet many scheduling rules at once; everything follows from one seed."""
+"""Random clusters and pods that exercise many scheduling rules at once, derived from one seed."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ class World:
         return self.random.sample(values, self.random.randint(1, min(most, len(values))))
 
     def cluster(self) -> list[Manifest]:
-        """Priority classes, storage, nodes, then the pods on them."""
+        """Generate PriorityClasses, storage, nodes and the pods on them."""
         found = [
             _object("scheduling.k8s.io/v1", "PriorityClass", name, value=value) for name, value in PRIORITIES.items()
         ]
@@ -113,7 +113,7 @@ class World:
         return pod
 
     def pod(self) -> Manifest:
-        """A pod to ask about."""
+        """Generate a pod to schedule."""
         pod = self._base("asked")
         features: list[tuple[float, Callable[[Manifest], None]]] = [
             (0.3, self._node_selector),

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the examples in the documentation of the engine's plugins as they stand.
+# Runs the examples in the documentation of the engine's plugins, unchanged.
 set -euo pipefail
 cp -r files "${OUTPUT_DIR:?}/examples"
 cd "$OUTPUT_DIR/examples"

@@ -35,7 +35,7 @@ EXPRESSIONS = [
     ("{'value': 'a' * 64} | quorum.kube.label_errors('1.34')", ["must be no more than 63 characters"]),
 ]
 
-REFUSED = [
+REJECTED = [
     ("'1Gb' | quorum.kube.quantity", '"1Gb": quantities must match the regular expression'),
     ("['1', 'x'] | quorum.kube.quantity_sum", '"x": quantities must match the regular expression'),
     ("'12' | quorum.kube.quantity_sum", "expected a list of quantities, found"),
@@ -74,9 +74,9 @@ def test_filters_and_tests_work_in_templates(expression, expected):
     assert expected == rendered(expression)
 
 
-@pytest.mark.parametrize("expression, text", REFUSED, ids=[row[0] for row in REFUSED])
-def test_what_they_cannot_take_is_named(expression, text):
-    with pytest.raises(AnsibleError) as refused:
+@pytest.mark.parametrize("expression, text", REJECTED, ids=[row[0] for row in REJECTED])
+def test_invalid_input_is_named(expression, text):
+    with pytest.raises(AnsibleError) as raised:
         rendered(expression)
 
-    assert text in str(refused.value)
+    assert text in str(raised.value)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is told of a node whose kubelet has been asked."""
+"""The result of node_eviction_info for one node."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def node(**changes):
     return KubeletStats("n", [POD], "4Gi", ("MemoryPressure",), SUMMARY)._replace(**changes)
 
 
-def test_the_pods_are_ranked_by_what_their_kubelet_says():
+def test_the_pods_are_ranked_by_kubelet_stats():
     found = node_result(node(), default_feature_gates(), "memory.available", DiskLayout(False, False))
 
     assert ("n", "", ["MemoryPressure"]) == (found["name"], found["error"], found["pressures"])
@@ -34,7 +34,7 @@ def test_the_pods_are_ranked_by_what_their_kubelet_says():
     assert [999] == [each["oom_score_adj"] for each in found["oom_scores"]]
 
 
-def test_nothing_is_guessed_where_the_kubelet_is_silent():
+def test_nothing_is_guessed_if_the_kubelet_is_unreachable():
     found = node_result(
         node(summary={}, error="the kubelet does not respond"),
         default_feature_gates(),

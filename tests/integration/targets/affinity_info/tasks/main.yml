@@ -1,5 +1,5 @@
 ---
-- name: Judge a folder, text and labels
+- name: Check a directory, text and labels
   quorum.kube.affinity_info:
     src: ["{{ role_path }}/files/manifests"]
     definition: |
@@ -17,24 +17,24 @@
       example.com/rack: r1
     namespace: shop
   check_mode: true
-  register: __affinity_info_found
+  register: __affinity_info_result
 
-- name: Compare what is told
+- name: Verify the result
   ansible.builtin.assert:
     that:
-      - __affinity_info_found is not changed
-      - "__affinity_info_found.summary == {'valid': 2, 'invalid': 2, 'warnings': 1}"
-      - "__affinity_info_found.skipped_kinds == {'Service': 1}"
-      - __affinity_info_found.unreadable == []
-      - __affinity_info_found.objects | map(attribute='kind') == ['Deployment', 'Node', 'Pod', 'Labels']
-      - __affinity_info_found.objects | map(attribute='namespace') == ['shop', '', 'own', '']
-      - __affinity_info_found.objects | map(attribute='source.line') == [2, 2, 1, none]
-      - __affinity_info_found.objects | map(attribute='valid') == [false, false, true, true]
-      - __affinity_info_found.objects[0].errors | map(attribute='field') == __affinity_info_fields
-      - __affinity_info_found.objects[0].errors[0].text == __affinity_info_text
-      - __affinity_info_found.objects[1].message == __affinity_info_message
-      - __affinity_info_found.objects[2].warnings | map(attribute='type') == ['contradiction']
-      - __affinity_info_found.objects[2].warnings | map(attribute='severity') == ['impossible']
+      - __affinity_info_result is not changed
+      - "__affinity_info_result.summary == {'valid': 2, 'invalid': 2, 'warnings': 1}"
+      - "__affinity_info_result.skipped_kinds == {'Service': 1}"
+      - __affinity_info_result.unreadable == []
+      - __affinity_info_result.objects | map(attribute='kind') == ['Deployment', 'Node', 'Pod', 'Labels']
+      - __affinity_info_result.objects | map(attribute='namespace') == ['shop', '', 'own', '']
+      - __affinity_info_result.objects | map(attribute='source.line') == [2, 2, 1, none]
+      - __affinity_info_result.objects | map(attribute='valid') == [false, false, true, true]
+      - __affinity_info_result.objects[0].errors | map(attribute='field') == __affinity_info_fields
+      - __affinity_info_result.objects[0].errors[0].text == __affinity_info_text
+      - __affinity_info_result.objects[1].message == __affinity_info_message
+      - __affinity_info_result.objects[2].warnings | map(attribute='type') == ['contradiction']
+      - __affinity_info_result.objects[2].warnings | map(attribute='severity') == ['impossible']
   vars:
     __affinity_info_fields:
       - spec.template.spec.containers[0].resources.requests
@@ -46,7 +46,7 @@
       Node "worker-1" is invalid: metadata.taints[0].effect: Unsupported value: "Soft": supported values: "NoSchedule",
       "PreferNoSchedule", "NoExecute"
 
-- name: Judge what holds a document that cannot be read
+- name: Check input with an unreadable document
   quorum.kube.affinity_info:
     definition: |
       apiVersion: v1
@@ -56,18 +56,18 @@
       ---
       kind: Pod
       kind: Pod
-  register: __affinity_info_found
+  register: __affinity_info_result
   ignore_errors: true # noqa: ignore-errors
 
-- name: See that the rest was judged
+- name: Verify that the other documents were checked
   ansible.builtin.assert:
     that:
-      - __affinity_info_found is failed
-      - __affinity_info_found.objects | map(attribute='valid') == [true]
-      - __affinity_info_found.unreadable | map(attribute='document') == [2]
+      - __affinity_info_result is failed
+      - __affinity_info_result.objects | map(attribute='valid') == [true]
+      - __affinity_info_result.unreadable | map(attribute='document') == [2]
 
-- name: See that a verdict is no failure
+- name: Verify that an invalid object does not fail the task
   quorum.kube.affinity_info:
     definition: {apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {}}
-  register: __affinity_info_found
-  failed_when: __affinity_info_found.summary.invalid != 1
+  register: __affinity_info_result
+  failed_when: __affinity_info_result.summary.invalid != 1

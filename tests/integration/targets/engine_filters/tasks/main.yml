@@ -1,5 +1,5 @@
 ---
-- name: Read, add and compare quantities
+- name: Test the quantity filters
   ansible.builtin.assert:
     that:
       - "'1.5Gi' | quorum.kube.quantity == __engine_filters_quantity"
@@ -11,7 +11,7 @@
   vars:
     __engine_filters_quantity: {canonical: 1536Mi, value: 1610612736, milli_value: 1610612736000, format: BinarySI}
 
-- name: Judge a pod
+- name: Test the pod filters and tests
   ansible.builtin.assert:
     that:
       - __engine_filters_pod is quorum.kube.burstable
@@ -27,23 +27,23 @@
         overhead: {cpu: 100m}
         containers: [{name: a}]
 
-- name: Judge labels
+- name: Test label_errors
   ansible.builtin.assert:
     that:
       - "{'key': 'app', 'value': 'web'} | quorum.kube.label_errors == []"
       - "{'key': '/app', 'value': '-'} | quorum.kube.label_errors | length == 2"
       - "{'key': '/app'} | quorum.kube.label_errors == ['prefix part must be non-empty']"
 
-- name: Use filters on what they can't take
+- name: Run a filter with an invalid quantity
   ansible.builtin.debug:
     msg: "{{ item }}"
   loop:
     - "{{ '1Gb' | quorum.kube.quantity }}"
-  register: __engine_filters_refused
+  register: __engine_filters_invalid
   ignore_errors: true # noqa: ignore-errors
 
-- name: See the API's text with the value
+- name: Verify that the error has the value and the API's message
   ansible.builtin.assert:
     that:
-      - __engine_filters_refused is failed
-      - "'\"1Gb\": quantities must match the regular expression' in __engine_filters_refused.msg"
+      - __engine_filters_invalid is failed
+      - "'\"1Gb\": quantities must match the regular expression' in __engine_filters_invalid.msg"

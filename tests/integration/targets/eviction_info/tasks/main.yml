@@ -1,5 +1,5 @@
 ---
-- name: Rank the pods of the worked example
+- name: Get the eviction order from explicit usage
   quorum.kube.eviction_info:
     signal: memory.available
     signals: [pid.available, memory.available]
@@ -10,17 +10,17 @@
       - pod: {metadata: {name: job}, spec: {containers: [{name: a}]}}
         usage: {memory: 60Mi}
   check_mode: true
-  register: __eviction_info_found
+  register: __eviction_info_result
 
-- name: Compare the order
+- name: Verify the order
   ansible.builtin.assert:
     that:
-      - __eviction_info_found is not changed
-      - __eviction_info_found.order | map(attribute='name') == ['job', 'db']
-      - __eviction_info_found.threshold_order == ['memory.available', 'pid.available']
-      - __eviction_info_found.oom_scores | map(attribute='oom_score_adj') == [750, 1000]
+      - __eviction_info_result is not changed
+      - __eviction_info_result.order | map(attribute='name') == ['job', 'db']
+      - __eviction_info_result.threshold_order == ['memory.available', 'pid.available']
+      - __eviction_info_result.oom_scores | map(attribute='oom_score_adj') == [750, 1000]
 
-- name: Rank pods by the kubelet's summary
+- name: Get the eviction order from a stats summary
   quorum.kube.eviction_info:
     signal: nodefs.available
     dedicated_image_fs: true
@@ -35,14 +35,14 @@
       pods:
         - {podRef: {name: a, namespace: default}, volume: [{name: cache, usedBytes: 7}]}
         - {podRef: {name: b, namespace: default}, containers: [{rootfs: {usedBytes: 9}, logs: {usedBytes: 5}}]}
-  register: __eviction_info_found
+  register: __eviction_info_result
 
-- name: Compare the order by storage
+- name: Verify the order by storage
   ansible.builtin.assert:
     that:
-      - __eviction_info_found.order | map(attribute='name') == ['a', 'b']
+      - __eviction_info_result.order | map(attribute='name') == ['a', 'b']
 
-- name: Ask under pressure, with a threshold of an older kubelet
+- name: Get the result with a threshold and huge pages
   quorum.kube.eviction_info:
     signal: memory.available
     threshold: 50%
@@ -52,23 +52,23 @@
     pods:
       - pod: {metadata: {name: db}, spec: {containers: [{name: a, resources: {requests: {memory: 4Gi}}}]}}
       - pod: {metadata: {name: job}, spec: {containers: [{name: a}]}}
-  register: __eviction_info_found
+  register: __eviction_info_result
 
-- name: Compare the threshold and who is let in
+- name: Verify the threshold and the admitted pods
   ansible.builtin.assert:
     that:
-      - "__eviction_info_found.threshold == {'quantity': '3Gi', 'available': '1Gi', 'met': true}"
-      - "__eviction_info_found.order[0].message == 'The node was low on resource: memory. Threshold quantity: 3Gi, available: 1Gi. '"
-      - __eviction_info_found.admission | map(attribute='admitted') | list == [true, false]
+      - "__eviction_info_result.threshold == {'quantity': '3Gi', 'available': '1Gi', 'met': true}"
+      - "__eviction_info_result.order[0].message == 'The node was low on resource: memory. Threshold quantity: 3Gi, available: 1Gi. '"
+      - __eviction_info_result.admission | map(attribute='admitted') | list == [true, false]
 
-- name: Give manifests without a summary and a signal that isn't one
+- name: Run without a summary and with an unknown signal
   quorum.kube.eviction_info:
     definition: {kind: Pod, metadata: {name: a}, spec: {containers: []}}
     signal: memory
-  register: __eviction_info_found
+  register: __eviction_info_result
   ignore_errors: true # noqa: ignore-errors
 
-- name: See that both are named
+- name: Verify that both problems are reported
   ansible.builtin.assert:
     that:
-      - __eviction_info_found.problems | map(attribute='place') == ['stats_summary', 'signal']
+      - __eviction_info_result.problems | map(attribute='place') == ['stats_summary', 'signal']

@@ -1,24 +1,24 @@
 ---
-- name: Ask about a pod that fits nowhere
+- name: Check an unschedulable pod
   quorum.kube.schedule_info:
     definition: |
       apiVersion: v1
       kind: Pod
-      metadata: {name: asked}
+      metadata: {name: web}
       spec: {containers: [{name: a, image: nginx, resources: {requests: {cpu: "2"}}}]}
     snapshot: ["{{ role_path }}/files/cluster.yml"]
   check_mode: true
-  register: __schedule_info_found
+  register: __schedule_info_result
 
-- name: Compare what is told
+- name: Verify the result
   ansible.builtin.assert:
     that:
-      - __schedule_info_found is not changed
-      - "__schedule_info_found.summary == {'yes': 0, 'no': 1, 'unknown': 0, 'waiting': 0}"
-      - __schedule_info_found.results[0].reasons == __schedule_info_reasons
-      - __schedule_info_found.results[0].details == __schedule_info_details
-      - __schedule_info_found.results[0].message == __schedule_info_message
-      - __schedule_info_found.results[0].suggestions | map(attribute='text') | list == __schedule_info_suggestions
+      - __schedule_info_result is not changed
+      - "__schedule_info_result.summary == {'yes': 0, 'no': 1, 'unknown': 0, 'waiting': 0}"
+      - __schedule_info_result.results[0].reasons == __schedule_info_reasons
+      - __schedule_info_result.results[0].details == __schedule_info_details
+      - __schedule_info_result.results[0].message == __schedule_info_message
+      - __schedule_info_result.results[0].suggestions | map(attribute='text') | list == __schedule_info_suggestions
   vars:
     __schedule_info_reasons:
       node-1: [Insufficient cpu]
@@ -33,7 +33,7 @@
       - request 1 instead of 2 cpu (1 short)
       - tolerate dedicated=batch:NoSchedule
 
-- name: Place the replicas of a workload in turn, by the scheduler's own configuration
+- name: Check replicas in sequence with a scheduler configuration
   quorum.kube.schedule_info:
     definition:
       apiVersion: apps/v1
@@ -56,35 +56,35 @@
     mode: sequence
     survive: 1
     rollout: true
-  register: __schedule_info_found
+  register: __schedule_info_result
 
-- name: Compare nodes, losses and the rollout
+- name: Verify nodes, losses and the rollout
   ansible.builtin.assert:
     that:
-      - __schedule_info_found.results | map(attribute='node') | sort == ['node-1', 'node-2']
-      - __schedule_info_found.survival | map(attribute='survives') == [false, false]
-      - __schedule_info_found.rollouts | map(attribute='finishes') == [false]
+      - __schedule_info_result.results | map(attribute='node') | sort == ['node-1', 'node-2']
+      - __schedule_info_result.survival | map(attribute='survives') == [false, false]
+      - __schedule_info_result.rollouts | map(attribute='finishes') == [false]
 
-- name: Ask without any node
+- name: Run without nodes
   quorum.kube.schedule_info:
-    definition: {apiVersion: v1, kind: Pod, metadata: {name: asked}, spec: {containers: [{name: a, image: nginx}]}}
+    definition: {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: a, image: nginx}]}}
     cluster_objects: [{kind: Namespace, metadata: {name: default}}]
-  register: __schedule_info_found
+  register: __schedule_info_result
   ignore_errors: true
 
-- name: Compare the error
+- name: Verify the error
   ansible.builtin.assert:
     that:
-      - __schedule_info_found is failed
-      - "__schedule_info_found.msg == 'snapshot: it holds no Node (expected at least one object of kind Node)'"
+      - __schedule_info_result is failed
+      - "__schedule_info_result.msg == 'snapshot: it holds no Node (expected at least one object of kind Node)'"
 
-- name: Ask with a snapshot that is not there
+- name: Run with a missing snapshot
   quorum.kube.schedule_info:
-    definition: {apiVersion: v1, kind: Pod, metadata: {name: asked}, spec: {containers: [{name: a, image: nginx}]}}
+    definition: {apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: a, image: nginx}]}}
     snapshot: [/nowhere/cluster.yml]
-  register: __schedule_info_found
+  register: __schedule_info_result
   ignore_errors: true
 
-- name: Compare the error
+- name: Verify the error
   ansible.builtin.assert:
-    that: __schedule_info_found.msg is match('snapshot\[0\]. /nowhere/cluster.yml matches no file')
+    that: __schedule_info_result.msg is match('snapshot\[0\]. /nowhere/cluster.yml matches no file')

@@ -145,7 +145,7 @@ def test_keys_become_text():
 
 
 @pytest.mark.parametrize("text, line, message", [row[1:] for row in BROKEN], ids=[row[0] for row in BROKEN])
-def test_what_cannot_be_read_is_one_entry(text, line, message):
+def test_an_unreadable_document_is_one_entry(text, line, message):
     found = load(definition=text)
 
     assert ([], [{"file": "definition", "document": 1, "line": line, "message": message}]) == (
@@ -170,7 +170,7 @@ def test_json_documents_follow_one_another():
     ]
 
 
-def test_flow_yaml_is_no_json():
+def test_flow_yaml_is_not_json():
     assert [{"kind": "Pod", "a": [1]}] == values("{kind: Pod, a: [1]}")
 
 
@@ -212,7 +212,7 @@ def test_lists_are_expanded_with_their_own_lines():
         ("[{kind: PodList, items: [a]}]", ["items[0].items[0] is a string, expected a mapping"]),
     ],
 )
-def test_what_is_no_object_in_a_list_is_told(items, messages):
+def test_invalid_list_items_are_reported(items, messages):
     found = load(definition=f"kind: List\nitems: {items}\n")
 
     assert messages == [each["message"] for each in found.unreadable]
@@ -231,7 +231,7 @@ def test_mappings_have_no_lines():
     ]
 
 
-def test_kinds_that_are_not_understood_are_counted():
+def test_excluded_kinds_are_counted():
     found = load(
         definition="kind: Pod\n---\nkind: Service\n---\nkind: Service\n", include=lambda each: each["kind"] == "Pod"
     )
@@ -239,7 +239,7 @@ def test_kinds_that_are_not_understood_are_counted():
     assert (1, {"Service": 2}) == (len(found.documents), found.skipped)
 
 
-def test_files_folders_and_patterns(tmp_path):
+def test_files_directories_and_globs(tmp_path):
     for name in ("b/two.yaml", "b/.hidden/x.yml", "b/c/three.json", "a.yml", "notes.txt"):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text('{"kind": "Pod"}')
@@ -255,12 +255,12 @@ def test_files_folders_and_patterns(tmp_path):
     assert ["notes.txt"] == found("notes.txt")
 
 
-def test_paths_that_lead_nowhere_are_all_named(tmp_path):
-    with pytest.raises(InputError) as refused:
+def test_paths_without_files_are_all_named(tmp_path):
+    with pytest.raises(InputError) as raised:
         load(src=[str(tmp_path), str(tmp_path / "x.yml"), str(tmp_path / "*.yml")])
 
     assert ["contains no manifests", "matches no file", "matches no file"] == [
-        problem.found.partition(" ")[2] for problem in refused.value.problems
+        problem.found.partition(" ")[2] for problem in raised.value.problems
     ]
 
 
@@ -306,7 +306,7 @@ def test_a_pipe_is_read_as_well(tmp_path):
 
 
 @pytest.mark.parametrize("src", ["", "*.yml", "**"])
-def test_a_pipe_that_is_only_found_is_passed_over(tmp_path, src):
+def test_a_pipe_in_a_directory_is_skipped(tmp_path, src):
     os.mkfifo(tmp_path / "pipe.yml")
     (tmp_path / "a.yml").write_text("kind: Pod\n")
     (tmp_path / "link.yml").symlink_to(tmp_path / "a.yml")
@@ -314,7 +314,7 @@ def test_a_pipe_that_is_only_found_is_passed_over(tmp_path, src):
     assert ["a.yml", "link.yml"] == [os.path.basename(each.file) for each in load(src=[str(tmp_path / src)]).documents]
 
 
-def test_a_bomb_of_aliases_is_refused_in_bounded_memory():
+def test_a_bomb_of_aliases_is_rejected_in_bounded_memory():
     bomb = "kind: Pod\na: &a [x,x,x,x,x,x,x,x,x]\n" + "".join(
         f"{name}: &{name} [{','.join(['*' + before] * 9)}]\n" for before, name in zip("abcdefgh", "bcdefghi")
     )
@@ -328,7 +328,7 @@ def test_a_long_text_is_read():
     assert [10_000_000] == [len(each["x"]) for each in values("kind: Pod\nx: " + "a" * 10_000_000)]
 
 
-def test_pyyaml_is_asked_for_where_it_is_missing(monkeypatch):
+def test_missing_pyyaml_is_reported(monkeypatch):
     monkeypatch.setattr(yaml_text, "HAS_YAML", False)
 
     assert [{"kind": "Pod"}] == values('{"kind": "Pod"}')
@@ -372,8 +372,8 @@ def test_yaml_reads_back_as_it_was_written(value):
     st.lists(st.sampled_from([POD, "kind: [\n", "- a\n", "\tx\n", "a: 1\n"]), min_size=1, max_size=5),
     st.randoms(),
 )
-def test_the_order_of_documents_does_not_matter(texts, randomly):
-    shuffled = randomly.sample(texts, len(texts))
+def test_the_order_of_documents_does_not_matter(texts, rng):
+    shuffled = rng.sample(texts, len(texts))
     first, second = (load(definition="".join(f"---\n{text}" for text in each)) for each in (texts, shuffled))
 
     assert len(first.documents) == len(second.documents) == texts.count(POD)
@@ -382,7 +382,7 @@ def test_the_order_of_documents_does_not_matter(texts, randomly):
 
 @pytest.mark.parametrize("seed", range(5))
 def test_odd_text_never_ends_in_a_traceback(seed):
-    randomly = random.Random(seed)
+    rng = random.Random(seed)
     pieces = [
         "kind: Pod\n",
         "a: ",
@@ -418,7 +418,7 @@ def test_odd_text_never_ends_in_a_traceback(seed):
         *string.ascii_letters,
     ]
     for _attempt in range(400):
-        text = "".join(randomly.choices(pieces, k=randomly.randint(1, 30)))
+        text = "".join(rng.choices(pieces, k=rng.randint(1, 30)))
         found = load(definition=text)
 
         assert all(each["message"] and each["file"] == "definition" for each in found.unreadable)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values that nobody means to write, and how to put them anywhere into an object."""
+"""Odd values for fuzzing, and functions that insert them into objects."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ODD = [None, *NUMBERS, *TEXTS, *LISTS, *MAPPINGS]
 
 
 def paths(value, path=()):
-    """Every place in a value, the value itself included."""
+    """Yield every path in a value, including the empty one."""
     yield path
     entries = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
     for name, entry in entries:
@@ -23,7 +23,7 @@ def paths(value, path=()):
 
 
 def replaced(value, path, odd):
-    """A copy of the value with another one at a place."""
+    """Return a copy with another value at a path."""
     if not path:
         return odd
     result = copy.copy(value)
@@ -31,13 +31,13 @@ def replaced(value, path, odd):
     return result
 
 
-def asked_for_all(ask, seeds):
-    """How many of the seeds were refused; whatever else is raised names its seed."""
-    return sum(_asked(ask, seed) for seed in seeds)
+def asked_for_all(target, seeds):
+    """Return how many seeds were rejected. An unexpected exception names its seed."""
+    return sum(_run_seed(target, seed) for seed in seeds)
 
 
-def _asked(ask, seed):
+def _run_seed(target, seed):
     try:
-        return ask(seed)
+        return target(seed)
     except Exception as error:
         raise AssertionError(f"seed {seed}") from error

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Workloads and usages with odd values at any path, each of a seed of its own, and what must hold of the answers."""
+"""Fuzz targets for QoS and eviction: workloads and usage with odd values, derived from a seed."""
 
 from __future__ import annotations
 
@@ -48,12 +48,12 @@ CRON_JOB = {"kind": "CronJob", "spec": {"jobTemplate": {"spec": {"parallelism": 
 LIST = {"kind": "List", "items": [POD, DEPLOYMENT]}
 
 
-def drawn(randomly):
-    """A workload, a list of two, or the JSON text of one, with odd values in it."""
-    document = randomly.choice([POD, DEPLOYMENT, CRON_JOB, LIST])
-    for dummy in range(randomly.choice((1, 1, 2, 3))):
-        document = replaced(document, randomly.choice(list(paths(document))), randomly.choice(ODD))
-    if randomly.random() < 0.3:
+def odd_workload(rng):
+    """Return a workload or a List with odd values, sometimes as JSON text."""
+    document = rng.choice([POD, DEPLOYMENT, CRON_JOB, LIST])
+    for dummy in range(rng.choice((1, 1, 2, 3))):
+        document = replaced(document, rng.choice(list(paths(document))), rng.choice(ODD))
+    if rng.random() < 0.3:
         try:
             return json.dumps(document)
         except (TypeError, ValueError):
@@ -61,32 +61,32 @@ def drawn(randomly):
     return document
 
 
-def ask_for_classes(seed):
-    """Whether the manifest of this seed was refused; each refusal has its words."""
-    randomly = random.Random(seed)
-    document, gates = drawn(randomly), randomly.choice(GATES)
+def fuzz_qos(seed):
+    """Return whether the seed's manifest was rejected, and check that each rejection has a message."""
+    rng = random.Random(seed)
+    document, gates = odd_workload(rng), rng.choice(GATES)
 
-    found = told_documents(
+    result = told_documents(
         load(definition=document, include=is_workload), gates, {}, "default", NodeMemory(2**34, 2**30)
     )
 
-    assert all(entry["message"] for entry in found["unreadable"])
-    assert found["failed"] is bool(found["unreadable"])
-    return found["failed"]
+    assert all(entry["message"] for entry in result["unreadable"])
+    assert result["failed"] is bool(result["unreadable"])
+    return result["failed"]
 
 
-def ask_for_eviction(seed):
-    """The same of a pod and what it uses."""
-    randomly = random.Random(seed)
-    pod, odd = replaced(POD, randomly.choice(list(paths(POD))), randomly.choice(ODD)), randomly.choice(ODD)
-    running = NodePods(randomly.choice(GATES))
-    running.add_with_usage([{"pod": pod, "usage": randomly.choice([None, odd, {"memory": odd}, {"volumes": odd}])}])
-    running.add_with_summary([POD], randomly.choice([odd, {"pods": odd}, {"pods": [{"podRef": odd, "volume": odd}]}]))
+def fuzz_eviction(seed):
+    """Return whether the seed's pod or usage was rejected."""
+    rng = random.Random(seed)
+    pod, odd = replaced(POD, rng.choice(list(paths(POD))), rng.choice(ODD)), rng.choice(ODD)
+    node = NodePods(rng.choice(GATES))
+    node.add_with_usage([{"pod": pod, "usage": rng.choice([None, odd, {"memory": odd}, {"volumes": odd}])}])
+    node.add_with_summary([POD], rng.choice([odd, {"pods": odd}, {"pods": [{"podRef": odd, "volume": odd}]}]))
     try:
-        found = running.predict(randomly.choice(SIGNALS), [], DiskLayout(), 2**30).as_dict()
-    except InputError as refused:
-        assert refused.problems
+        result = node.predict(rng.choice(SIGNALS), [], DiskLayout(), 2**30).as_dict()
+    except InputError as error:
+        assert error.problems
         return True
     always = {"over_limits", "order", "never_evicted", "threshold_order", "oom_scores"}
-    assert set(found) - {"admission", "threshold"} == always
+    assert set(result) - {"admission", "threshold"} == always
     return False

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pod specifications for tests, as short as a table needs them, and any of them for properties."""
+"""Short builders and Hypothesis strategies for pod specs."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 
 def container(name="a", requests=None, limits=None, **fields):
-    """A container whose requests and limits are written `cpu/memory`, a dash for none; other resources as mappings."""
+    """Return a container. Requests and limits are mappings or `cpu/memory`, with a dash for none."""
     resources = {
         kind: amounts(value) for kind, value in (("requests", requests), ("limits", limits)) if value is not None
     }
@@ -17,14 +17,14 @@ def container(name="a", requests=None, limits=None, **fields):
 
 
 def amounts(value):
-    """`500m/64Mi` as a resource list."""
+    """Convert `500m/64Mi` to a resource list."""
     if isinstance(value, dict):
         return value
     return {name: text for name, text in zip(("cpu", "memory"), value.split("/")) if text != "-"}
 
 
 def sidecar(name="s", requests=None, limits=None):
-    """A sidecar."""
+    """Return a sidecar container."""
     return container(name, requests, limits, restartPolicy="Always")
 
 

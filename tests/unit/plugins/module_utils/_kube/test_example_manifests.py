@@ -16,7 +16,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos impo
 EXAMPLES = Path(__file__).resolve().parents[5] / "examples" / "manifests"
 
 
-def test_the_examples_are_judged():
+def test_the_classes_of_the_examples():
     found = told_documents(
         load([str(EXAMPLES)], include=is_workload), parse_feature_gates("1.37", None), {}, "default", NodeMemory()
     )

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Equal parts of objects are one part afterwards, and nothing else of them changes."""
+"""Interning shares equal fields and changes nothing else."""
 
 from __future__ import annotations
 
@@ -20,12 +20,12 @@ def pod(name: str, request: Any = "1") -> dict[str, Any]:
     }
 
 
-def test_objects_stay_equal_and_their_parts_become_one():
+def test_objects_stay_equal_and_share_their_fields():
     first, second = pod("a"), pod("b")
     before = copy.deepcopy((first, second))
-    sharing = Interner()
+    interner = Interner()
 
-    found = sharing.intern(first), sharing.intern(second)
+    found = interner.intern(first), interner.intern(second)
 
     assert before == found == (first, second)
     assert found[0]["spec"]["containers"] is found[1]["spec"]["containers"]
@@ -33,10 +33,10 @@ def test_objects_stay_equal_and_their_parts_become_one():
 
 
 def test_parts_that_only_compare_as_equal_stay_apart():
-    values, sharing = (1, True, 1.0, "1", None), Interner()
+    values, interner = (1, True, 1.0, "1", None), Interner()
 
     found = [
-        sharing.intern(pod("a", value))["spec"]["containers"][0]["resources"]["requests"]["cpu"] for value in values
+        interner.intern(pod("a", value))["spec"]["containers"][0]["resources"]["requests"]["cpu"] for value in values
     ]
 
     assert [repr(value) for value in values] == [repr(value) for value in found]

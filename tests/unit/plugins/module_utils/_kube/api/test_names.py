@@ -98,7 +98,7 @@ def test_dns_subdomains(text, reasons):
     assert reasons == names.dns1123_subdomain_errors(text)
 
 
-def test_texts_until_1_34_count_characters_and_speak_of_qualified_names():
+def test_texts_until_1_34_count_characters_and_mention_qualified_names():
     older = parse_feature_gates("1.34", None)
 
     assert ("name part must be no more than 63 characters",) == names.label_key_errors("a" * 64, older)

@@ -109,7 +109,7 @@ PARSED = [
     ("100e-3", "100e-3", 1, 100, DECIMAL_EXPONENT),
 ]
 
-REFUSED = [
+REJECTED = [
     ("", BAD_FORM),
     ("1Gb", BAD_FORM),
     ("6GiB", BAD_FORM),
@@ -196,12 +196,12 @@ def test_a_quantity_reads_as_the_api_reads_it(text, canonical, value, milli, for
     assert (canonical, value, milli, format_) == (found.canonical(), found.value(), found.milli_value(), found.format)
 
 
-@pytest.mark.parametrize("value, text", REFUSED, ids=lambda value: repr(value)[:30])
-def test_what_is_no_quantity_is_refused_with_the_api_text(value, text):
-    with pytest.raises(QuantityError) as refused:
+@pytest.mark.parametrize("value, text", REJECTED, ids=lambda value: repr(value)[:30])
+def test_invalid_quantities_raise_the_api_message(value, text):
+    with pytest.raises(QuantityError) as raised:
         parse_quantity(value)
 
-    assert text == str(refused.value)
+    assert text == str(raised.value)
 
 
 @pytest.mark.parametrize("value, canonical", NUMBERS, ids=repr)
@@ -224,13 +224,13 @@ def test_comparison_is_by_exact_value(left, right, order):
     assert (order, -order, order == 0) == (mine.compare(theirs), theirs.compare(mine), mine == theirs)
 
 
-def test_rounding_to_milli_goes_up_and_keeps_what_needs_none():
+def test_rounding_to_milli_rounds_up_only_fractions():
     assert ["1m", "1m", "1.500", "1001m"] == [
         parse_quantity(text).rounded_to_milli().canonical() for text in ("100u", "0.1m", "1.500", "1.0000000001")
     ]
 
 
-def test_nothing_adds_up_to_zero():
+def test_an_empty_sum_is_zero():
     assert ("0", 0) == (total([]).canonical(), ZERO.value())
 
 
@@ -248,8 +248,8 @@ def test_adding_and_subtracting_the_same_changes_nothing(left, right):
 
 
 @given(st.lists(written, max_size=6), st.randoms())
-def test_the_order_of_a_sum_does_not_matter(texts, randomly):
-    shuffled = randomly.sample(texts, len(texts))
+def test_the_order_of_a_sum_does_not_matter(texts, rng):
+    shuffled = rng.sample(texts, len(texts))
 
     assert total(map(parse_quantity, texts)) == total(map(parse_quantity, shuffled))
 

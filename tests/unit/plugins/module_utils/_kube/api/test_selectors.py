@@ -44,7 +44,7 @@ MATCHES = [
     (("gen", "Near", ("1",)), {"gen": "1"}, False),
 ]
 
-REFUSED = [
+REJECTED = [
     ({"key": "a", "operator": "Gt", "values": ["1"]}, '"Gt" is not a valid label selector operator'),
     ({"key": "a", "operator": "In"}, "for 'in', 'notin' operators, values set can't be empty"),
     ({"key": "a", "operator": "Exists", "values": ["1"]}, "values set must be empty for exists and does not exist"),
@@ -77,12 +77,12 @@ def test_a_pair_with_an_empty_value_needs_the_key():
     assert [True, False] == [selects(selector_from_labels({"gpu": ""}), labels) for labels in ({"gpu": ""}, {})]
 
 
-@pytest.mark.parametrize("expression, text", REFUSED)
-def test_what_upstream_cannot_parse_is_refused(expression, text):
-    with pytest.raises(SelectorError) as refused:
+@pytest.mark.parametrize("expression, text", REJECTED)
+def test_invalid_selectors_are_rejected(expression, text):
+    with pytest.raises(SelectorError) as raised:
         label_selector({"matchExpressions": [expression]})
 
-    assert text == str(refused.value)
+    assert text == str(raised.value)
 
 
 @pytest.mark.parametrize(
@@ -93,10 +93,10 @@ def test_what_upstream_cannot_parse_is_refused(expression, text):
     ],
 )
 def test_node_requirements_compare_one_integer(values, text):
-    with pytest.raises(SelectorError) as refused:
+    with pytest.raises(SelectorError) as raised:
         parse_requirement({"key": "gen", "operator": "Gt", "values": values})
 
-    assert text == str(refused.value)
+    assert text == str(raised.value)
 
 
 def test_requirements_print_as_upstream_prints_them():

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a saved snapshot keeps of an object."""
+"""The fields that a cluster snapshot keeps."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ POD = {
 }
 
 
-def test_a_pod_keeps_what_the_gate_looks_at_and_no_secret():
+def test_a_pod_keeps_scheduling_fields_and_no_secrets():
     assert {
         "apiVersion": "v1",
         "kind": "Pod",
@@ -93,7 +93,7 @@ def test_a_pod_keeps_what_the_gate_looks_at_and_no_secret():
     } == prune_object(POD)
 
 
-def test_a_node_keeps_what_it_offers_and_not_what_it_tells_all_the_time():
+def test_a_node_keeps_its_resources_and_drops_volatile_status():
     amounts = {"cpu": "1"}
     node = {
         "kind": "Node",
@@ -110,7 +110,7 @@ def test_a_node_keeps_what_it_offers_and_not_what_it_tells_all_the_time():
     } == prune_object(node)
 
 
-def test_other_objects_lose_only_what_servers_manage():
+def test_other_objects_lose_only_server_managed_metadata():
     service = {"kind": "Service", "metadata": {"name": "s", "uid": "u", "resourceVersion": "1"}, "spec": {"ports": []}}
 
     assert {**service, "metadata": {"name": "s", "uid": "u"}} == prune_object(service)
@@ -125,7 +125,7 @@ def test_the_kinds_of_a_snapshot_are_known_even_where_there_is_no_object():
     assert [] == snapshot.of("ClusterSnapshot")
 
 
-def test_a_head_that_somebody_has_bent_names_nothing():
+def test_a_malformed_header_lists_no_kinds():
     assert ["Node"] == list(header_kinds({**snapshot_header([], ""), "kinds": ["Node", 7]}))
     assert [] == list(header_kinds({**snapshot_header([], ""), "kinds": "Node"}))
     assert [] == list(header_kinds({"kind": "List", "kinds": ["Node"]}))

@@ -4,9 +4,17 @@
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
+
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST, Version, parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    CHANGES,
+    NEWEST,
+    Version,
+    parse_feature_gates,
+)
 
 STATES = [
     ("1.28", "SidecarContainers", False),
@@ -44,7 +52,7 @@ STATES = [
 
 
 @pytest.mark.parametrize("version, gate, on", STATES)
-def test_a_gate_has_the_state_of_its_release(version, gate, on):
+def test_a_gate_has_the_state_of_its_version(version, gate, on):
     assert on is parse_feature_gates(version, None).enabled(gate)
 
 
@@ -58,25 +66,25 @@ def test_a_gate_has_the_state_of_its_release(version, gate, on):
         (1.34, Version(34)),
     ],
 )
-def test_versions_name_a_release(version, release):
+def test_versions_are_parsed(version, release):
     assert release == parse_feature_gates(version, None).version
 
 
 @pytest.mark.parametrize("version", ["1.27", "1.38", "2.0", "latest", "", "1.37.x", "1.3"])
-def test_other_versions_are_refused_with_what_is_known(version):
-    with pytest.raises(InputError) as refused:
+def test_other_versions_are_rejected_with_the_supported_range(version):
+    with pytest.raises(InputError) as raised:
         parse_feature_gates(version, None)
 
-    assert f'kubernetes_version: "{version}" is not a supported version' in str(refused.value)
-    assert "a version from 1.28 to 1.37" in str(refused.value)
+    assert f'kubernetes_version: "{version}" is not a supported version' in str(raised.value)
+    assert "a version from 1.28 to 1.37" in str(raised.value)
 
 
-def test_the_number_that_yaml_makes_of_a_release_is_explained():
+def test_an_unquoted_yaml_version_is_explained():
     with pytest.raises(InputError, match=r"1\.30 needs quotes in YAML"):
         parse_feature_gates("1.3", None)
 
 
-def test_all_mistakes_are_told_at_once_with_near_names():
+def test_all_problems_are_reported_at_once_with_similar_names():
     settings = {
         "PodLevelResorces": True,
         "SidecarContainers": True,
@@ -84,7 +92,7 @@ def test_all_mistakes_are_told_at_once_with_near_names():
         "MemoryQoS": "on",
     }
 
-    with pytest.raises(InputError) as refused:
+    with pytest.raises(InputError) as raised:
         parse_feature_gates("1.36", settings)
 
     near = "one of its feature gates; similar names: PodLevelResources, PodLevelResourceManagers"
@@ -92,7 +100,13 @@ def test_all_mistakes_are_told_at_once_with_near_names():
         f"feature_gates.PodLevelResorces: Kubernetes 1.36 has no such feature gate (expected {near})",
         "feature_gates.InPlacePodVerticalScaling: locked to true in Kubernetes 1.36 (expected no override)",
         'feature_gates.MemoryQoS: "on" is not a boolean (expected true or false)',
-    ) == tuple(map(str, refused.value.problems))
+    ) == tuple(map(str, raised.value.problems))
+
+
+def test_the_code_queries_exactly_the_listed_changes():
+    source = "".join(path.read_text(encoding="utf-8") for path in Path(__file__).parents[6].glob("plugins/**/*.py"))
+
+    assert set(CHANGES) == set(re.findall(r'\bhas\(\s*"(\w+ [^"]+)"', source))
 
 
 def test_a_removed_gate_cannot_be_set_but_keeps_its_state():
@@ -101,7 +115,7 @@ def test_a_removed_gate_cannot_be_set_but_keeps_its_state():
         parse_feature_gates("1.37", {"SidecarContainers": True})
 
 
-def test_a_gate_is_off_while_one_that_it_needs_is_off():
+def test_a_gate_is_off_while_a_dependency_is_off():
     gates = parse_feature_gates("1.37", {"PodLevelResources": False})
 
     assert [False, False, False] == [
@@ -110,13 +124,13 @@ def test_a_gate_is_off_while_one_that_it_needs_is_off():
     ]
 
 
-def test_changes_without_a_gate_begin_with_their_release():
+def test_changes_without_a_gate_begin_with_their_version():
     assert [False, True] == [
         parse_feature_gates(version, None).has("lengths of labels in bytes") for version in ("1.34", "1.35")
     ]
 
 
-def test_a_change_that_a_patch_release_brought_begins_with_it():
+def test_a_change_that_a_patch_version_brought_begins_with_it():
     asked = ("1.33.13", "1.34.0", "1.34.1", "1.34.2", "1.34", "1.35.0")
     found = [
         parse_feature_gates(version, None).has("taint failures are counted without the taint") for version in asked

@@ -124,7 +124,7 @@ def test_a_suspended_cron_job_runs_none():
     assert 0 == replica_count({"kind": "CronJob", "spec": {"suspend": True}})
 
 
-def test_the_namespace_of_the_object_goes_before_the_default():
+def test_the_namespace_of_the_object_overrides_the_default():
     assert (
         "own"
         == pod_templates({"kind": "Pod", "metadata": {"namespace": "own"}, "spec": SPEC}, namespace="shop")[0].namespace
@@ -175,10 +175,10 @@ def test_a_path_may_lead_to_a_pod_specification():
     assert ("spec.pod", "spec.pod", SPEC) == (found.path, found.spec_path, found.spec)
 
 
-def test_paths_that_are_not_understood_are_all_named():
-    with pytest.raises(InputError) as refused:
+def test_all_invalid_paths_are_reported():
+    with pytest.raises(InputError) as raised:
         parse_template_paths({"A": "spec..template", "B": "spec.template", "C": "spec[?a]", "D": "", "E": "a.b["})
 
-    assert ["A", "C", "D", "E"] == [problem.place.rpartition(".")[2] for problem in refused.value.problems]
+    assert ["A", "C", "D", "E"] == [problem.place.rpartition(".")[2] for problem in raised.value.problems]
     with pytest.raises(InputError, match="list found"):
         parse_template_paths(["spec.template"])

@@ -85,14 +85,14 @@ CONTAINERS = [
 
 
 @pytest.mark.parametrize("spec, expected", [row[1:] for row in PODS], ids=[row[0] for row in PODS])
-def test_the_group_of_a_pod(spec, expected):
+def test_the_cgroup_of_a_pod(spec, expected):
     stored = default_pod_spec(spec, NEWEST)
 
     assert expected == pod_cgroup(stored, qos_class(stored, NEWEST), NEWEST)
 
 
 @pytest.mark.parametrize("spec, expected", [row[1:] for row in CONTAINERS], ids=[row[0] for row in CONTAINERS])
-def test_the_group_of_a_container(spec, expected):
+def test_the_cgroup_of_a_container(spec, expected):
     stored = default_pod_spec(spec, NEWEST)
     expected["v2"]["memory.swap.max"] = 0
 

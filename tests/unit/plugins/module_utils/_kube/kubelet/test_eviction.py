@@ -44,7 +44,7 @@ def disk(rootfs=0, logs=0, volumes=0):
 
 
 def order(candidates, signal):
-    return [place.pod.name for place in eviction_order(candidates, signal, DiskLayout(), NEWEST)]
+    return [ranked.pod.name for ranked in eviction_order(candidates, signal, DiskLayout(), NEWEST)]
 
 
 STORAGE = {"ephemeral-storage": "1k"}
@@ -139,12 +139,12 @@ def test_what_a_disk_signal_measures(layout, signal, expected):
     assert expected == layout.measured(signal)
 
 
-def test_the_reason_tells_the_values_that_decided():
-    place = eviction_order(
+def test_the_reason_shows_the_values_that_decided():
+    ranked = eviction_order(
         [candidate("web", "-/512Mi", 1000, memory(700 * MIB))], "memory.available", DiskLayout(), NEWEST
     )[0]
 
-    assert "uses 700Mi and requests 512Mi, 188Mi over; priority 1000" == place.reason
+    assert "uses 700Mi and requests 512Mi, 188Mi over; priority 1000" == ranked.reason
 
 
 @pytest.mark.parametrize("version, expected", [("1.33", MIB + 5), ("1.36", 2 * MIB + 5), ("1.37", 2 * MIB + 5)])
@@ -200,9 +200,9 @@ def pod(name, **fields):
     return {"metadata": {"name": name}, "spec": {"containers": [container()]}, **fields}
 
 
-def test_stated_pods_are_told_whole():
-    running = NodePods(NEWEST)
-    running.add_with_usage(
+def test_the_complete_result_for_pods_with_usage():
+    node = NodePods(NEWEST)
+    node.add_with_usage(
         [
             {"pod": pod("done", status={"phase": "Succeeded"}), "usage": {"memory": "9Gi"}},
             {"pod": pod("web", status={"qosClass": "Burstable"}), "usage": {"memory": "1Gi", "volumes": {"x": "1Gi"}}},
@@ -226,17 +226,17 @@ def test_stated_pods_are_told_whole():
         ],
         "threshold": {},
         "admission": [],
-    } == running.predict("memory.available", ["pid.available"], DiskLayout(), GIB).as_dict()
+    } == node.predict("memory.available", ["pid.available"], DiskLayout(), GIB).as_dict()
 
 
-def test_all_mistakes_are_told_at_once():
-    running = NodePods(NEWEST)
+def test_all_problems_are_reported_at_once():
+    node = NodePods(NEWEST)
     wrong = {"metadata": {"name": "x"}, "spec": {"containers": [container(requests="1/1Gb")]}}
-    running.add_with_usage([{"pod": wrong, "usage": {"memory": "x", "disk": 1}}, {"pod": {"kind": "Service"}}, {}])
-    running.add_with_summary([pod("a")], {"pods": 5})
+    node.add_with_usage([{"pod": wrong, "usage": {"memory": "x", "disk": 1}}, {"pod": {"kind": "Service"}}, {}])
+    node.add_with_summary([pod("a")], {"pods": 5})
 
-    with pytest.raises(InputError) as refused:
-        running.predict("memory", ["disk"], DiskLayout(), None).as_dict()
+    with pytest.raises(InputError) as raised:
+        node.predict("memory", ["disk"], DiskLayout(), None).as_dict()
 
     assert [
         "pods[0].pod",
@@ -247,7 +247,7 @@ def test_all_mistakes_are_told_at_once():
         "stats_summary",
         "signal",
         "signals[0]",
-    ] == [problem.place for problem in refused.value.problems]
+    ] == [problem.ranked for problem in raised.value.problems]
 
 
 usages = st.one_of(st.none(), st.builds(Usage, st.integers(0, 10), st.integers(0, 10)))
@@ -264,14 +264,14 @@ candidates = st.lists(
 
 
 @given(candidates, st.sampled_from(SIGNALS))
-def test_every_pod_has_one_place(found, signal):
+def test_every_pod_has_one_rank(found, signal):
     assert sorted(each.name for each in found) == sorted(order(found, signal))
 
 
 @given(candidates, st.randoms())
-def test_pods_over_their_request_go_before_all_others(found, randomly):
-    placed = eviction_order(randomly.sample(found, len(found)), "memory.available", DiskLayout(), NEWEST)
-    known = [place.pod for place in placed if place.pod.usage is not None]
+def test_pods_over_their_request_go_before_all_others(found, rng):
+    ranking = eviction_order(rng.sample(found, len(found)), "memory.available", DiskLayout(), NEWEST)
+    known = [ranked.pod for ranked in ranking if ranked.pod.usage is not None]
     over = [each.usage.memory > resource_request(each.spec, "memory", NEWEST) for each in known]
 
     assert sorted(over, reverse=True) == over

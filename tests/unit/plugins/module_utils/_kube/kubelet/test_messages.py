@@ -90,7 +90,7 @@ PRESSURE = [
         "ephemeral-storage",
         "Container a was using 1Ki, request is 0, has larger consumption of ephemeral-storage. ",
     ),
-    ("inodes blame nobody", {"containers": [container()]}, used(1000, 24), "inodes", ""),
+    ("inodes name no container", {"containers": [container()]}, used(1000, 24), "inodes", ""),
     (
         "the pod level",
         {"containers": [container()], "resources": {"requests": amounts("-/64Mi")}},
@@ -104,7 +104,7 @@ PRESSURE = [
 @pytest.mark.parametrize(
     "spec, summary, resource, expected", [row[1:] for row in PRESSURE], ids=[row[0] for row in PRESSURE]
 )
-def test_the_message_names_who_uses_more_than_it_requests(spec, summary, resource, expected):
+def test_the_message_names_containers_that_exceed_their_requests(spec, summary, resource, expected):
     assert f"The node was low on resource: {resource}. {expected}" == eviction_message(
         "web", spec, summary, resource, NEWEST
     )

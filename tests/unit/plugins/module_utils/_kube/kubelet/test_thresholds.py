@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Thresholds beside what the kubelet observes, and who is let in under pressure."""
+"""Eviction thresholds, and admission under node pressure."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ SUMMARY = {
         ("pid.available", ("32k", "32768")),
     ],
 )
-def test_what_the_summary_tells_of_a_signal(signal, expected):
+def test_signals_are_observed_in_the_summary(signal, expected):
     found = observation_from_summary(SUMMARY, signal)
 
     assert expected == (found and tuple(amount.canonical() for amount in found))
@@ -59,7 +59,7 @@ def test_what_the_summary_tells_of_a_signal(signal, expected):
 
 
 @pytest.mark.parametrize("summary", [None, {}, {"node": []}, {"node": {"memory": {"availableBytes": "3Gi"}}}])
-def test_a_summary_that_tells_nothing_is_no_observation(summary):
+def test_an_empty_summary_has_no_observation(summary):
     assert [None] * len(SIGNALS) == [observation_from_summary(summary, signal) for signal in SIGNALS]
 
 
@@ -98,7 +98,7 @@ def test_a_threshold_is_a_quantity_or_a_percentage_of_32_bits(text, observed, ex
         ("100Mi", {"available": "x", "capacity": "y"}, ["observed.available", "observed.capacity", "threshold"]),
     ],
 )
-def test_mistakes_are_named(text, observed, places):
+def test_problems_are_named(text, observed, places):
     problems = []
 
     assert None is parse_threshold(text, parse_observation(observed, problems), problems)
@@ -113,17 +113,17 @@ def test_huge_pages_are_not_available_memory():
     assert "0" == with_none_left.available.canonical()
 
 
-def test_the_sentence_on_the_threshold_stands_in_the_message():
-    running = NodePods(NEWEST)
-    running.add_with_usage([{"pod": {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "a"}]}}}])
+def test_the_threshold_appears_in_the_message():
+    node = NodePods(NEWEST)
+    node.add_with_usage([{"pod": {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "a"}]}}}])
     threshold = parse_threshold("100Mi", parse_observation({"available": "90Mi"}, []), [])
 
-    told = running.predict("memory.available", [], DiskLayout(), None, threshold).as_dict()
+    result = node.predict("memory.available", [], DiskLayout(), None, threshold).as_dict()
 
     assert ["The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. "] == [
-        entry["message"] for entry in told["order"]
+        entry["message"] for entry in result["order"]
     ]
-    assert {"quantity": "100Mi", "available": "90Mi", "met": True} == told["threshold"]
+    assert {"quantity": "100Mi", "available": "90Mi", "met": True} == result["threshold"]
 
 
 def candidate(priority=None, annotations=None, tolerations=()):
@@ -133,25 +133,29 @@ def candidate(priority=None, annotations=None, tolerations=()):
 
 
 MEMORY = {"key": "node.kubernetes.io/memory-pressure", "operator": "Exists", "effect": "NoSchedule"}
-REFUSED = "The node had condition: [MemoryPressure]. "
+REJECTED = "The node had condition: [MemoryPressure]. "
 
 
 @pytest.mark.parametrize(
     ("pod", "qos", "conditions", "expected"),
     [
         pytest.param(candidate(), "BestEffort", [], "", id="no pressure"),
-        pytest.param(candidate(), "BestEffort", ["MemoryPressure"], REFUSED, id="who requests nothing"),
-        pytest.param(candidate(), "Burstable", ["MemoryPressure"], "", id="who requests something"),
-        pytest.param(candidate(), "Guaranteed", ["MemoryPressure"], "", id="who requests all of it"),
-        pytest.param(candidate(tolerations=[MEMORY]), "BestEffort", ["MemoryPressure"], "", id="who tolerates it"),
+        pytest.param(candidate(), "BestEffort", ["MemoryPressure"], REJECTED, id="requests nothing"),
+        pytest.param(candidate(), "Burstable", ["MemoryPressure"], "", id="requests something"),
+        pytest.param(candidate(), "Guaranteed", ["MemoryPressure"], "", id="requests all of it"),
+        pytest.param(candidate(tolerations=[MEMORY]), "BestEffort", ["MemoryPressure"], "", id="tolerates it"),
         pytest.param(
-            candidate(tolerations=[{"operator": "Exists"}]), "BestEffort", ["MemoryPressure"], "", id="or everything"
+            candidate(tolerations=[{"operator": "Exists"}]),
+            "BestEffort",
+            ["MemoryPressure"],
+            "",
+            id="tolerates everything",
         ),
         pytest.param(
             candidate(tolerations=[{**MEMORY, "effect": "NoExecute"}]),
             "BestEffort",
             ["MemoryPressure"],
-            REFUSED,
+            REJECTED,
             id="another effect is not tolerated",
         ),
         pytest.param(
@@ -159,31 +163,31 @@ REFUSED = "The node had condition: [MemoryPressure]. "
             "Guaranteed",
             ["DiskPressure"],
             "The node had condition: [DiskPressure]. ",
-            id="under other pressure nobody comes in",
+            id="disk pressure rejects all classes",
         ),
         pytest.param(
             candidate(),
             "Guaranteed",
             ["MemoryPressure", "PIDPressure"],
             "The node had condition: [MemoryPressure PIDPressure]. ",
-            id="nor under two kinds of it",
+            id="two conditions reject all classes",
         ),
-        pytest.param(candidate(2_000_000_000), "BestEffort", ["DiskPressure"], "", id="but critical pods"),
+        pytest.param(candidate(2_000_000_000), "BestEffort", ["DiskPressure"], "", id="critical pods are admitted"),
         pytest.param(
             candidate(annotations={"kubernetes.io/config.source": "file"}),
             "BestEffort",
             ["DiskPressure"],
             "",
-            id="and static ones",
+            id="static pods are admitted",
         ),
     ],
 )
-def test_who_is_let_in_under_pressure(pod, qos, conditions, expected):
+def test_admission_under_pressure(pod, qos, conditions, expected):
     assert expected == rejection_message(pod._replace(qos_class=qos), conditions, NEWEST)
 
 
-def test_admission_is_told_of_every_pod():
-    running = NodePods(parse_feature_gates("1.30", None))
+def test_admission_is_returned_for_every_pod():
+    node = NodePods(parse_feature_gates("1.30", None))
     pods = [
         {"metadata": {"name": "a"}, "spec": {"containers": [{"name": "c"}]}},
         {
@@ -191,12 +195,12 @@ def test_admission_is_told_of_every_pod():
             "spec": {"containers": [{"name": "c", "resources": {"requests": {"cpu": "1"}}}]},
         },
     ]
-    running.add_with_usage([{"pod": pod} for pod in pods])
+    node.add_with_usage([{"pod": pod} for pod in pods])
 
     assert [
-        {"namespace": "default", "name": "a", "admitted": False, "message": REFUSED},
+        {"namespace": "default", "name": "a", "admitted": False, "message": REJECTED},
         {"namespace": "default", "name": "b", "admitted": True, "message": ""},
-    ] == running.predict(None, [], DiskLayout(), None, conditions=["MemoryPressure"]).as_dict()["admission"]
-    with pytest.raises(InputError) as refused:
-        running.predict(None, [], DiskLayout(), None, conditions=["Ready"]).as_dict()
-    assert ["conditions[0]"] == [problem.place for problem in refused.value.problems]
+    ] == node.predict(None, [], DiskLayout(), None, conditions=["MemoryPressure"]).as_dict()["admission"]
+    with pytest.raises(InputError) as raised:
+        node.predict(None, [], DiskLayout(), None, conditions=["Ready"]).as_dict()
+    assert ["conditions[0]"] == [problem.place for problem in raised.value.problems]

@@ -91,7 +91,7 @@ def test_the_changes_make_the_pod_guaranteed(spec, version):
 
 
 @given(specs, st.sampled_from(sorted(GATES)), st.data())
-def test_no_change_is_idle(spec, version, data):
+def test_no_change_is_redundant(spec, version, data):
     gates = GATES[version]
     changes = to_guaranteed(spec, gates)
     if changes:

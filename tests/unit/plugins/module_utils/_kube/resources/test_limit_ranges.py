@@ -46,7 +46,7 @@ DEFAULTS = [
     ("pod entries give nothing", entry("Pod", max="2/2Gi"), container(), (None, None)),
 ]
 
-REFUSED = [
+REJECTED = [
     (entry(min="100m/-"), container(), ["minimum cpu usage per Container is 100m.  No request is specified"]),
     (entry(min="100m/-"), container(requests="50m/-"), ["minimum cpu usage per Container is 100m, but request is 50m"]),
     (
@@ -84,7 +84,7 @@ REFUSED = [
 
 
 @pytest.mark.parametrize("given, written, expected", [row[1:] for row in DEFAULTS], ids=[row[0] for row in DEFAULTS])
-def test_containers_get_what_they_lack(given, written, expected):
+def test_containers_get_missing_defaults(given, written, expected):
     spec = default_pod_spec(
         {"containers": [written], "initContainers": [written]}, NEWEST, limit_ranges=[ranged(given)]
     )
@@ -94,14 +94,14 @@ def test_containers_get_what_they_lack(given, written, expected):
     assert [resources] * 2 == [spec[kind][0].get("resources", {}) for kind in ("containers", "initContainers")]
 
 
-def test_the_first_range_goes_before_the_next():
+def test_the_first_range_overrides_the_next():
     ranges = [ranged(entry(default="1/-")), ranged(entry(default="2/1Gi"))]
 
     spec = default_pod_spec({"containers": [container()]}, NEWEST, limit_ranges=ranges)
     assert amounts("1/1Gi") == spec["containers"][0]["resources"]["limits"]
 
 
-def test_the_last_entry_of_one_range_goes_before_the_others():
+def test_the_last_entry_of_one_range_overrides_the_others():
     spec = default_pod_spec(
         {"containers": [container()]}, NEWEST, limit_ranges=[ranged(entry(default="1/-"), entry(default="2/-"))]
     )
@@ -136,8 +136,8 @@ def test_the_class_follows():
     assert ["BestEffort", "Guaranteed", "Burstable"] == classes
 
 
-@pytest.mark.parametrize("given, written, expected", REFUSED)
-def test_what_is_out_of_bounds_is_refused(given, written, expected):
+@pytest.mark.parametrize("given, written, expected", REJECTED)
+def test_constraint_violations_are_rejected(given, written, expected):
     spec = {
         "containers": [written],
         **({"initContainers": [sidecar("s", limits="600m/-")]} if given["type"] == "Pod" else {}),
@@ -146,7 +146,7 @@ def test_what_is_out_of_bounds_is_refused(given, written, expected):
     assert expected == violations(spec, [ranged(given)], NEWEST)
 
 
-def test_regular_containers_are_refused_before_init_containers():
+def test_regular_containers_are_rejected_before_init_containers():
     spec = {"containers": [container("a", "50m/-")], "initContainers": [container("i", "60m/-")]}
 
     assert ["but request is 50m", "but request is 60m"] == [

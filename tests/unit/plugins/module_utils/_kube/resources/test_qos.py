@@ -64,10 +64,10 @@ CONTAINERS = [
 POD_LEVEL = [
     ("empty", container(limits="1/1Gi"), {}, ("Guaranteed", "BestEffort", "Guaranteed")),
     ("empty requests", container("a", "1/-"), {"requests": {}}, ("Burstable", "BestEffort", "Burstable")),
-    ("zero cpu and silent containers", container(), {"requests": {"cpu": "0"}}, ("BestEffort",) * 3),
+    ("zero cpu and containers without resources", container(), {"requests": {"cpu": "0"}}, ("BestEffort",) * 3),
     ("zero cpu", container(limits="1/1Gi"), {"requests": {"cpu": "0"}}, ("Guaranteed", "BestEffort", "Burstable")),
     (
-        "limits and silent containers",
+        "limits and containers without resources",
         container(),
         {"limits": amounts("1/1Gi")},
         ("BestEffort", "Guaranteed", "Guaranteed"),
@@ -127,7 +127,7 @@ REASONS = [
 ]
 
 
-def found(spec, version):
+def class_of(spec, version):
     return qos_class(default_pod_spec(spec, GATES[version]), GATES[version])
 
 
@@ -136,21 +136,21 @@ def found(spec, version):
 )
 @pytest.mark.parametrize("version", sorted(GATES))
 def test_containers_decide_the_class(regular, initial, expected, version):
-    assert expected == found({"containers": regular, "initContainers": initial}, version)
+    assert expected == class_of({"containers": regular, "initContainers": initial}, version)
 
 
 @pytest.mark.parametrize("regular, stated, expected", [row[1:] for row in POD_LEVEL], ids=[row[0] for row in POD_LEVEL])
 def test_the_pod_level_decides_the_class(regular, stated, expected):
     spec = {"containers": [regular], "resources": stated}
 
-    assert expected == tuple(found(spec, version) for version in ("1.33", "1.36", "1.37"))
+    assert expected == tuple(class_of(spec, version) for version in ("1.33", "1.36", "1.37"))
 
 
 @pytest.mark.parametrize("version, expected", [("1.36", "Guaranteed"), ("1.37", "Burstable")])
 def test_sums_are_compared_until_1_36(version, expected):
     crossed = [container("a", "100m/100Mi", "200m/200Mi"), container("b", "200m/200Mi", "100m/100Mi")]
 
-    assert expected == found({"containers": crossed}, version)
+    assert expected == class_of({"containers": crossed}, version)
 
 
 def test_without_the_gate_the_pod_level_is_dropped():
@@ -161,7 +161,7 @@ def test_without_the_gate_the_pod_level_is_dropped():
 
 
 @pytest.mark.parametrize("spec, expected", REASONS)
-def test_the_reason_names_what_decided(spec, expected):
+def test_the_reason_names_the_cause(spec, expected):
     gates = GATES["1.37"]
     stored = default_pod_spec(spec, gates)
 
@@ -197,14 +197,14 @@ def test_the_class_is_that_of_the_definition(spec):
 
 
 @given(specs, st.sampled_from(sorted(GATES)), st.randoms())
-def test_the_order_of_containers_does_not_matter(spec, version, randomly):
-    shuffled = {**spec, "containers": randomly.sample(spec["containers"], len(spec["containers"]))}
+def test_the_order_of_containers_does_not_matter(spec, version, rng):
+    shuffled = {**spec, "containers": rng.sample(spec["containers"], len(spec["containers"]))}
 
-    assert found(spec, version) == found(shuffled, version)
+    assert class_of(spec, version) == class_of(shuffled, version)
 
 
 @given(specs)
-def test_releases_agree_on_pods_that_pass_validation(spec):
+def test_versions_agree_on_pods_that_pass_validation(spec):
     stored = default_pod_spec({name: value for name, value in spec.items() if name != "resources"}, GATES["1.33"])
     holders = [each.get("resources", {}) for each in (*stored.get("initContainers", ()), *stored["containers"])]
     valid = all(

@@ -71,7 +71,7 @@ TOTALS = [
 
 
 @pytest.mark.parametrize("spec, expected", [row[1:] for row in TOTALS], ids=[row[0] for row in TOTALS])
-def test_a_pod_asks_for_its_highest_need(spec, expected):
+def test_a_pod_requests_its_peak(spec, expected):
     found = effective_requests(default_pod_spec(spec, NEWEST), None, NEWEST)
 
     assert expected == (found.get("cpu", 0), found.get("memory", 0))
@@ -86,7 +86,7 @@ def test_before_sidecars_a_restart_policy_of_init_containers_is_dropped():
     ]
 
 
-def test_overhead_is_added_to_limits_that_there_are():
+def test_overhead_is_added_to_existing_limits():
     spec = {"containers": [container(limits="1/-")], "overhead": amounts("250m/120Mi")}
 
     assert {"cpu": "1250m"} == {name: amount.canonical() for name, amount in pod_limits(spec, NEWEST).items()}
@@ -98,7 +98,7 @@ def test_unsupported_resources_of_the_pod_level_are_ignored():
     assert {"cpu": "1"} == {name: amount.canonical() for name, amount in pod_requests(spec, NEWEST).items()}
 
 
-def test_what_a_container_does_not_request_can_be_assumed():
+def test_missing_requests_get_defaults():
     spec = {"containers": [container("a", "0/-"), container("b")]}
 
     assert {"cpu": 100, "memory": 400} == effective_requests(spec, None, NEWEST, missing={"cpu": 100, "memory": 200})
@@ -109,7 +109,7 @@ def status(*statuses, reason=None, **fields):
     return {"containerStatuses": list(statuses), "conditions": conditions, **fields}
 
 
-def told(name, allocated=None, actuated=None):
+def container_status(name, allocated=None, actuated=None):
     found = {"name": name}
     if allocated is not None:
         found["allocatedResources"] = amounts(allocated)
@@ -121,37 +121,41 @@ def told(name, allocated=None, actuated=None):
 TWO = {"containers": [container("a", "1/-"), container("b", "2/-")]}
 
 RESIZED = [
-    ("nothing is told", status(told("a"), told("b")), {"1.32": 3000, "1.36": 3000, "1.37": 3000}),
+    (
+        "no resources in the status",
+        status(container_status("a"), container_status("b")),
+        {"1.32": 3000, "1.36": 3000, "1.37": 3000},
+    ),
     (
         "one grows while the other shrinks",
-        status(told("a", "2/-", "2/-"), told("b", "1/-", "1/-")),
+        status(container_status("a", "2/-", "2/-"), container_status("b", "1/-", "1/-")),
         {"1.32": 3000, "1.36": 4000, "1.37": 3000},
     ),
     (
         "all of the node's still larger numbers",
-        status(told("a", "2/-", "3/-"), told("b", "2/-", "2/-")),
+        status(container_status("a", "2/-", "3/-"), container_status("b", "2/-", "2/-")),
         {"1.32": 3000, "1.36": 5000, "1.37": 5000},
     ),
     (
         "an impossible resize does not count",
-        status(told("a", "500m/-", "500m/-"), told("b", "1/-", "1/-"), reason="Infeasible"),
+        status(container_status("a", "500m/-", "500m/-"), container_status("b", "1/-", "1/-"), reason="Infeasible"),
         {"1.32": 3000, "1.36": 1500, "1.37": 1500},
     ),
     (
         "an impossible resize and a container without status",
-        status(told("a", "500m/-", "500m/-"), reason="Infeasible"),
+        status(container_status("a", "500m/-", "500m/-"), reason="Infeasible"),
         {"1.32": 3000, "1.36": 2500, "1.37": 500},
     ),
     (
         "a deferred resize counts",
-        status(told("a", "500m/-", "500m/-"), told("b", "1/-", "1/-"), reason="Deferred"),
+        status(container_status("a", "500m/-", "500m/-"), container_status("b", "1/-", "1/-"), reason="Deferred"),
         {"1.32": 3000, "1.36": 3000, "1.37": 3000},
     ),
     (
         "totals of the pod level replace the containers'",
         status(
-            told("a", "9/-", "9/-"),
-            told("b", "9/-", "9/-"),
+            container_status("a", "9/-", "9/-"),
+            container_status("b", "9/-", "9/-"),
             allocatedResources=amounts("4/-"),
             resources={"requests": amounts("5/-")},
         ),
@@ -160,10 +164,10 @@ RESIZED = [
 ]
 
 
-@pytest.mark.parametrize("told_status, expected", [row[1:] for row in RESIZED], ids=[row[0] for row in RESIZED])
+@pytest.mark.parametrize("pod_status, expected", [row[1:] for row in RESIZED], ids=[row[0] for row in RESIZED])
 @pytest.mark.parametrize("version", ["1.32", "1.36", "1.37"])
-def test_a_running_pod_counts_what_its_status_tells(told_status, expected, version):
-    assert expected[version] == effective_requests(TWO, told_status, GATES[version])["cpu"]
+def test_a_running_pod_counts_the_resources_in_its_status(pod_status, expected, version):
+    assert expected[version] == effective_requests(TWO, pod_status, GATES[version])["cpu"]
 
 
 @pytest.mark.parametrize("version, expected", [("1.36", {"cpu": 3000}), ("1.37", {"cpu": 3000, "memory": 2**30})])

@@ -22,7 +22,7 @@ OBJECTS = 200
 
 
 def generated(kind: str) -> list[dict[str, Any]]:
-    return [getattr(Generator(seed, mistakes=0.2), kind)() for seed in range(OBJECTS)]
+    return [getattr(Generator(seed, error_rate=0.2), kind)() for seed in range(OBJECTS)]
 
 
 def texts(value: dict[str, Any]) -> list[str]:
@@ -83,7 +83,7 @@ def test_null_is_as_good_as_absent() -> None:
 def test_what_a_pod_lacks_its_template_lacks_too() -> None:
     """A pod without mistakes is a template without mistakes: templates never know more errors of the same fields."""
     for seed in range(OBJECTS):
-        spec = Generator(seed, mistakes=0.0).pod()["spec"]
+        spec = Generator(seed, error_rate=0.0).pod()["spec"]
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": spec}
         template = {"apiVersion": "v1", "kind": "PodTemplate", "metadata": {"name": "t"}, "template": {"spec": spec}}
         if not texts(pod):
