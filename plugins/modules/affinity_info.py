@@ -7,23 +7,20 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: affinity_info
-short_description: What kube-apiserver would refuse in manifests, and what it accepts but is a trap
+short_description: Check whether kube-apiserver accepts manifests
 description:
-  - Tells for every pod, workload and node of the given manifests whether kube-apiserver accepts it, and if not, every
-    error with its field path and in the API server's own words. Affinity, selectors, tolerations, topology spread,
-    resources and all else of a pod specification are looked at.
-  - What is legal but seldom meant is told as a warning, with the name of its rule. It needs no cluster.
+  - Validates pods, workloads and nodes without a cluster, and returns every error in the wording of kube-apiserver.
+  - Checks the entire pod spec, including affinity, selectors, tolerations, topology spread and resources.
+  - Returns warnings for settings that are valid but harmful.
 options:
   labels:
-    description: Labels without an object, judged as those of any object.
+    description: Labels to validate without an object.
     type: dict
 notes:
-  - A verdict never makes the module fail. What cannot be read does, after all the rest has been judged.
-  - Where the type of a value is wrong, the API server reads no further, and neither does the module. The texts of such
-    errors are the module's own.
-  - Admission is not looked at. Priority and runtime classes, limit ranges, quotas, webhooks and policies of a cluster
-    may refuse what is valid.
-  - Whether the time zone of a CronJob exists is not looked at.
+  - Invalid objects do not fail the task. Unreadable documents do, after all others have been checked.
+  - As in the API server, a value of the wrong type ends the validation of its object. The message differs.
+  - Admission control, such as quotas, limit ranges and webhooks, can still reject a valid object.
+  - The module does not check whether the time zone of a CronJob exists.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -33,34 +30,28 @@ author:
 """
 
 EXAMPLES = r"""
-- name: Judge all manifests of a folder
+- name: Check all manifests in a directory
   quorum.kube.affinity_info:
     src: ["{{ playbook_dir }}/manifests"]
-  register: judged
+  register: validation
 
-- name: Stop before anything wrong is applied
+- name: Fail if an object is invalid
   ansible.builtin.assert:
-    that: judged.summary.invalid == 0
-    fail_msg: "{{ judged.objects | rejectattr('valid') | map(attribute='message') | join('\\n') }}"
+    that: validation.summary.invalid == 0
+    fail_msg: "{{ validation.objects | rejectattr('valid') | map(attribute='message') | join('\\n') }}"
 
-- name: Judge a pod for an older release
+- name: Check a pod for an older Kubernetes version
   quorum.kube.affinity_info:
     definition:
       apiVersion: v1
       kind: Pod
-      metadata:
-        name: cache
+      metadata: {name: cache}
       spec:
-        containers:
-          - name: redis
-            image: redis
-        tolerations:
-          - key: dedicated
-            value: cache
-            operator: Equals
+        containers: [{name: redis, image: redis}]
+        tolerations: [{key: dedicated, operator: Equals, value: cache}]
     kubernetes_version: "1.33"
 
-- name: Judge labels before they are given to a node
+- name: Check labels before you set them on a node
   quorum.kube.affinity_info:
     labels:
       example.com/rack: r1
@@ -69,112 +60,72 @@ EXAMPLES = r"""
 
 RETURN = r"""
 objects:
-  description: One entry for each object, in the order of the input; O(labels) last.
+  description: One entry per object in input order, followed by one for O(labels).
   returned: always
   type: list
   elements: dict
   contains:
     kind:
-      description: The kind of the object; V(Labels) for O(labels).
+      description: Kind of the object, or V(Labels) for O(labels).
       type: str
-      sample: Pod
     api_version:
-      description: Its API version.
+      description: API version of the object.
       type: str
-      sample: v1
     name:
-      description: Its name, or what its generated name begins with.
+      description: Name of the object, or its C(generateName).
       type: str
-      sample: cache
     namespace:
-      description: Its namespace. Empty for nodes.
+      description: Namespace of the object. Empty for nodes.
       type: str
-      sample: default
     source:
-      description: Where it was read. The line is null where there is no text.
+      description: Location of the object. C(line) is null if the object was not read from text.
       type: dict
       sample: {file: manifests/cache.yml, document: 1, line: 1}
     valid:
-      description: Whether kube-apiserver would accept it.
+      description: Whether kube-apiserver accepts the object.
       type: bool
-      sample: false
     message:
-      description: The whole refusal as the API server puts it. Empty if the object is valid.
+      description: Complete error message of the API server. Empty if the object is valid.
       type: str
-      sample: >-
-        Pod "cache" is invalid: spec.tolerations[0].operator: Unsupported value: "Equals": supported values: "Equal",
-        "Exists"
+      sample: 'Pod "cache" is invalid: spec.containers: Required value'
     errors:
-      description: What is refused, in the order of the API server; repeated lines are told once, as there.
+      description:
+        - Field errors in the order of the API server. C(text) is its complete line, and the other keys are the parts.
+        - C(field) is the path as upstream prints it, such as C(metadata.taints). C(value) is null if it prints none.
       type: list
       elements: dict
-      contains:
-        field:
-          description: The path of the field, with upstream's oddities, such as C(metadata.taints) for taints.
-          type: str
-          sample: spec.tolerations[0].operator
-        type:
-          description: The kind of error as it is printed, such as V(Invalid value) or V(Required value).
-          type: str
-          sample: Unsupported value
-        value:
-          description: What was found there. Null where the kind of error prints no value.
-          type: raw
-          sample: Equals
-        message:
-          description: What is wrong with it.
-          type: str
-          sample: 'supported values: "Equal", "Exists"'
-        text:
-          description: The API server's whole line.
-          type: str
-          sample: 'spec.tolerations[0].operator: Unsupported value: "Equals": supported values: "Equal", "Exists"'
+      sample:
+        - field: spec.tolerations[0].operator
+          type: Unsupported value
+          value: Equals
+          message: 'supported values: "Equal", "Exists"'
+          text: 'spec.tolerations[0].operator: Unsupported value: "Equals": supported values: "Equal", "Exists"'
     warnings:
-      description: What is legal but a trap.
+      description:
+        - Settings that are valid but harmful. C(type) is the rule, as listed in C(docs/relations.md).
+        - C(severity) is V(impossible) if no node can ever fit, V(dead rule) if the field has no effect, or V(fragile)
+          if it works until something small changes.
       type: list
       elements: dict
-      contains:
-        field:
-          description: The path of the field.
-          type: str
-          sample: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0]
-        type:
-          description:
-            - The name of the rule. C(docs/validation.md) of the collection lists them.
-          type: str
-          sample: empty-node-term
-        severity:
-          description:
-            - V(impossible) if no node can ever fit, V(dead rule) if the field has no effect, V(fragile) if it works
-              until something small changes.
-          type: str
-          sample: impossible
-        value:
-          description: What was found there.
-          type: raw
-          sample: {}
-        message:
-          description: What comes of it.
-          type: str
-          sample: 'a term without expressions and fields matches no node: no node fits'
-        text:
-          description: Field, rule and message in one line.
-          type: str
-          sample: >-
-            spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0]:
-            empty-node-term: a term without expressions and fields matches no node: no node fits
+      sample:
+        - field: spec.debug
+          type: unknown-field
+          severity: dead rule
+          value: debug
+          message: the API server drops this field, and kubectl rejects the object
+          text: 'spec.debug: unknown-field: the API server drops this field, and kubectl rejects the object'
 summary:
-  description: How many objects are valid and how many are not, and how many warnings there are.
+  description: Number of valid objects, invalid objects and warnings.
   returned: always
   type: dict
   sample: {valid: 12, invalid: 1, warnings: 3}
 skipped_kinds:
-  description: How many objects there were of kinds that are not judged.
+  description: Number of objects of each kind that the module does not check.
   returned: always
   type: dict
   sample: {Service: 2}
 unreadable:
-  description: What could not be read. If there is anything, the module fails and has judged the rest.
+  description: Documents that could not be read. If there are any, the task fails.
   returned: always
   type: list
   elements: dict
@@ -185,36 +136,31 @@ from typing import Any
 
 from ..module_utils._host.host import Host
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, read_input
-from ..module_utils._kube.results.validity import Report
+from ..module_utils._input.manifests import Document
+from ..module_utils._kube.results.validity import ValidityChecker
 from ..module_utils._module import Params, run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:
-    found = read_input(params, lambda document: document.get("kind") == "Node")
-    report = Report(found.gates, found.template_paths, found.namespace)
-    objects = [report.told(document) for document in found.documents.documents]
+    manifests = read_input(params, lambda document: document.get("kind") == "Node")
+    checker = ValidityChecker(manifests.gates, manifests.template_paths, manifests.namespace)
+    results = checker.check(manifests.documents.documents)
     if params["labels"] is not None:
-        objects.append(report.told_labels(params["labels"]))
-    valid = sum(told["valid"] for told in objects)
+        labels = Document({"kind": "Labels", "labels": params["labels"]}, "labels", 1, None)
+        results.append(checker.validate_labels(labels))
+    valid = sum(result.valid for result in results)
+    warnings = sum(len(result.warnings) for result in results)
     return {
-        "objects": objects,
-        "summary": {
-            "valid": valid,
-            "invalid": len(objects) - valid,
-            "warnings": sum(len(told["warnings"]) for told in objects),
-        },
-        "skipped_kinds": found.documents.skipped,
-        "unreadable": found.documents.unreadable,
-        "failed": bool(found.documents.unreadable),
+        "objects": [result.as_dict() for result in results],
+        "summary": {"valid": valid, "invalid": len(results) - valid, "warnings": warnings},
+        "skipped_kinds": manifests.documents.skipped,
+        "unreadable": manifests.documents.unreadable,
+        "failed": bool(manifests.documents.unreadable),
     }
 
 
 def main() -> None:
-    run(
-        work,
-        {**ARGUMENT_SPEC, "labels": {"type": "dict"}},
-        required_one_of=[("src", "definition", "labels")],
-    )
+    run(work, {**ARGUMENT_SPEC, "labels": {"type": "dict"}}, required_one_of=[("src", "definition", "labels")])
 
 
 if __name__ == "__main__":

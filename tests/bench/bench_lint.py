@@ -19,8 +19,8 @@ from typing import Any, NamedTuple
 
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.tests.bench.bench_validation import cpu_seconds, parse, ratio
@@ -150,13 +150,16 @@ def main() -> int:
     few, many = documents(FEW), documents(MANY)
     text = yaml.dump_all([each.value for each in few], Dumper=yaml.CSafeDumper)
     small, large = cluster(FEW), cluster(MANY)
-    shapes = SchemaCache()
-    found = len(judge(CheckContext(few, small, shapes=shapes))), len(judge(CheckContext(many, large, shapes=shapes)))
+    schemas = SchemaCache()
+    found = (
+        len(run_rules(CheckContext(few, small, schemas=schemas)).findings),
+        len(run_rules(CheckContext(many, large, schemas=schemas)).findings),
+    )
     parsed, judged, grown = [], [], []
     for _round in range(ROUNDS):
         parsed.append(cpu_seconds(lambda: list(yaml.load_all(text, yaml.CSafeLoader))))
-        judged.append(cpu_seconds(lambda: judge(CheckContext(few, small, shapes=shapes))))
-        grown.append(cpu_seconds(lambda: judge(CheckContext(many, large, shapes=shapes))))
+        judged.append(cpu_seconds(lambda: run_rules(CheckContext(few, small, schemas=schemas)).findings))
+        grown.append(cpu_seconds(lambda: run_rules(CheckContext(many, large, schemas=schemas)).findings))
     growth = ratio(grown, judged)
     print(f"{FEW} pods in {len(few)} objects: {found[0]} findings in {statistics.median(judged):.3f} s of CPU")
     print(f"{MANY} pods in {len(many)} objects: {found[1]} findings in {statistics.median(grown):.3f} s of CPU")
@@ -165,8 +168,8 @@ def main() -> int:
         within("ten times as large", growth, GROWTH),
     ]
     wrong = documents(FEW, 0), documents(MANY, 0)
-    fewer = [cpu_seconds(lambda: judge(CheckContext(wrong[0], small))) for dummy in range(ROUNDS)]
-    more = [cpu_seconds(lambda: judge(CheckContext(wrong[1], large))) for dummy in range(ROUNDS)]
+    fewer = [cpu_seconds(lambda: run_rules(CheckContext(wrong[0], small)).findings) for dummy in range(ROUNDS)]
+    more = [cpu_seconds(lambda: run_rules(CheckContext(wrong[1], large)).findings) for dummy in range(ROUNDS)]
     good.append(within("ten times as large, all of it wrong", ratio(more, fewer), GROWTH))
     if CORPUS.is_dir():
         good.append(within("beside a bare parse of real manifests", of_real_manifests(), REAL))
@@ -178,12 +181,12 @@ def main() -> int:
 def of_real_manifests() -> float:
     """Relations of all real manifests as one input, beside a bare parse of their files."""
     real = load([str(CORPUS)]).documents
-    shapes = SchemaCache()
-    judge(CheckContext(real, shapes=shapes))
+    schemas = SchemaCache()
+    run_rules(CheckContext(real, schemas=schemas))
     parsed, judged = [], []
     for _round in range(ROUNDS):
         parsed.append(cpu_seconds(lambda: parse(CORPUS)))
-        judged.append(cpu_seconds(lambda: judge(CheckContext(real, shapes=shapes))))
+        judged.append(cpu_seconds(lambda: run_rules(CheckContext(real, schemas=schemas)).findings))
     return ratio(judged, parsed)
 
 

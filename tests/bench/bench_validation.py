@@ -28,7 +28,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
@@ -56,8 +56,8 @@ def judge(found: Documents) -> int:
     """How many objects there were; their class and their validity are told as the modules tell them."""
     shapes = SchemaCache()
     told_documents(found, GATES, {}, "default", NodeMemory(), shapes)
-    report = Report(GATES, {}, "default", shapes)
-    return len([report.told(document) for document in found.documents])
+    report = ValidityChecker(GATES, {}, "default", shapes)
+    return len([result.as_dict() for result in report.check(found.documents)])
 
 
 def cpu_seconds(work: Callable[[], Any]) -> float:

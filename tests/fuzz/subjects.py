@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.manifests impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd_manifests import (
@@ -50,7 +50,7 @@ def odd_object(seed: int) -> dict[str, Any]:
 def check_object(value: dict[str, Any], seed: int) -> bool:
     """Run the logic of affinity_info and pod_qos_info, and return whether the object is invalid."""
     document, (gates, report) = Document(value, "", 1, None), _for_version(VERSIONS[seed % len(VERSIONS)])
-    told = report.told(document)
+    told = report.check([document])[0].as_dict()
     json.dumps(told, default=str)
     if value.get("kind") != "Node":
         told_documents(Documents([document], [], {}), gates, {}, "default", NodeMemory())
@@ -58,9 +58,9 @@ def check_object(value: dict[str, Any], seed: int) -> bool:
 
 
 @cache
-def _for_version(version: str) -> tuple[FeatureGates, Report]:
+def _for_version(version: str) -> tuple[FeatureGates, ValidityChecker]:
     gates = parse_feature_gates(version, None)
-    return gates, Report(gates, {}, "default")
+    return gates, ValidityChecker(gates, {}, "default")
 
 
 SUBJECTS = (

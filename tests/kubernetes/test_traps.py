@@ -10,7 +10,7 @@ import re
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 
@@ -22,13 +22,16 @@ WARNING = re.compile(r'299 - "(.*)"$')
 
 
 def test_warnings_of_the_server(client: Client, release: str, seed: int, count: int) -> None:
-    report = Report(parse_feature_gates(release, None), {}, "default")
+    report = ValidityChecker(parse_feature_gates(release, None), {}, "default")
     missing, told = [], 0
     asked = max(count // 3, FEWEST)
     for number in range(seed, seed + asked):
         pod = Generator(number, error_rate=0.0).pod()
         answer = client.create(pod, dry_run=True)
-        own = {f"{each['field']}: {each['message']}" for each in report.told(Document(pod, "", 1, None))["warnings"]}
+        own = {
+            f"{each['field']}: {each['message']}"
+            for each in report.check([Document(pod, "", 1, None)])[0].as_dict()["warnings"]
+        }
         for header in answer.warnings if answer.accepted else ():
             text = json.loads(f'"{WARNING.sub(chr(92) + "1", header)}"')
             if TOLD.search(text):

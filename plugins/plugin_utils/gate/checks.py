@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifests import Document
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject, sort_findings
-from ...module_utils._kube.lint.context import CheckContext
-from ...module_utils._kube.lint.engine import judge as judge_relations
+from ...module_utils._kube.lint.engine import run_rules
+from ...module_utils._kube.lint.framework.context import CheckContext
 from ...module_utils._kube.resources.qos import QOS_CLASSES
 from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..policy import CaseResult, Policy, counted, run_cases
@@ -79,25 +79,28 @@ def _judged(request: Request, policy: Policy) -> tuple[dict[str, Any], Sequence[
 
 def _of_engine(told: Entry) -> Iterator[Finding]:
     yield from verdicts.of_unreadable(told["unreadable"])
-    yield from verdicts.of_objects(told["objects"])
     yield from verdicts.of_schedule(told["results"])
 
 
-def _of_relations(request: Request, told: Entry, shapes: SchemaCache) -> Iterable[Finding]:
+def _of_relations(request: Request, told: dict[str, Any], shapes: SchemaCache) -> Iterable[Finding]:
     if request.state == ABSENT:
         return ()
     manifests = request.manifests
+    results = told.pop("validity")
     view = CheckContext(
         documents=manifests.documents.documents,
         snapshot=request.cluster.snapshot if request.cluster else None,
         gates=manifests.gates,
         template_paths=manifests.template_paths,
         namespace=manifests.namespace,
-        shapes=shapes,
+        schemas=shapes,
+        decoded=[result.document for result in results if result.decoded],
         rollouts=told["rollouts"] if request.params["rollout"] and request.cluster else None,
         survival=told["survival"],
     )
-    return judge_relations(view)
+    lint = run_rules(view)
+    told["objects"] = [result.with_warnings(lint).as_dict() for result in results]
+    return [*(finding for result in results for finding in result.error_findings()), *lint.findings]
 
 
 def _cases(request: Request, policy: Policy, today: date) -> list[CaseResult]:

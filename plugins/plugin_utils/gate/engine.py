@@ -14,11 +14,11 @@ from ...module_utils._input.manifests import Document, Documents
 from ...module_utils._input.schedule_options import asked
 from ...module_utils._kube.api.objects import HOSTNAME, mapping, text
 from ...module_utils._kube.api.workloads import is_workload
-from ...module_utils._kube.lint.catalog import PATCH
+from ...module_utils._kube.lint.framework.objects import PATCH
 from ...module_utils._kube.resources.limit_ranges import is_limit_range
 from ...module_utils._kube.results.qos import told_documents
 from ...module_utils._kube.results.schedule import is_around_pods, schedule_report
-from ...module_utils._kube.results.validity import Report
+from ...module_utils._kube.results.validity import ValidityChecker, ValidityResult
 from ...module_utils._kube.validation.objects.any_object import has_spec_validation
 from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..reports.eviction_order import eviction
@@ -67,7 +67,8 @@ def told_by_engine(request: Request, losses: Iterable[int], shapes: SchemaCache)
     told: dict[str, Any] = {name: [] for name in ("objects", "pods", *SCHEDULE)}
     if request.state != ABSENT:
         objects = list(_objects(request, shapes))
-        told["objects"] = [entry for _document, entry in objects]
+        told["validity"] = [entry for _document, entry in objects]
+        told["objects"] = [entry.as_dict() for _document, entry in objects]
         request = _without(request, {id(each) for each, _entry in objects if not is_judged(each, manifests)})
         classes = _classes(request, shapes)
         told["pods"] = with_priorities(classes["pods"], request.manifests, request.cluster)
@@ -92,17 +93,17 @@ def is_judged(document: Document, manifests: ManifestInput) -> bool:
     return version in WHOLE_GROUPS and kind not in WHOLE_GROUPS[version] and not kind.endswith("List")
 
 
-def _objects(request: Request, shapes: SchemaCache) -> Iterator[tuple[Document, dict[str, Any]]]:
+def _objects(request: Request, shapes: SchemaCache) -> Iterator[tuple[Document, ValidityResult]]:
     """Every object of a judged kind, and those of other kinds that are refused whatever their kind."""
     manifests = request.manifests
-    report = Report(manifests.gates, manifests.template_paths, manifests.namespace, shapes)
+    report = ValidityChecker(manifests.gates, manifests.template_paths, manifests.namespace, shapes)
     elsewhere = ServedElsewhere(request)
     for document in manifests.documents.documents:
         if is_judged(document, manifests):
-            yield document, report.told(document)
+            yield document, report.validate(document)
         elif PATCH not in document.value:
-            told = report.told_other(document, elsewhere.serves)
-            if not told["valid"]:
+            told = report.validate_other(document, elsewhere.serves)
+            if not told.valid:
                 yield document, told
 
 

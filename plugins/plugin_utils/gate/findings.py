@@ -8,12 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._kube.api.findings import BLOCKED, DEAD, ERROR, FRAGILE, IMPOSSIBLE, NOTE, Finding, Subject
-from ...module_utils._kube.lint.engine import TOLD_TRAPS
+from ...module_utils._kube.api.findings import BLOCKED, ERROR, FRAGILE, IMPOSSIBLE, NOTE, Finding, Subject
 
 Entry = Mapping[str, Any]
 
-_CERTAINTY_OF_TRAP = {"impossible": IMPOSSIBLE, "dead rule": DEAD, "fragile": FRAGILE}
 _NEVER_CHANGES = frozenset(["NodeAffinity", "NodeName"])
 _PREEMPTS = "preemption: found a potential placement"
 
@@ -37,21 +35,6 @@ def of_unreadable(unreadable: Iterable[Entry]) -> Iterator[Finding]:
     for entry in unreadable:
         subject = subject_of({"source": entry})
         yield Finding("unreadable", ERROR, subject, entry["message"], "Mend the document; nothing is applied before.")
-
-
-def of_objects(objects: Iterable[Entry]) -> Iterator[Finding]:
-    """What the API server refuses, in its words, and what is legal but a trap, unless a relation tells it better."""
-    for entry in objects:
-        subject = subject_of(entry)
-        for error in entry["errors"]:
-            message = error["text"].removeprefix(f"{error['field']}: ")
-            yield Finding("invalid", ERROR, subject, message, field=error["field"])
-        for trap in entry["warnings"]:
-            if trap["type"] in TOLD_TRAPS:
-                continue
-            certainty = _CERTAINTY_OF_TRAP[trap["severity"]]
-            message = f"{trap['type']}: {trap['message']}"
-            yield Finding.from_certainty("trap", certainty, subject, message, "", trap["field"])
 
 
 def of_schedule(results: Iterable[Entry]) -> Iterator[Finding]:

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from difflib import get_close_matches
 from fnmatch import fnmatchcase
 
-from ...module_utils._kube.lint.engine import CHECKS
+from ...module_utils._kube.lint.engine import FINDING_RULES
 
 WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invalid", "waiver-unused"
 
@@ -17,7 +17,7 @@ UNBENDING = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])
 """What the API server refuses stays refused, and a waiver cannot excuse itself."""
 
 OF_ENGINE = frozenset(["preempts", "trap", "unknown", "unschedulable", "waiting"])
-BENDING = OF_ENGINE | {check.rule for check in CHECKS} | {WAIVER_UNUSED}
+BENDING = OF_ENGINE | FINDING_RULES | {WAIVER_UNUSED}
 """The gate's own rules whose severity a site may choose."""
 
 

@@ -5,11 +5,10 @@
 
 from __future__ import annotations
 
-from ...module_utils._kube.lint.engine import CHECKS
+from ...module_utils._kube.lint.engine import FINDING_RULES
 
 HOME = "https://github.com/quorum-kube/quorum.kube"
 _FOLDER = f"{HOME}/blob/main/docs"
-_RELATIONS = frozenset(check.rule for check in CHECKS)
 _PAGES = {
     "invalid": "validation.md",
     "preempts": "scheduling.md",
@@ -23,7 +22,7 @@ _PAGES = {
 
 def page_of(rule: str) -> str:
     """The address of the page, with the section where the rule has one of its own."""
-    if rule in _RELATIONS:
+    if rule in FINDING_RULES:
         return f"{_FOLDER}/relations.md#{rule}"
     of_policy = rule.startswith(("policy/", "policy-", "waiver-"))
     return f"{_FOLDER}/{'policy.md' if of_policy else _PAGES.get(rule, 'gate.md')}"

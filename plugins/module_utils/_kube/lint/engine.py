@@ -1,73 +1,179 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All checks of relations over one input."""
+"""Run the lint rules, which find settings that are valid but harmful."""
 
 from __future__ import annotations
 
-from importlib import import_module
+from collections.abc import Container
+from typing import NamedTuple
 
 from ..api.findings import Finding, sort_findings
-from .context import CheckContext
-from .rule import Check
-
-NAMES = (
-    "affinity_selects_nothing",
-    "anti_affinity_selects_nothing",
-    "autoscaler_and_replicas",
-    "autoscaler_bounds",
-    "autoscaler_exceeds_domains",
-    "autoscaler_without_requests",
-    "autoscaler_without_target",
-    "budget_allows_no_disruption",
-    "budget_selects_nothing",
-    "budget_without_scale",
-    "claim_missing",
-    "claim_of_one_node",
-    "claim_template_without_mount",
-    "configuration_missing",
-    "duplicate_object",
-    "governing_service_missing",
-    "governing_service_without_names",
-    "host_port_conflict",
-    "label_not_set_by_kubelets",
-    "limit_range_changes_class",
-    "limit_range_refuses",
-    "loss_not_survived",
-    "namespace_missing",
-    "node_name_beside_selection",
-    "node_selection_contradiction",
-    "ordinal_waits_for_later",
-    "pod_under_two_budgets",
-    "preference_never_matches",
-    "priority_class_missing",
-    "probe_port_missing",
-    "quota_exceeded",
-    "quota_needs_amounts",
-    "replicas_exceed_domains",
-    "retired_label",
-    "rollout_exceeds_quota",
-    "rollout_needs_free_domain",
-    "rollout_stuck",
-    "runtime_class_conflict",
-    "runtime_class_missing",
-    "service_account_missing",
-    "service_port_missing",
-    "service_selects_nothing",
-    "spread_misses_own_pod",
-    "spread_selects_nothing",
-    "target_under_two_autoscalers",
-    "toleration_without_taint",
-    "topology_key_without_node",
-    "update_held_back",
+from .framework.context import CheckContext
+from .framework.objects import Workload
+from .framework.rule import OBJECT, RELEASE, Diagnostic, Rule
+from .rules import (
+    absent_label_key,
+    affinity_selects_nothing,
+    anti_affinity_selects_nothing,
+    autoscaler_and_replicas,
+    autoscaler_bounds,
+    autoscaler_exceeds_domains,
+    autoscaler_without_requests,
+    autoscaler_without_target,
+    budget_allows_no_disruption,
+    budget_selects_nothing,
+    budget_without_scale,
+    claim_missing,
+    claim_of_one_node,
+    claim_template_without_mount,
+    configuration_missing,
+    duplicate_object,
+    empty_node_term,
+    empty_pod_resources,
+    everything_repels,
+    fraction_of_a_byte,
+    governing_service_missing,
+    governing_service_without_names,
+    host_port,
+    host_port_conflict,
+    label_not_set_by_kubelets,
+    limit_range_changes_class,
+    limit_range_refuses,
+    long_name,
+    loss_not_survived,
+    namespace_missing,
+    node_name,
+    node_name_beside_selection,
+    node_selection_contradiction,
+    node_without_hostname,
+    node_without_pods,
+    null_selector,
+    number_of_gt_and_lt,
+    ordinal_waits_for_later,
+    pod_under_two_budgets,
+    preference_never_matches,
+    priority_class_missing,
+    probe_port_missing,
+    quota_exceeded,
+    quota_needs_amounts,
+    replicas_exceed_domains,
+    retired_label,
+    rollout_exceeds_quota,
+    rollout_needs_free_domain,
+    rollout_stuck,
+    runtime_class_conflict,
+    runtime_class_missing,
+    service_account_missing,
+    service_port_missing,
+    service_selects_nothing,
+    spread_misses_own_pod,
+    spread_over_everything,
+    spread_selects_nothing,
+    target_under_two_autoscalers,
+    tolerates_everything,
+    toleration_of_empty_value,
+    toleration_without_taint,
+    toleration_without_time,
+    topology_key_without_node,
+    unknown_field,
+    update_held_back,
 )
-"""The files of `checks/`, in the order of the alphabet; each has one `CHECK`."""
 
-CHECKS: tuple[Check, ...] = tuple(import_module(f"{__package__}.rules.{name}").CHECK for name in NAMES)
-TOLD_TRAPS = frozenset(["contradiction", "deprecated-label", "spread-misses-itself"])
-"""Rules of `validation/traps.py` that a relation tells with what it knows of the other objects."""
+# Rules of the scope OBJECT come first, in the order of an object's warnings. The others are sorted by name.
+RULES: tuple[Rule, ...] = (
+    unknown_field.RULE,
+    long_name.RULE,
+    node_without_pods.RULE,
+    node_without_hostname.RULE,
+    node_selection_contradiction.RULE,
+    empty_node_term.RULE,
+    number_of_gt_and_lt.RULE,
+    retired_label.RULE,
+    null_selector.RULE,
+    everything_repels.RULE,
+    spread_over_everything.RULE,
+    spread_misses_own_pod.RULE,
+    spread_selects_nothing.RULE,
+    absent_label_key.RULE,
+    tolerates_everything.RULE,
+    toleration_of_empty_value.RULE,
+    toleration_without_time.RULE,
+    node_name.RULE,
+    host_port.RULE,
+    fraction_of_a_byte.RULE,
+    empty_pod_resources.RULE,
+    affinity_selects_nothing.RULE,
+    anti_affinity_selects_nothing.RULE,
+    autoscaler_and_replicas.RULE,
+    autoscaler_bounds.RULE,
+    autoscaler_exceeds_domains.RULE,
+    autoscaler_without_requests.RULE,
+    autoscaler_without_target.RULE,
+    budget_allows_no_disruption.RULE,
+    budget_selects_nothing.RULE,
+    budget_without_scale.RULE,
+    claim_missing.RULE,
+    claim_of_one_node.RULE,
+    claim_template_without_mount.RULE,
+    configuration_missing.RULE,
+    duplicate_object.RULE,
+    governing_service_missing.RULE,
+    governing_service_without_names.RULE,
+    host_port_conflict.RULE,
+    label_not_set_by_kubelets.RULE,
+    limit_range_changes_class.RULE,
+    limit_range_refuses.RULE,
+    loss_not_survived.RULE,
+    namespace_missing.RULE,
+    node_name_beside_selection.RULE,
+    ordinal_waits_for_later.RULE,
+    pod_under_two_budgets.RULE,
+    preference_never_matches.RULE,
+    priority_class_missing.RULE,
+    probe_port_missing.RULE,
+    quota_exceeded.RULE,
+    quota_needs_amounts.RULE,
+    replicas_exceed_domains.RULE,
+    rollout_exceeds_quota.RULE,
+    rollout_needs_free_domain.RULE,
+    rollout_stuck.RULE,
+    runtime_class_conflict.RULE,
+    runtime_class_missing.RULE,
+    service_account_missing.RULE,
+    service_port_missing.RULE,
+    service_selects_nothing.RULE,
+    target_under_two_autoscalers.RULE,
+    toleration_without_taint.RULE,
+    topology_key_without_node.RULE,
+    update_held_back.RULE,
+)
+FINDING_RULES = frozenset(rule.id for rule in RULES if not rule.group)
+"""The rule IDs that appear in findings, besides the group TRAP."""
 
 
-def judge(view: CheckContext) -> tuple[Finding, ...]:
-    """Everything that the checks find, the worst first."""
-    return tuple(sort_findings(finding for check in CHECKS for finding in check.run(view)))
+class LintResult(NamedTuple):
+    """The sorted findings of all rules, and the results of the OBJECT rules by the `id()` of their document."""
+
+    findings: list[Finding]
+    warnings: dict[int, list[tuple[Rule, Diagnostic]]]
+
+
+def run_rules(context: CheckContext, scopes: Container[str] = (OBJECT, RELEASE)) -> LintResult:
+    """Run each rule of the scopes once."""
+    findings = []
+    warnings: dict[int, list[tuple[Rule, Diagnostic]]] = {}
+    for rule in RULES:
+        for diagnostic in rule.check(context) if rule.scope in scopes else ():
+            findings.append(to_finding(rule, diagnostic))
+            if rule.scope == OBJECT and not diagnostic.finding_only:
+                warnings.setdefault(id(diagnostic.target.document), []).append((rule, diagnostic))
+    return LintResult(sort_findings(findings), warnings)
+
+
+def to_finding(rule: Rule, diagnostic: Diagnostic) -> Finding:
+    """Return the finding for a diagnostic. The message of a grouped rule starts with its ID."""
+    target, certainty, field, message, fix, note, *_for_warnings = diagnostic
+    subject = (target.owner if isinstance(target, Workload) else target).subject
+    message = f"{rule.id}: {message}" if rule.group else message
+    return Finding.from_certainty(rule.group or rule.id, certainty, subject, message, fix, field, note=note)

@@ -1,20 +1,22 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `affinity_info` tells of an input: every object with its errors and its traps."""
+"""Whether kube-apiserver accepts an object, with its errors and warnings."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..api.documents import SourceDocument
+from ..api.findings import DEAD, ERROR, Finding, Subject
+from ..api.objects import mapping
 from ..api.scopes import CLUSTER_SCOPED
 from ..api.versions import FeatureGates
-from ..api.workloads import PodTemplateRef, TemplatePaths, api_group, pod_templates
-from ..lint.object_traps import name_traps, node_traps, unknown_field_traps
-from ..lint.trap import Pod, Trap
-from ..lint.traps import pod_traps
+from ..api.workloads import TemplatePaths, api_group, pod_templates
+from ..lint.engine import LintResult, run_rules
+from ..lint.framework.context import CheckContext
+from ..lint.framework.rule import OBJECT, Diagnostic, Rule
 from ..validation.context import ValidationContext
 from ..validation.field import ErrorList, FieldError
 from ..validation.metadata import validate_labels
@@ -22,115 +24,125 @@ from ..validation.objects.any_object import IsServed, validate_any_object
 from ..validation.schema.check import SchemaCache
 from ..validation.validator import Validator
 
-Object = Mapping[str, Any]
+_WORKLOAD_GROUPS = ("", "apps", "batch", "extensions")
+# These rules have a different public name in `warnings` than in `findings`.
+_WARNING_TYPES = {
+    "node-selection-contradiction": "contradiction",
+    "retired-label": "deprecated-label",
+    "spread-misses-own-pod": "spread-misses-itself",
+    "spread-selects-nothing": "spread-misses-itself",
+}
 
-_OWN_GROUPS = ("", "apps", "batch", "extensions")
+
+class ValidityResult(NamedTuple):
+    """The errors and warnings of one object. Only a `decoded` object, whose field types are right, gets warnings."""
+
+    document: SourceDocument
+    subject: Subject
+    errors: Sequence[FieldError]
+    decoded: bool = False
+    warnings: Sequence[tuple[Rule, Diagnostic]] = ()
+
+    @property
+    def valid(self) -> bool:
+        return not self.errors
+
+    def with_warnings(self, lint: LintResult) -> ValidityResult:
+        """Return a copy with the warnings that the lint rules have found in this object."""
+        warnings = lint.warnings.get(id(self.document))
+        return self._replace(warnings=warnings) if warnings and self.decoded else self
+
+    def error_findings(self) -> Iterator[Finding]:
+        """Yield one finding for each error."""
+        for error in self.errors:
+            message = error.text.removeprefix(f"{error.field}: ")
+            yield Finding("invalid", ERROR, self.subject, message, field=error.field)
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `objects`."""
+        return {
+            **self.subject.as_dict(),
+            "valid": self.valid,
+            "errors": [error._asdict() for error in self.errors],
+            "warnings": [_warning_as_dict(rule, diagnostic) for rule, diagnostic in self.warnings],
+            "message": _status_message(self.document.value, self.errors) if self.errors else "",
+        }
 
 
-class Report:
-    """Tells of objects by the rules of one release."""
+class ValidityChecker:
+    """Validates objects for one Kubernetes version. `namespace` applies to objects that have none."""
 
     def __init__(
-        self, gates: FeatureGates, template_paths: TemplatePaths, namespace: str, shapes: Optional[SchemaCache] = None
+        self, gates: FeatureGates, template_paths: TemplatePaths, namespace: str, schemas: Optional[SchemaCache] = None
     ) -> None:
-        self._shapes = shapes or SchemaCache()
-        self._judge = Validator(gates, self._shapes)
+        self._schemas = schemas or SchemaCache()
+        self._validator = Validator(gates, self._schemas)
         self._gates = gates
         self._paths = template_paths
         self._namespace = namespace
 
-    def told(self, document: SourceDocument) -> dict[str, Any]:
-        """One object: whether kube-apiserver accepts it, why not, and what is a trap all the same."""
-        value = document.value
-        refs = pod_templates(value, self._paths, self._namespace) if value.get("kind") != "Node" else []
-        known = self._judge.supports(value)
-        custom = api_group(value) not in _OWN_GROUPS
-        errors = self._custom_errors(value, refs) if custom else self._judge.validate(value)
-        traps: list[Trap] = []
-        if errors.readable:
-            traps = list(self._traps(value, refs, known, errors.has_unknown_fields))
-        return {**self._identity(value), "source": document.source, **_verdict(value, errors, traps)}
+    def check(self, documents: Sequence[SourceDocument]) -> list[ValidityResult]:
+        """Validate workloads and Nodes, and add the warnings of the OBJECT rules."""
+        results = [self.validate(document) for document in documents]
+        decoded = [result.document for result in results if result.decoded]
+        context = CheckContext(decoded, None, self._gates, self._paths, self._namespace, self._schemas, decoded)
+        lint = run_rules(context, scopes=[OBJECT])
+        return [result.with_warnings(lint) for result in results]
 
-    def told_other(self, document: SourceDocument, serves: IsServed = lambda _version, _kind: False) -> dict[str, Any]:
-        """One object of a kind of which only what holds for every kind is known."""
+    def validate(self, document: SourceDocument) -> ValidityResult:
+        """Validate a workload, a Node, or the metadata and pod templates of a custom resource."""
         value = document.value
-        errors = validate_any_object(self._judge.options, self._shapes, value, serves)
-        return {**self._identity(value), "source": document.source, **_verdict(value, errors, [])}
+        errors = self._validator.validate(value) if api_group(value) in _WORKLOAD_GROUPS else self._custom_errors(value)
+        return self._result(document, errors, decoded=errors.readable)
 
-    def told_labels(self, labels: Object) -> dict[str, Any]:
-        """Labels without an object, judged as those of any object."""
-        errors = ErrorList()
+    def validate_other(
+        self, document: SourceDocument, is_served: IsServed = lambda _version, _kind: False
+    ) -> ValidityResult:
+        """Validate an object of any other kind."""
+        errors = validate_any_object(self._validator.options, self._schemas, document.value, is_served)
+        return self._result(document, errors)
+
+    def validate_labels(self, document: SourceDocument) -> ValidityResult:
+        """Validate bare labels, given as `{"kind": "Labels", "labels": ...}`."""
+        errors, labels = ErrorList(), document.value["labels"]
         for key, value in labels.items():
             if not isinstance(value, str):
                 errors.invalid(f"labels[{key}]", value, "must be a string")
         if not errors:
-            validate_labels(ValidationContext(self._judge.options, errors), labels, "labels")
-        named = {"kind": "Labels", "api_version": "", "namespace": "", "name": ""}
-        source = {"file": "labels", "document": 1, "line": None}
-        return {**named, "source": source, **_verdict({}, errors.unique(), [])}
+            validate_labels(ValidationContext(self._validator.options, errors), labels, "labels")
+        return ValidityResult(document, Subject.from_object(document.value, document.source), errors.unique())
 
-    def _custom_errors(self, value: Object, refs: Sequence[PodTemplateRef]) -> ErrorList:
-        """Of a custom resource its pod templates are known, and what holds for every kind."""
-        errors = validate_any_object(self._judge.options, self._shapes, value, lambda _version, _kind: True)
-        for ref in refs:
-            template = {"metadata": ref.metadata, "spec": ref.spec}
-            found = self._judge.validate_template(template, ref.path)
-            errors.readable = errors.readable and found.readable
-            errors.extend(found)
+    def _custom_errors(self, value: Mapping[str, Any]) -> ErrorList:
+        errors = validate_any_object(self._validator.options, self._schemas, value, lambda _version, _kind: True)
+        for ref in pod_templates(value, self._paths, self._namespace):
+            template_errors = self._validator.validate_template({"metadata": ref.metadata, "spec": ref.spec}, ref.path)
+            errors.readable = errors.readable and template_errors.readable
+            errors.extend(template_errors)
         return errors
 
-    def _traps(self, value: Object, refs: Sequence[PodTemplateRef], known: bool, unknown: bool) -> Iterator[Trap]:
-        if known and unknown:
-            yield from unknown_field_traps(value, str(value["kind"]))
-        if known:
-            yield from name_traps(value)
-        for ref in refs:
-            labels = ref.metadata.get("labels") or {}
-            yield from pod_traps(Pod(ref.spec, labels, ref.spec_path, ref.is_pod, self._gates))
-            if not known:
-                yield from unknown_field_traps(ref.spec, "PodSpec", ref.spec_path)
-        if known and value["kind"] == "Node":
-            yield from node_traps(value)
-
-    def _identity(self, value: Object) -> dict[str, str]:
-        meta = value.get("metadata")
-        meta = meta if isinstance(meta, Mapping) else {}
-        kind = str(value.get("kind") or "")
-        return {
-            "kind": kind,
-            "api_version": str(value.get("apiVersion") or ""),
-            "namespace": "" if kind in CLUSTER_SCOPED else str(meta.get("namespace") or self._namespace),
-            "name": str(meta.get("name") or meta.get("generateName") or ""),
-        }
+    def _result(self, document: SourceDocument, errors: ErrorList, decoded: bool = False) -> ValidityResult:
+        subject = Subject.from_object(document.value, document.source, self._namespace)
+        if subject.kind in CLUSTER_SCOPED:
+            subject = subject._replace(namespace="")
+        return ValidityResult(document, subject, errors, decoded)
 
 
-def _verdict(value: Object, errors: ErrorList, traps: Sequence[Trap]) -> dict[str, Any]:
+def _warning_as_dict(rule: Rule, diagnostic: Diagnostic) -> dict[str, Any]:
+    name, message = _WARNING_TYPES.get(rule.id, rule.id), diagnostic.api_warning or diagnostic.message
     return {
-        "valid": not errors,
-        "errors": [error._asdict() for error in errors],
-        "warnings": [_warning(trap) for trap in traps],
-        "message": sentence(value, errors),
+        "field": diagnostic.field,
+        "type": name,
+        "value": diagnostic.value,
+        "message": message,
+        "text": f"{diagnostic.field}: {name}: {message}",
+        "severity": "dead rule" if diagnostic.certainty == DEAD else diagnostic.certainty,
     }
 
 
-def _warning(trap: Trap) -> dict[str, Any]:
-    return {
-        "field": trap.field,
-        "type": trap.rule,
-        "value": trap.value,
-        "message": trap.message,
-        "text": trap.text,
-        "severity": trap.severity,
-    }
-
-
-def sentence(value: Object, errors: Sequence[FieldError]) -> str:
-    """The whole refusal as the API server puts it, each line once; empty where it accepts the object."""
-    if not errors:
-        return ""
+def _status_message(value: Mapping[str, Any], errors: Sequence[FieldError]) -> str:
+    """Return the message of kube-apiserver's response (apimachinery errors.NewInvalid)."""
     lines = list(dict.fromkeys(error.text for error in errors))
-    kind, group = str(value.get("kind") or "Labels"), api_group(value)
-    meta = value.get("metadata")
-    name = meta.get("name") if isinstance(meta, Mapping) else ""
-    listed = lines[0] if len(lines) == 1 else f"[{', '.join(lines)}]"
-    return f'{kind}{"." + group if group else ""} "{name or ""}" is invalid: {listed}'
+    kind = f"{value.get('kind')}.{api_group(value)}" if api_group(value) else value.get("kind")
+    name = mapping(value.get("metadata")).get("name") or ""
+    causes = lines[0] if len(lines) == 1 else f"[{', '.join(lines)}]"
+    return f'{kind} "{name}" is invalid: {causes}'

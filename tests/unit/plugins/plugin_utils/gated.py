@@ -23,7 +23,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads im
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 CHECKOUT = Path(__file__).resolve().parents[4]
@@ -56,10 +56,10 @@ def gated(
     schedule = schedule_report(
         ScheduleRequest(judged, snapshot, gates, {}, "default", None, in_turn, survive=survive, rollout=rollout)
     )
-    report = Report(gates, {}, "default")
+    report = ValidityChecker(gates, {}, "default")
     qos = told_documents(judged, gates, {}, "default", NodeMemory(MEMORY, None))
     result = {
-        "objects": [report.told(each) for each in judged.documents],
+        "objects": [result.as_dict() for result in report.check(judged.documents)],
         "pods": qos["pods"],
         "results": schedule["results"],
         "survival": schedule["survival"],

@@ -1,32 +1,25 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Anti-affinity to pods that are not there."""
+"""A pod anti-affinity term that matches no pod."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, Finding
-from ...api.selectors import selector_text
-from ...scheduling.cluster.pod import ANTI_AFFINITY
-from ..context import CheckContext
-from ..rule import Check
-from ..support.near_matches import near_miss
-from ..support.pod_terms import of_side
-
-RULE = "anti-affinity-selects-nothing"
-FIX = "make the term's labelSelector and namespaces select the pods that are meant, mostly the pod's own labels"
+from ...api.findings import DEAD
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.messages import no_pod_matches
+from ..support.selectors import affinity_selectors
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for member in view.having("affinity"):
-        for term in of_side(view, member, ANTI_AFFINITY):
-            if not any(view.is_selected(namespace, term.selector) for namespace in term.reached):
-                near = near_miss(view, member.namespace, term.selector)
-                message = f"no pod is selected by {selector_text(term.selector)}: nothing is kept apart{near}"
-                note = not all(view.is_certain(namespace, term.selector) for namespace in term.reached)
-                yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, term.field, note=note)
+def check(context: CheckContext) -> Diagnostics:
+    for workload in context.workloads_with("affinity"):
+        for term, selector, namespaces in affinity_selectors(context, workload, "podAntiAffinity"):
+            if not any(context.matches_any_pod(namespace, selector) for namespace in namespaces):
+                message = no_pod_matches(context, workload.namespace, selector, "the anti-affinity has no effect")
+                fix = "correct the term's labelSelector or namespaces; to separate replicas, use the pod's labels"
+                note = any(context.may_match_later(namespace, selector) for namespace in namespaces)
+                yield Diagnostic(workload, DEAD, term.field, message, fix, note)
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("anti-affinity-selects-nothing", scope=RELEASE, check=check)

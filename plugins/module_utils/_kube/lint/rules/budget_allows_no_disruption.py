@@ -1,43 +1,42 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A PodDisruptionBudget under which no pod may ever go."""
+"""A PodDisruptionBudget that allows no eviction even if all pods are healthy."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import FRAGILE, Finding
-from ..context import CheckContext
-from ..rule import Check
-from ..support.autoscalers import scaled_by_others
-from ..support.budgets import Protected, disruptions, protected
-
-RULE = "budget-allows-no-disruption"
-FIX = "let one pod be unavailable, such as with maxUnavailable: 1, or run one replica more"
+from ...api.findings import FRAGILE
+from ...scheduling.cluster.terms import pod_selector
+from ...scheduling.simulation.rollout_limits import share_of
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.autoscalers import SCALABLE_KINDS, autoscalers_by_target, custom_scale_targets, replica_range
+from ..support.messages import plural
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    others = scaled_by_others(view)
-    for each in protected(view):
-        spec = each.entry.spec
-        field = "maxUnavailable" if spec.get("maxUnavailable") is not None else "minAvailable"
-        if field in spec and disruptions(spec, each.fewest or each.most) <= 0:
-            is_scaled = any((member.namespace, member.ref.name) in others for member in each.members)
-            always = disruptions(spec, each.most) <= 0 and not is_scaled
-            message = _message(each, field, always)
-            yield Finding.from_certainty(
-                RULE, FRAGILE, each.entry.subject, message, FIX, f"spec.{field}", note=not always
-            )
+def check(context: CheckContext) -> Diagnostics:
+    autoscalers, custom_scaled = autoscalers_by_target(context), custom_scale_targets(context)
+    for budget in context.of_kind("PodDisruptionBudget", "policy"):
+        field = "minAvailable" if budget.spec.get("maxUnavailable") is None else "maxUnavailable"
+        workloads = context.select(budget.namespace, pod_selector(budget.spec.get("selector")))
+        if field not in budget.spec or not workloads or any(each.kind not in SCALABLE_KINDS for each in workloads):
+            continue
+        value = budget.spec[field]
+        minimum, maximum = map(sum, zip(*(replica_range(each, autoscalers.get(each.key)) for each in workloads)))
+        if maximum and not _allows_eviction(field, value, minimum or maximum):
+            unknown_maximum = any((each.namespace, each.name) in custom_scaled for each in workloads)
+            temporary = unknown_maximum or _allows_eviction(field, value, maximum)
+            pods = f"{plural(minimum if temporary else maximum, 'pod')} of {' and '.join(map(str, workloads))}"
+            until = " until the workload scales up" if temporary else ""
+            message = f"{field} {value} allows no eviction with {pods}, so node drains hang{until}"
+            fix = "use maxUnavailable: 1, or add a replica"
+            yield Diagnostic(budget, FRAGILE, f"spec.{field}", message, fix, note=temporary)
 
 
-def _message(each: Protected, field: str, always: bool) -> str:
-    titles = " and ".join(member.title for member in each.members)
-    count = each.most if always else each.fewest
-    pods = "1 pod" if count == 1 else f"{count} pods"
-    when = "" if always else " while no more run"
-    stated = each.entry.spec[field]
-    return f"{field} {stated} of the {pods} of {titles} lets none be evicted{when}: a drain of its node never ends"
+def _allows_eviction(field: str, value: object, pods: int) -> bool:
+    # Percentages round up in both fields (Kubernetes pkg/controller/disruption getExpectedPodCount, 1.28 - 1.37).
+    count = share_of(pods, value, up=True)
+    return min(count, pods) > 0 if field == "maxUnavailable" else count < pods
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("budget-allows-no-disruption", scope=RELEASE, check=check)

@@ -1,50 +1,32 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Budgets that have to know how many pods are wanted, over pods of which nobody says so.
+"""A PodDisruptionBudget with maxUnavailable or a percentage, over pods without a scalable controller.
 
-KK pkg/controller/disruption/disruption.go getExpectedPodCount (1.28 - 1.37): `maxUnavailable` and shares are taken of
-the scale of the pods' controllers. One that has none lets the budget allow nothing; pods without any count as none.
+Source: Kubernetes pkg/controller/disruption getExpectedPodCount (1.28 - 1.37). Bare pods count as zero replicas.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import FRAGILE, Finding
+from ...api.findings import FRAGILE
 from ...scheduling.cluster.terms import pod_selector
-from ..context import CheckContext
-from ..objects import InputObject
-from ..rule import Check
-from ..support.budgets import GROUP, KIND
-
-RULE = "budget-without-scale"
-FIX = "state minAvailable as a number of pods, or leave the budget out"
-WITHOUT_SCALE = frozenset(["CronJob", "DaemonSet", "Job"])
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for entry in view.of(KIND):
-        field = _field(entry) if entry.group == GROUP else ""
-        if not field:
+def check(context: CheckContext) -> Diagnostics:
+    for budget in context.of_kind("PodDisruptionBudget", "policy"):
+        field = "minAvailable" if budget.spec.get("maxUnavailable") is None else "maxUnavailable"
+        if field == "minAvailable" and not isinstance(budget.spec.get(field), str):
             continue
-        selector = pod_selector(entry.spec.get("selector"))
-        members = [each for each in view.selected(entry.namespace, selector) if each.replicas != 0]
-        unscaled = [each for each in members if each.ref.kind in WITHOUT_SCALE]
-        if members and (unscaled or all(each.ref.is_pod for each in members)):
-            title = (unscaled or members)[0].title
-            message = (
-                f"{field} {entry.spec[field]} is a share of the pods that are wanted, and {title} does not say how "
-                "many these are: none is ever evicted, and a drain of its node never ends"
-            )
-            yield Finding.from_certainty(RULE, FRAGILE, entry.subject, message, FIX, f"spec.{field}")
+        selector = pod_selector(budget.spec.get("selector"))
+        workloads = [each for each in context.select(budget.namespace, selector) if each.replicas != 0]
+        unscalable = [each for each in workloads if each.is_job or each.kind == "DaemonSet"]
+        if workloads and (unscalable or all(each.ref.is_pod for each in workloads)):
+            cause = f"{(unscalable or workloads)[0]} has no scale subresource"
+            message = f"{field} {budget.spec[field]} allows no eviction because {cause}, so node drains hang"
+            fix = "use minAvailable with an integer, or remove the budget"
+            yield Diagnostic(budget, FRAGILE, f"spec.{field}", message, fix)
 
 
-def _field(entry: InputObject) -> str:
-    """The field that needs the number; empty where none does."""
-    if entry.spec.get("maxUnavailable") is not None:
-        return "maxUnavailable"
-    return "minAvailable" if isinstance(entry.spec.get("minAvailable"), str) else ""
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("budget-without-scale", scope=RELEASE, check=check)

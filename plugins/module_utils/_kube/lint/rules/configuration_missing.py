@@ -1,62 +1,72 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ConfigMaps and Secrets that pods need and the input does not have."""
+"""A required ConfigMap or Secret that is missing. This is always a note, because another tool may create it."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
-from ...api.findings import BLOCKED, Finding
+from ...api.findings import BLOCKED
 from ...api.objects import mapping, text
-from ..context import CheckContext
-from ..objects import Workload
-from ..rule import Check
-from ..support.references import CONFIG_MAP, SECRET, references
+from ..framework.context import CheckContext
+from ..framework.objects import Object, Workload, indexed
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.messages import first_and_more
 
-RULE = "configuration-missing"
-FIX = "add the object to the input, correct the name, or mark the reference optional"
-PUBLISHED = frozenset(["kube-root-ca.crt", "openshift-service-ca.crt"])
-"""ConfigMaps that a controller puts into every namespace."""
-
-
-def _run(view: CheckContext) -> Iterator[Finding]:
-    """Once for each object, at the first that needs it; as a note, since others may create the object.
-
-    Only where something is known of the namespace: the input creates it or configures pods in it.
-    """
-    made = _made_by_others(view)
-    known = {entry.name for entry in view.of("Namespace")}
-    known.update(entry.namespace for kind in (CONFIG_MAP, SECRET) for entry in view.of(kind))
-    needed: dict[tuple[str, str, str], dict[str, tuple[Workload, str]]] = {}
-    for member in view.members:
-        for each in references(member):
-            if each.name not in PUBLISHED and (member.namespace, each.name) not in made:
-                users = needed.setdefault((each.kind, member.namespace, each.name), {})
-                users.setdefault(member.title, (member, each.field))
-    for (kind, namespace, name), users in needed.items():
-        if (namespace in known or view.is_complete(kind)) and not view.finds(kind, namespace, name):
-            titles = list(users)
-            member, field = users[titles[0]]
-            message = f"the input has no {kind} {name}, without which {_listed(titles)} not start"
-            yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, field, note=True)
+# A controller publishes these ConfigMaps in every namespace.
+PUBLISHED = ("kube-root-ca.crt", "openshift-service-ca.crt")
+# The fields that refer to an object: its kind, and the subfield with its name.
+IN_VOLUME = (("configMap", "ConfigMap", "name"), ("secret", "Secret", "secretName"))
+IN_PROJECTION = (("configMap", "ConfigMap", "name"), ("secret", "Secret", "name"))
+IN_ENV_FROM = (("configMapRef", "ConfigMap", "name"), ("secretRef", "Secret", "name"))
+IN_ENV = (("configMapKeyRef", "ConfigMap", "name"), ("secretKeyRef", "Secret", "name"))
 
 
-def _listed(titles: list[str]) -> str:
-    if len(titles) == 1:
-        return f"the containers of {titles[0]} do"
-    return f"the containers of {titles[0]} and {len(titles) - 1} more do"
+def check(context: CheckContext) -> Diagnostics:
+    # Without a snapshot, check only the namespaces that the manifests create or configure.
+    namespaces = {obj.name for obj in context.of_kind("Namespace")}
+    namespaces.update(obj.namespace for kind in ("ConfigMap", "Secret") for obj in context.of_kind(kind))
+    generated = set(_generated_names(context))
+    users: dict[tuple[str, str, str], dict[str, tuple[Workload, str]]] = {}
+    for workload in context.workloads:
+        for kind, name, field in _required_objects(workload):
+            if name not in PUBLISHED and (workload.namespace, name) not in generated:
+                users.setdefault((kind, workload.namespace, name), {}).setdefault(str(workload), (workload, field))
+    for (kind, namespace, name), workloads in users.items():
+        if (namespace in namespaces or context.is_complete(kind)) and not context.exists(kind, namespace, name):
+            workload, field = next(iter(workloads.values()))
+            message = f"{kind} {name} is not in the manifests; without it, {first_and_more([*workloads])} cannot start"
+            fix = "add the object, correct the name, or set optional: true"
+            yield Diagnostic(workload, BLOCKED, field, message, fix, note=True)
 
 
-def _made_by_others(view: CheckContext) -> set[tuple[str, str]]:
-    """The names of objects that a controller makes for others of the input, such as a certificate's Secret."""
-    found: set[tuple[str, str]] = set()
-    for entry in view.entries:
-        if entry.group:
-            spec = entry.spec
-            names = [text(spec.get("secretName")), text(mapping(spec.get("target")).get("name")), entry.name]
-            found.update((entry.namespace, name) for name in names if name)
-    return found
+def _required_objects(workload: Workload) -> Iterator[tuple[str, str, str]]:
+    for volume_path, volume in workload.indexed("volumes"):
+        yield from _references(volume, volume_path, IN_VOLUME)
+        for path, source in indexed(volume.get("projected"), "sources", f"{volume_path}.projected"):
+            yield from _references(source, path, IN_PROJECTION)
+    for container_path, container in workload.containers:
+        for path, source in indexed(container, "envFrom", container_path):
+            yield from _references(source, path, IN_ENV_FROM)
+        for path, variable in indexed(container, "env", container_path):
+            if "valueFrom" in variable:
+                yield from _references(mapping(variable["valueFrom"]), f"{path}.valueFrom", IN_ENV)
 
 
-CHECK = Check(RULE, _run)
+def _references(source: Object, path: str, fields: Iterable[tuple[str, str, str]]) -> Iterator[tuple[str, str, str]]:
+    for field, kind, name_field in fields:
+        reference = mapping(source.get(field))
+        if (name := text(reference.get(name_field))) and reference.get("optional") is not True:
+            yield kind, name, f"{path}.{field}.{name_field}"
+
+
+def _generated_names(context: CheckContext) -> Iterator[tuple[str, str]]:
+    """Yield the namespace and name of what operators may create, such as the Secret of a Certificate."""
+    for obj in context.objects:
+        if obj.group:
+            for name in (obj.name, obj.spec.get("secretName"), mapping(obj.spec.get("target")).get("name")):
+                yield obj.namespace, text(name)
+
+
+RULE = Rule("configuration-missing", scope=RELEASE, check=check)

@@ -1,36 +1,25 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A StatefulSet whose pods have no names of their own in DNS.
-
-`spec.serviceName` is the Service under which each pod has its name; the API does not ask whether it exists.
-"""
+"""A StatefulSet whose spec.serviceName does not exist, which the API server does not check."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, Finding
+from ...api.findings import DEAD
 from ...api.objects import text
-from ..context import CheckContext
-from ..rule import Check
-from ..support.near_matches import close_name
-
-RULE = "governing-service-missing"
-FIX = "add a Service with clusterIP: None that selects the pods, or correct spec.serviceName"
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.messages import did_you_mean, not_found, similar_name
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for entry in view.of("StatefulSet"):
-        name = text(entry.spec.get("serviceName"))
-        if not name or view.finds("Service", entry.namespace, name):
-            continue
-        known = view.knows("Service")
-        near = close_name(name, view.names("Service", entry.namespace))
-        hint = f"; there is {near}" if near else ""
-        where = "there is no" if known else "the input has no"
-        message = f"{where} Service {name} in {entry.namespace}: its pods have no names in DNS{hint}"
-        yield Finding.from_certainty(RULE, DEAD, entry.subject, message, FIX, "spec.serviceName", note=not known)
+def check(context: CheckContext) -> Diagnostics:
+    certain = context.knows_all("Service")
+    for obj in context.of_kind("StatefulSet"):
+        if (name := text(obj.spec.get("serviceName"))) and not context.exists("Service", obj.namespace, name):
+            hint = did_you_mean(similar_name(name, context.names("Service", obj.namespace)))
+            message = f"{not_found('Service', obj.namespace, name, certain)}{hint}; the pods need it for DNS names"
+            fix = "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"
+            yield Diagnostic(obj, DEAD, "spec.serviceName", message, fix, note=not certain)
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("governing-service-missing", scope=RELEASE, check=check)

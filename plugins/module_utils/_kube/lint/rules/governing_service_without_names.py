@@ -1,46 +1,33 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A StatefulSet whose Service does not name its pods in DNS.
-
-Names of pods belong to the endpoints of a Service without an address (DNS-Based Service Discovery for Kubernetes
-1.1.0, 2.4), and endpoints are the pods that it selects.
-"""
+"""A StatefulSet whose Service gives its pods no DNS names (Kubernetes DNS specification 1.1.0, section 2.4)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, STYLE, Finding
+from ...api.findings import DEAD, STYLE
 from ...api.objects import string_map, text
 from ...api.selectors import selector_from_labels, selector_text
-from ..context import CheckContext
-from ..objects import InputObject, Workload
-from ..rule import Check
-
-RULE = "governing-service-without-names"
-HEADLESS = "None"
-FIX = "name a Service with clusterIP: None that selects the pods"
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    services = {(entry.namespace, entry.name): entry for entry in view.of("Service") if not entry.group}
-    for member in view.members if services else ():
-        if member.ref.kind == "StatefulSet":
-            service = services.get((member.namespace, text(member.entry.spec.get("serviceName"))))
-            for certainty, message in _said(service, member) if service else ():
-                yield Finding.from_certainty(RULE, certainty, member.subject, message, FIX, "spec.serviceName")
+def check(context: CheckContext) -> Diagnostics:
+    fix = "use a headless Service (clusterIP: None) that selects the pods"
+    for workload in (each for each in context.workloads if each.kind == "StatefulSet"):
+        name = text(workload.owner.spec.get("serviceName"))
+        if service := context.by_identity.get(("", "Service", workload.namespace, name)):
+            labels = string_map(service.spec.get("selector"))
+            if service.spec.get("type") == "ExternalName":
+                message = f"{service} has the type ExternalName, so the pods get no DNS names"
+                yield Diagnostic(workload, DEAD, "spec.serviceName", message, fix)
+            elif any(workload.labels.get(key, value) != value for key, value in labels.items()):
+                selector = selector_text(selector_from_labels(labels))
+                message = f"the pods do not match the selector {selector} of {service}, so they get no DNS names"
+                yield Diagnostic(workload, DEAD, "spec.serviceName", message, fix)
+            elif service.spec.get("clusterIP") != "None" and (workload.replicas or 0) > 1:
+                message = f"{service} is not headless, so DNS names for the pods are not guaranteed"
+                yield Diagnostic(workload, STYLE, "spec.serviceName", message, fix)
 
 
-def _said(service: InputObject, member: Workload) -> Iterator[tuple[str, str]]:
-    labels = string_map(service.spec.get("selector"))
-    if service.spec.get("type") == "ExternalName":
-        yield DEAD, f"the Service {service.name} is the name of another host: its pods have no names in DNS"
-    elif any(member.labels.get(key, value) != value for key, value in labels.items()):
-        selected = selector_text(selector_from_labels(labels))
-        yield DEAD, f"the Service {service.name} selects {selected} and none of its pods, which have no names in DNS"
-    elif text(service.spec.get("clusterIP")) != HEADLESS and (member.replicas or 0) > 1:
-        yield STYLE, f"the Service {service.name} has an address: names of pods are promised below one without only"
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("governing-service-without-names", scope=RELEASE, check=check)

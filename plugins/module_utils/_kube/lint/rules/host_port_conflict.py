@@ -1,83 +1,61 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Workloads that want a port which a DaemonSet holds on all their nodes."""
+"""A workload whose host port is taken by a DaemonSet."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import BLOCKED, Finding
+from ...api.findings import BLOCKED
 from ...api.objects import HostPort
-from ...scheduling.ask import CycleState
-from ...scheduling.cluster.cache import Cluster
-from ...scheduling.cluster.node_set import NodeSet
-from ...scheduling.configuration import Profile
-from ..context import CheckContext
-from ..objects import Workload
-from ..rule import Check
+from ..framework.context import CheckContext
+from ..framework.objects import Workload
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.domains import eligible_nodes
 
-RULE = "host-port-conflict"
-FIX = "give one of them another host port, or nodes of its own"
-_DAEMONS_COMPARED = 8
-_SELECTIONS = ("affinity", "nodeName", "nodeSelector")
+MAX_DAEMON_SETS = 8  # per port, to keep the cost linear
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    """One finding for each workload and the first DaemonSet that is in its way, with all ports that they share."""
-    found: dict[tuple[int, int], tuple[Workload, Workload, list[str]]] = {}
-    for users in _users(view).values():
+def check(context: CheckContext) -> Diagnostics:
+    conflicts: dict[tuple[Workload, Workload], list[str]] = {}
+    for name, users in _users_by_port(context).items():
         daemons: list[tuple[Workload, HostPort]] = []
-        for user in sorted(users, key=lambda user: not _is_daemon(user[0])):
-            member, port = user
-            holder = next((daemon for daemon, held in daemons if _meet(view, member, daemon, port, held)), None)
-            if holder is not None:
-                shared = found.setdefault((id(member), id(holder)), (member, holder, []))[2]
-                shared.append(f"{port.number}/{port.protocol}")
-            elif _is_daemon(member) and len(daemons) < _DAEMONS_COMPARED:
-                daemons.append(user)
-    for member, holder, ports in found.values():
-        nodes = "nodes" if _is_daemon(member) else "every node"
-        message = f"{holder.title} holds {', '.join(ports)} of {nodes} on which {member.title} would run"
-        yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
+        for workload, port in sorted(users, key=lambda user: user[0].kind != "DaemonSet"):
+            rivals = (each for each, used in daemons if _same_address(port, used))
+            daemon = next((each for each in rivals if each is not workload and _blocks(context, each, workload)), None)
+            if daemon:
+                conflicts.setdefault((workload, daemon), []).append(name)
+            elif workload.kind == "DaemonSet" and len(daemons) < MAX_DAEMON_SETS:
+                daemons.append((workload, port))
+    for (workload, daemon), ports in conflicts.items():
+        nodes = "nodes" if workload.kind == "DaemonSet" else "every node"
+        message = f"{daemon} already uses host port {', '.join(ports)} on {nodes} where {workload} can run"
+        fix = "use different host ports, or run the workloads on separate nodes"
+        yield Diagnostic(workload, BLOCKED, workload.field("containers"), message, fix)
 
 
-def _users(view: CheckContext) -> dict[tuple[str, int], list[tuple[Workload, HostPort]]]:
-    """Who wants a host port, by protocol and number; an object that the input has twice counts once."""
-    found: dict[tuple[str, int], list[tuple[Workload, HostPort]]] = {}
-    for member in view.members:
-        if member.has_ports and view.identities[member.entry.identity] is member.entry and member.replicas != 0:
-            for port in member.shape.ports:
-                found.setdefault((port.protocol, port.number), []).append((member, port))
-    return {place: users for place, users in found.items() if len(users) > 1}
+def _users_by_port(context: CheckContext) -> dict[str, list[tuple[Workload, HostPort]]]:
+    users: dict[str, list[tuple[Workload, HostPort]]] = {}
+    for workload in context.workloads:
+        is_last_copy = context.by_identity[workload.owner.identity] is workload.owner
+        if is_last_copy and workload.has_ports and workload.replicas != 0:
+            for port in workload.pod_info.ports:
+                users.setdefault(f"{port.number}/{port.protocol}", []).append((workload, port))
+    return users
 
 
-def _is_daemon(member: Workload) -> bool:
-    return member.ref.kind == "DaemonSet"
+def _same_address(one: HostPort, other: HostPort) -> bool:
+    return one.is_wildcard or other.is_wildcard or one.address == other.address
 
 
-def _meet(view: CheckContext, member: Workload, daemon: Workload, port: HostPort, held: HostPort) -> bool:
-    """Whether two DaemonSets share a node, or another workload finds none without the DaemonSet."""
-    if member is daemon or not (port.is_wildcard or held.is_wildcard or port.address == held.address):
+def _blocks(context: CheckContext, daemon: Workload, workload: Workload) -> bool:
+    """Return whether the DaemonSet runs on any node of another DaemonSet, or on all nodes of another workload."""
+    if context.cluster is not None:
+        nodes, taken = eligible_nodes(context.cluster, workload), eligible_nodes(context.cluster, daemon)
+        return bool(nodes & taken) and (workload.kind == "DaemonSet" or not nodes & ~taken)
+    if any(each.spec.get(name) for each in (workload, daemon) for name in ("affinity", "nodeName", "nodeSelector")):
         return False
-    if view.cluster is None:
-        return all(_is_unselective(each) for each in (member, daemon)) and _tolerates_no_more(member, daemon)
-    own, theirs = _nodes(view.cluster, member), _nodes(view.cluster, daemon)
-    return bool(own & theirs) if _is_daemon(member) else bool(own) and not own & ~theirs
+    # Two DaemonSets always share the untainted nodes.
+    return workload.kind == "DaemonSet" or set(workload.pod_info.tolerations) <= set(daemon.pod_info.tolerations)
 
 
-def _nodes(cluster: Cluster, member: Workload) -> NodeSet:
-    ask = CycleState(member.shape, cluster, Profile())
-    return ask.selected & ~ask.repelled
-
-
-def _is_unselective(member: Workload) -> bool:
-    return not any(member.spec.get(name) for name in _SELECTIONS)
-
-
-def _tolerates_no_more(member: Workload, daemon: Workload) -> bool:
-    """Whether the DaemonSet is wherever the member may be; of two DaemonSets both are on nodes without taints."""
-    return _is_daemon(member) or set(member.shape.tolerations) <= set(daemon.shape.tolerations)
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("host-port-conflict", scope=RELEASE, check=check)

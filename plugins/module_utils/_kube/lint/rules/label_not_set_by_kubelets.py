@@ -1,70 +1,51 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Selected node labels of Kubernetes' own that no kubelet may give itself.
+"""A required node label under kubernetes.io or k8s.io that a kubelet may not set on its node.
 
-KK pkg/kubelet/apis/well_known_labels.go and plugin/pkg/admission/noderestriction: within kubernetes.io and k8s.io a
-kubelet sets a few labels only; every other one has to be put on the node by an administrator.
+Source: Kubernetes pkg/kubelet/apis/well_known_labels.go and plugin/pkg/admission/noderestriction.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import STYLE, Finding
+from ...api.findings import STYLE
 from ...api.objects import text
-from ..context import CheckContext
-from ..objects import Workload
-from ..rule import Check
-from ..trap import listed, node_terms
-from ..traps import DEPRECATED_LABELS
+from ..framework.context import CheckContext
+from ..framework.objects import indexed
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.deprecated_labels import DEPRECATED_LABELS
 
-RULE = "label-not-set-by-kubelets"
-FIX = "put the label on the nodes through the API, such as with quorum.kube.node_labels"
-OWN = frozenset(
-    [
-        "kubernetes.io/arch",
-        "kubernetes.io/hostname",
-        "kubernetes.io/os",
-        "node-role.kubernetes.io/control-plane",
-        "topology.kubernetes.io/region",
-        "topology.kubernetes.io/zone",
-        *DEPRECATED_LABELS,
-    ]
+# Kubelets, cloud controllers or kubeadm set these labels.
+WELL_KNOWN = (
+    "kubernetes.io/arch",
+    "kubernetes.io/hostname",
+    "kubernetes.io/os",
+    "node-role.kubernetes.io/control-plane",
+    "topology.kubernetes.io/region",
+    "topology.kubernetes.io/zone",
 )
-"""Labels that kubelets, cloud controllers and kubeadm set; retired ones are told by another rule."""
-OPEN = ("kubelet.kubernetes.io", "node.kubernetes.io")
-GUARDED = "node-restriction.kubernetes.io"
-DOMAINS = ("kubernetes.io", "k8s.io")
+# Kubelets may use the first two domains. The last one is chosen because they may not.
+EXEMPT_DOMAINS = (".kubelet.kubernetes.io", ".node.kubernetes.io", ".node-restriction.kubernetes.io")
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for member in view.having("affinity", "nodeSelector"):
-        for field, key in _wanted(member):
-            if _is_forbidden(key) and not (view.cluster and view.cluster.having(key)):
-                message = f"no kubelet may set {key} itself: nodes have it only where an administrator gave it to them"
-                yield Finding.from_certainty(RULE, STYLE, member.subject, message, FIX, field)
+def check(context: CheckContext) -> Diagnostics:
+    for workload in context.workloads_with("affinity", "nodeSelector"):
+        keys = {workload.field(f"nodeSelector[{key}]"): key for key in workload.pod_info.node_selector}
+        for term in workload.node_terms():
+            for path, expression in indexed(term.value, "matchExpressions", term.field):
+                if term.required and expression.get("operator") in ("In", "Exists", "Gt", "Lt"):
+                    keys[f"{path}.key"] = text(expression.get("key"))
+        for field, key in keys.items():
+            if _is_restricted(key) and not (context.cluster and context.cluster.having(key)):
+                message = f"kubelets may not set the label {key}, so nodes lack it until an administrator adds it"
+                fix = "label the nodes through the API, for example with quorum.kube.node_labels"
+                yield Diagnostic(workload, STYLE, field, message, fix)
 
 
-def _wanted(member: Workload) -> Iterator[tuple[str, str]]:
-    """The labels that a node must have, with their places."""
-    for key in member.shape.node_selector:
-        yield member.field(f"nodeSelector[{key}]"), key
-    for path, term, required in node_terms(member.as_pod):
-        for index, item in enumerate(listed(term, "matchExpressions") if required else ()):
-            if item.get("operator") in ("In", "Exists", "Gt", "Lt"):
-                yield f"{path}.matchExpressions[{index}].key", text(item.get("key"))
+def _is_restricted(key: str) -> bool:
+    domain = "." + key.partition("/")[0]
+    exempt = key in WELL_KNOWN or key in DEPRECATED_LABELS or domain.endswith(EXEMPT_DOMAINS)
+    return "/" in key and domain.endswith((".kubernetes.io", ".k8s.io")) and not exempt
 
 
-def _is_forbidden(key: str) -> bool:
-    prefix, slash, _name = key.partition("/")
-    if not slash or key in OWN or not _is_below(prefix, DOMAINS):
-        return False
-    return not _is_below(prefix, (*OPEN, GUARDED))
-
-
-def _is_below(prefix: str, domains: tuple[str, ...]) -> bool:
-    return any(prefix == domain or prefix.endswith(f".{domain}") for domain in domains)
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("label-not-set-by-kubelets", scope=RELEASE, check=check)

@@ -1,49 +1,36 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A pod that names its node and selects nodes as well.
-
-The scheduler is passed by, and the kubelet of the named node refuses a pod whose nodeSelector or required node affinity
-does not match (KK pkg/kubelet/lifecycle/predicate.go).
-"""
+"""A nodeName that fails or overrides the pod's node selection (Kubernetes pkg/kubelet/lifecycle/predicate.go)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import BLOCKED, IMPOSSIBLE, STYLE, Finding
+from ...api.findings import BLOCKED, IMPOSSIBLE, STYLE
 from ...api.objects import HOSTNAME
-from ...scheduling.ask import CycleState
-from ...scheduling.configuration import Profile
-from ..context import CheckContext
-from ..objects import Workload
-from ..rule import Check
-
-RULE = "node-name-beside-selection"
-FIX = "leave spec.nodeName out and let the scheduler choose, or leave the selection out"
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.domains import selected_nodes
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for member in view.having("nodeName"):
-        if member.shape.node_name:
-            for certainty, message in _said(view, member):
-                field = member.field("nodeName")
-                yield Finding.from_certainty(RULE, certainty, member.subject, message, FIX, field)
+def check(context: CheckContext) -> Diagnostics:
+    fix = "remove nodeName and let the scheduler choose, or remove the nodeSelector and node affinity"
+    for workload in context.workloads_with("nodeName"):
+        pod, cluster, field = workload.pod_info, context.cluster, workload.field("nodeName")
+        if not (name := pod.node_name):
+            continue
+        if cluster is not None:
+            if name not in cluster.number:
+                message = f"node {name} does not exist, so the pod stays Pending until it is deleted"
+                yield Diagnostic(workload, BLOCKED, field, message, "correct or remove nodeName")
+            elif not selected_nodes(cluster, workload) >> cluster.number[name] & 1:
+                message = f"node {name} does not match the nodeSelector or affinity, so its kubelet rejects the pod"
+                yield Diagnostic(workload, IMPOSSIBLE, field, message, fix)
+        elif (selected := pod.node_selector.get(HOSTNAME, name)) != name:
+            message = f"nodeName is {name}, but nodeSelector requires {selected}, so the kubelet rejects the pod"
+            yield Diagnostic(workload, IMPOSSIBLE, field, message, fix)
+        elif pod.node_selector or pod.required_nodes is not None:
+            message = f"the pod is bound to {name}, so its nodeSelector or affinity can only make the kubelet reject it"
+            yield Diagnostic(workload, STYLE, field, message, fix)
 
 
-def _said(view: CheckContext, member: Workload) -> Iterator[tuple[str, str]]:
-    shape, cluster = member.shape, view.cluster
-    name = shape.node_name
-    if cluster is not None:
-        if name not in cluster.number:
-            yield BLOCKED, f"there is no node {name}: the pod stays Pending until it is deleted"
-        elif not CycleState(shape, cluster, Profile()).selected >> cluster.number[name] & 1:
-            yield IMPOSSIBLE, f"the node {name} is not one that its own selection matches: the kubelet refuses the pod"
-    elif shape.node_selector.get(HOSTNAME, name) != name:
-        other = shape.node_selector[HOSTNAME]
-        yield IMPOSSIBLE, f"nodeName is {name} and the nodeSelector wants {other}: the kubelet refuses the pod"
-    elif shape.node_selector or shape.required_nodes is not None:
-        yield STYLE, f"the selection chooses nothing: the pod goes to {name}, or is refused there"
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("node-name-beside-selection", scope=RELEASE, check=check)

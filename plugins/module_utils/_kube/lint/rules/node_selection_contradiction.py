@@ -1,31 +1,34 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A nodeSelector and node affinity that exclude each other."""
+"""A required node affinity term that contradicts itself or the nodeSelector."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, IMPOSSIBLE, Finding
-from .. import trap
-from ..context import CheckContext
-from ..rule import Check
-from ..traps import pod_traps
-
-RULE = "node-selection-contradiction"
-FIX = "take one of the values away, or make them equal"
+from ...api.findings import DEAD, IMPOSSIBLE
+from ...api.objects import mapping, mappings
+from ..framework.context import CheckContext
+from ..framework.objects import Object
+from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
+from ..support.contradictions import conflicting_keys, is_satisfiable
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for member in view.having("affinity"):
-        if member.shape.required_nodes is None:
-            continue
-        fields = {name: member.spec[name] for name in ("affinity", "nodeSelector") if name in member.spec}
-        for found in pod_traps(member.as_pod._replace(spec=fields)):
-            if found.rule == "contradiction":
-                certainty = IMPOSSIBLE if found.severity == trap.IMPOSSIBLE else DEAD
-                yield Finding.from_certainty(RULE, certainty, member.subject, found.message, FIX, found.field)
+def check(context: CheckContext) -> Diagnostics:
+    for workload in context.workloads_with("affinity"):
+        selector = mapping(workload.spec.get("nodeSelector"))
+        conflicts = {term.field: _conflicts(selector, term.value) for term in workload.node_terms() if term.required}
+        certainty, effect = (IMPOSSIBLE, "no node fits") if all(conflicts.values()) else (DEAD, "it never matches")
+        for field, keys in conflicts.items():
+            if keys:
+                other = "nodeSelector" if selector.keys() & keys else "itself"
+                message = f"the term contradicts {other} on {', '.join(keys)}, so {effect}"
+                fix = "remove or correct one of the conflicting requirements"
+                yield Diagnostic(workload, certainty, field, message, fix, value=keys)
 
 
-CHECK = Check(RULE, _run)
+def _conflicts(node_selector: Object, term: Object) -> list[str]:
+    fields = [] if is_satisfiable(mappings(term.get("matchFields"))) else ["metadata.name"]
+    return conflicting_keys(node_selector, term) or fields
+
+
+RULE = Rule("node-selection-contradiction", scope=OBJECT, check=check)

@@ -1,54 +1,37 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Preferred node terms that match no node which the pod may use."""
+"""A preferred node affinity term that matches none of the nodes that the pod can use."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, Finding
-from ...api.objects import mapping, mappings
-from ...scheduling.ask import CycleState
-from ...scheduling.cluster.terms import PREFERRED, node_term
-from ...scheduling.configuration import Profile
-from ..context import CheckContext
-from ..objects import Object, Workload
-from ..rule import Check
-from ..support.contradictions import impossible_keys
-from ..trap import listed
-
-RULE = "preference-never-matches"
-FIX = "correct the labels of the preference, or leave it out"
+from ...api.findings import DEAD
+from ...scheduling.cluster.terms import node_term
+from ..framework.context import CheckContext
+from ..framework.objects import Object, Workload
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.contradictions import conflicting_keys
+from ..support.domains import selected_nodes
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for member in view.having("affinity"):
-        affinity = mapping(mapping(member.spec.get("affinity")).get("nodeAffinity"))
-        for index, preferred in enumerate(mappings(affinity.get(PREFERRED))):
-            reason = _reason(view, member, mapping(preferred.get("preference")))
-            if reason:
-                field = member.field(f"affinity.nodeAffinity.{PREFERRED}[{index}].preference")
-                yield Finding.from_certainty(RULE, DEAD, member.subject, reason, FIX, field)
+def check(context: CheckContext) -> Diagnostics:
+    for workload in context.workloads_with("affinity"):
+        for term in workload.node_terms():
+            if not term.required and (cause := _why_unmatched(context, workload, term.value)):
+                message = f"the preference has no effect: {cause}"
+                yield Diagnostic(workload, DEAD, term.field, message, "correct or remove the preference")
 
 
-def _reason(view: CheckContext, member: Workload, preference: Object) -> str:
-    """Why the preference counts for nothing; empty where it counts, and where it is empty."""
-    expressions = listed(preference, "matchExpressions")
-    keys = impossible_keys(member.shape.node_selector, expressions)
-    if keys:
-        return f"the preference and what is required ask for values of {', '.join(keys)} that exclude each other"
-    term, cluster = node_term(preference), view.cluster
+def _why_unmatched(context: CheckContext, workload: Workload, preference: Object) -> str:
+    if keys := conflicting_keys(workload.pod_info.node_selector, preference):
+        return f"it contradicts nodeSelector or itself on {', '.join(keys)}"
+    term, cluster = node_term(preference), context.cluster
     if cluster is None or not term.valid or not (term.expressions or term.fields):
         return ""
-    allowed = CycleState(member.shape, cluster, Profile()).selected
-    if not allowed or cluster.in_term(term) & allowed:
+    nodes = selected_nodes(cluster, workload)
+    if not nodes or cluster.in_term(term) & nodes:
         return ""
-    return (
-        "none of the nodes that the pod may use matches the preference"
-        if allowed != cluster.everyone
-        else ("no node matches the preference")
-    )
+    return "it matches no node" if nodes == cluster.everyone else "it matches no node that the pod can use"
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("preference-never-matches", scope=RELEASE, check=check)

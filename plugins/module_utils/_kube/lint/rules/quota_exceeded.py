@@ -1,111 +1,82 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Workloads and objects that together want more than a ResourceQuota allows."""
+"""Manifests that together exceed a ResourceQuota. Each resource is reported at the object that crosses the limit."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Mapping
 
-from ...api.findings import BLOCKED, FRAGILE, STYLE, Finding
+from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.quantity import ZERO, Quantity
-from ..context import CheckContext
-from ..rule import Check
-from ..support.quota_objects import Demand, demands
-from ..support.quota_shares import Share, Shares
-from ..support.quotas import Quota, quotas, times
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.quota_objects import ObjectUsage, object_usages
+from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
 
-RULE = "quota-exceeded"
-FIX = "raise the quota, or run fewer and smaller pods in the namespace"
-FIX_OF_OBJECTS = "raise the quota, or leave objects out"
-FIX_OF_RUNS = "raise the quota, or lower parallelism to what it leaves room for"
-FIX_OF_MAXIMUM = "lower maxReplicas, or raise the quota"
-COUNTED_AS_PODS = frozenset(["count/pods"])
+FIX = "raise the quota, or run fewer or smaller pods in the namespace"
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    by_namespace = quotas(view)
-    if not by_namespace:
-        return
-    shares, objects = Shares(view), demands(view, by_namespace)
-    for namespace, found in by_namespace.items():
-        for quota in found:
-            yield from _of_pods(quota, list(shares.of(quota)), dict(shares.used(quota)))
-        for quota in found:
-            if not quota.scopes:
-                yield from _of_objects(quota, objects[namespace])
+def check(context: CheckContext) -> Diagnostics:
+    pods, all_quotas = PodEvaluator(context), list(quotas(context))
+    objects = object_usages(context, pods, (quota.namespace for quota in all_quotas))
+    for quota in all_quotas:
+        yield from _check_pods(quota, list(pods.usages(quota)), pods.used_by_others(quota))
+        if not quota.scopes:
+            yield from _check_objects(quota, objects[quota.namespace])
 
 
-def _of_pods(quota: Quota, shares: list[Share], sums: dict[str, Quantity]) -> Iterator[Finding]:
-    """One finding for each amount that is passed, at the workload that passes it, and what runs add to it."""
-    used, told = dict(sums), set()
-    for share in shares:
-        for name, amount in share.of_one.items() if share.is_steady and share.fewest else ():
-            own = times(amount, share.fewest)
-            sums[name] = sums.get(name, ZERO) + own
-            if sums[name] > quota.hard[name] and name not in told:
-                told.add(name)
-                yield _passed(quota, name, share, own, sums[name], used.get(name, ZERO))
-    for share in shares:
-        for name, amount in share.of_one.items():
-            if name not in told:
-                yield from _later(quota, name, share, amount, sums.get(name, ZERO))
+def _check_pods(quota: Quota, usages: list[WorkloadUsage], used: Mapping[str, Quantity]) -> Diagnostics:
+    totals, exceeded = dict(used), set()
+    for workload, per_pod, min_pods, _max_pods, _autoscaler in usages:
+        for resource in per_pod if min_pods and not workload.is_job else ():
+            added = multiply(per_pod[resource], min_pods)
+            total = totals[resource] = totals.get(resource, ZERO) + added
+            if total > quota.hard[resource] and resource not in exceeded:
+                exceeded.add(resource)
+                message = _message(quota, resource, str(workload), added, total, used.get(resource, ZERO))
+                yield Diagnostic(workload, BLOCKED, workload.field("containers"), message, FIX)
+    for usage in usages:
+        for resource in usage.per_pod:
+            if resource not in exceeded:
+                yield from _check_peak(quota, resource, usage, totals.get(resource, ZERO))
 
 
-def _later(quota: Quota, name: str, share: Share, amount: Quantity, steady: Quantity) -> Iterator[Finding]:
-    """What is passed only when a Job runs, or when an autoscaler has gone to its maximum."""
-    member, scaler, hard = share.member, share.autoscaler, quota.hard[name]
-    if not share.is_steady and share.fewest and steady + times(amount, share.fewest) > hard:
-        wanted = f"{_allows(quota, name)}; the other workloads want {steady.canonical()}, which leaves no room for"
-        if steady + amount > hard:
-            message = f"{wanted} one pod of {member.title} with {amount.canonical()}"
-            yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
+def _check_peak(quota: Quota, resource: str, usage: WorkloadUsage, baseline: Quantity) -> Diagnostics:
+    """Check the usage while a Job runs, or while an autoscaler is at its maximum."""
+    workload, per_pod, min_pods, max_pods, autoscaler = usage
+    amount, hard, field = per_pod[resource], quota.hard[resource], workload.field("containers")
+    if workload.is_job and min_pods and baseline + multiply(amount, min_pods) > hard:
+        cause = f"{quota.describe(resource)} and other workloads use {baseline}"
+        if baseline + amount > hard:
+            yield Diagnostic(workload, BLOCKED, field, f"{cause}, but one pod of {workload} needs {amount}", FIX)
         else:
-            message = f"{wanted} {share.fewest} pods of {member.title} at once: some start when others are done"
-            yield Finding.from_certainty(RULE, STYLE, member.subject, message, FIX_OF_RUNS, member.field("containers"))
-    elif scaler is not None and steady + times(amount, share.most - share.fewest) > hard:
-        whole = (steady + times(amount, share.most - share.fewest)).canonical()
-        message = f"{_allows(quota, name)}, and with {share.most} pods of {member.title} {whole} are wanted"
-        subject = scaler.entry.subject
-        yield Finding.from_certainty(RULE, FRAGILE, subject, message, FIX_OF_MAXIMUM, "spec.maxReplicas")
+            message = f"{cause}, so {workload} cannot run {min_pods} pods in parallel"
+            yield Diagnostic(workload, STYLE, field, message, "raise the quota, or lower parallelism")
+    elif autoscaler and (peak := baseline + multiply(amount, max_pods - min_pods)) > hard:
+        message = f"{quota.describe(resource)}, but scaling {workload} to {max_pods} pods brings the total to {peak}"
+        yield Diagnostic(autoscaler.obj, FRAGILE, "spec.maxReplicas", message, "lower maxReplicas, or raise the quota")
 
 
-def _of_objects(quota: Quota, found: list[Demand]) -> Iterator[Finding]:
-    """One finding for each name whose number is passed, at the object that passes it.
-
-    What the cluster says is used counts where it is known of all of them whether they are there already.
-    """
-    for name in quota.hard:
-        involved = [each for each in found if name in each.amounts and name not in COUNTED_AS_PODS]
-        is_known = all(each.is_new is not None for each in involved)
-        used = quota.used.get(name, ZERO) if is_known else ZERO
-        sum_ = used
-        for each in involved:
-            if is_known and not each.is_new:
-                continue
-            sum_ += each.amounts[name]
-            if sum_ > quota.hard[name]:
-                message = _adds(quota, name, each.entry.title, each.amounts[name], sum_, used)
-                yield Finding.from_certainty(RULE, BLOCKED, each.entry.subject, message, FIX_OF_OBJECTS)
+def _check_objects(quota: Quota, usages: list[ObjectUsage]) -> Diagnostics:
+    for resource, hard in quota.hard.items():
+        counted = [usage for usage in usages if resource in usage.amounts and resource != "count/pods"]
+        total = used = ZERO
+        # status.used counts only if it is known which objects it already includes.
+        if all(usage.is_new is not None for usage in counted):
+            total = used = quota.used.get(resource, ZERO)
+            counted = [usage for usage in counted if usage.is_new]
+        for obj, amounts, _is_new in counted:
+            total += amounts[resource]
+            if total > hard:
+                message = _message(quota, resource, str(obj), amounts[resource], total, used)
+                yield Diagnostic(obj, BLOCKED, "", message, "raise the quota, or remove objects from the namespace")
                 break
 
 
-def _passed(quota: Quota, name: str, share: Share, own: Quantity, sum_: Quantity, used: Quantity) -> Finding:
-    member = share.member
-    message = _adds(quota, name, member.title, own, sum_, used)
-    return Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, member.field("containers"))
+def _message(quota: Quota, resource: str, name: str, added: Quantity, total: Quantity, used: Quantity) -> str:
+    in_use = f" ({used} already in use)" if used else ""
+    return f"{quota.describe(resource)}{in_use}, but {name} adds {added} for a total of {total}"
 
 
-def _adds(quota: Quota, name: str, title: str, own: Quantity, sum_: Quantity, used: Quantity) -> str:
-    others = f"{used.canonical()} are used, " if used else ""
-    return (
-        f"{_allows(quota, name)}; {others}{title} adds {own.canonical()}, "
-        f"which makes {sum_.canonical()} with those before it"
-    )
-
-
-def _allows(quota: Quota, name: str) -> str:
-    return f"the quota {quota.name} allows {name} {quota.hard[name].canonical()}"
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("quota-exceeded", scope=RELEASE, check=check)

@@ -1,34 +1,42 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods that leave out what a ResourceQuota of their namespace counts."""
+"""A container without a request or limit that a ResourceQuota requires (Kubernetes podEvaluator.Constraints)."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...api.findings import IMPOSSIBLE, Finding
-from ..context import CheckContext
-from ..rule import Check
-from ..support.quotas import counts, quotas, unstated
+from ...api.findings import IMPOSSIBLE
+from ...api.objects import text
+from ...api.selectors import EVERYTHING
+from ...resources.requests import is_pod_level_set
+from ...resources.resource_lists import REQUESTS, all_containers, resources_of
+from ..framework.context import CheckContext
+from ..framework.objects import Object
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.quotas import Quota, quotas
 
-RULE = "quota-needs-amounts"
-
-
-def _run(view: CheckContext) -> Iterator[Finding]:
-    by_namespace = quotas(view)
-    for member in view.members if by_namespace else ():
-        for quota in by_namespace.get(member.namespace, ()):
-            spec = view.admitted(member)
-            missing: dict[str, list[str]] = {}
-            for name, container in unstated(quota, spec, view.gates) if counts(quota, spec, view.gates) else ():
-                missing.setdefault(name, []).append(container)
-            if missing:
-                listed = "; ".join(f"{name} for {', '.join(containers)}" for name, containers in missing.items())
-                message = f"the quota {quota.name} refuses its pods: they must specify {listed}"
-                fix = "state them in the containers, or give the namespace a LimitRange with defaults"
-                field, note = member.field("containers"), not view.knows_limits(member.namespace)
-                yield Finding.from_certainty(RULE, IMPOSSIBLE, member.subject, message, fix, field, note=note)
+COMPUTE_RESOURCES = frozenset(["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
 
 
-CHECK = Check(RULE, _run)
+def check(context: CheckContext) -> Diagnostics:
+    for quota in quotas(context):
+        for workload in context.pods.select(quota.namespace, EVERYTHING):
+            spec = context.admitted_spec(workload)
+            missing = "; ".join(_missing(quota, spec))
+            if missing and quota.applies_to(context, workload) and not is_pod_level_set(spec, context.gates):
+                message = f"ResourceQuota {quota.name} rejects the pods: must specify {missing}"
+                fix = "set them in the containers, or add a LimitRange with defaults to the namespace"
+                note = not context.knows_limit_ranges(workload.namespace)
+                yield Diagnostic(workload, IMPOSSIBLE, workload.field("containers"), message, fix, note)
+
+
+def _missing(quota: Quota, spec: Object) -> Iterator[str]:
+    for name in sorted(COMPUTE_RESOURCES.intersection(quota.hard)):
+        kind, _dot, resource = name.rpartition(".")
+        if lacking := [each for each in all_containers(spec) if resource not in resources_of(each, kind or REQUESTS)]:
+            yield f"{name} for {', '.join(text(container.get('name')) for container in lacking)}"
+
+
+RULE = Rule("quota-needs-amounts", scope=RELEASE, check=check)

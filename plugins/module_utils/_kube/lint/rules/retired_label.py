@@ -1,80 +1,55 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Node labels that Kubernetes has retired."""
+"""A node label that Kubernetes has deprecated."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import Union
-
-from ...api.findings import FRAGILE, Finding, Subject
-from ...api.objects import mapping, mappings, text
-from ..context import CheckContext
-from ..objects import InputObject, Workload
-from ..rule import Check
-from ..trap import listed, node_terms, pod_terms
-from ..traps import DEPRECATED_LABELS
-
-RULE = "retired-label"
+from ...api.findings import FRAGILE
+from ...api.objects import mapping, text
+from ..framework.context import CheckContext
+from ..framework.objects import InputObject, Workload, indexed
+from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
+from ..support.deprecated_labels import DEPRECATED_LABELS
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for owner, field, key in _places(view):
-        if key in DEPRECATED_LABELS:
-            yield _finding(owner.subject, field, key)
+def check(context: CheckContext) -> Diagnostics:
+    for workload in context.workloads_with("affinity", "nodeSelector", "topologySpreadConstraints"):
+        yield from _check_workload(workload)
+    for node in context.of_kind("Node"):
+        for path, taint in indexed(node.spec, "taints", "spec"):
+            yield from _check_key(node, f"{path}.key", taint.get("key"), "{key}: {deprecation}")
+    for volume in context.of_kind("PersistentVolume"):
+        required = mapping(volume.spec.get("nodeAffinity")).get("required")
+        for term_path, term in indexed(required, "nodeSelectorTerms", "spec.nodeAffinity.required"):
+            for path, expression in indexed(term, "matchExpressions", term_path):
+                yield from _check_key(volume, f"{path}.key", expression.get("key"))
+    for storage_class in context.of_kind("StorageClass"):
+        for term_path, term in indexed(storage_class.value, "allowedTopologies"):
+            for path, expression in indexed(term, "matchLabelExpressions", term_path):
+                yield from _check_key(storage_class, f"{path}.key", expression.get("key"))
 
 
-def _places(view: CheckContext) -> Iterator[tuple[Union[InputObject, Workload], str, str]]:
-    """Every label of a node that the input speaks of: the object, the place there, and the label."""
-    for member in view.having("affinity", "nodeSelector", "topologySpreadConstraints"):
-        yield from ((member, field, key) for field, key in _keys(member))
-    for kind, keys in (
-        ("Node", _keys_of_taints),
-        ("PersistentVolume", _keys_of_volume),
-        ("StorageClass", _keys_of_class),
-    ):
-        for entry in view.of(kind):
-            yield from ((entry, field, key) for field, key in keys(entry))
+def _check_workload(workload: Workload) -> Diagnostics:
+    obj = workload.owner
+    for key in mapping(workload.spec.get("nodeSelector")):
+        yield from _check_key(obj, workload.field(f"nodeSelector[{key}]"), key, "{deprecation}")
+    for term in workload.node_terms():
+        for path, expression in indexed(term.value, "matchExpressions", term.field):
+            yield from _check_key(obj, f"{path}.key", expression.get("key"), "{key} is {deprecation}")
+    for term in workload.pod_terms():
+        yield from _check_key(obj, f"{term.field}.topologyKey", term.value.get("topologyKey"))
+    for path, constraint in workload.indexed("topologySpreadConstraints"):
+        yield from _check_key(obj, f"{path}.topologyKey", constraint.get("topologyKey"), "{key} is {deprecation}")
 
 
-def _keys(member: Workload) -> Iterator[tuple[str, str]]:
-    """Every label of a node that the pod asks about, with its place."""
-    for key in member.shape.node_selector:
-        yield member.field(f"nodeSelector[{key}]"), key
-    for path, term, _required in node_terms(member.as_pod):
-        for index, item in enumerate(listed(term, "matchExpressions")):
-            yield f"{path}.matchExpressions[{index}].key", text(item.get("key"))
-    for path, term, _kind, _required in pod_terms(member.as_pod):
-        yield f"{path}.topologyKey", text(term.get("topologyKey"))
-    for index, constraint in enumerate(listed(member.spec, "topologySpreadConstraints")):
-        yield member.field(f"topologySpreadConstraints[{index}].topologyKey"), text(constraint.get("topologyKey"))
+def _check_key(obj: InputObject, field: str, key: object, warning_format: str = "") -> Diagnostics:
+    """Report a deprecated key. The wording of the warning depends on the field, as in kube-apiserver."""
+    if deprecation := DEPRECATED_LABELS.get(text(key)):
+        message = f"the label {key} is deprecated" + (deprecation.since and f" since {deprecation.since}")
+        fix = f"use {deprecation.replacement or 'another label'} instead"
+        warning = warning_format.format(key=key, deprecation=deprecation)
+        yield Diagnostic(obj, FRAGILE, field, message, fix, value=key, api_warning=warning, finding_only=not warning)
 
 
-def _keys_of_taints(node: InputObject) -> Iterator[tuple[str, str]]:
-    for index, taint in enumerate(mappings(node.spec.get("taints"))):
-        yield f"spec.taints[{index}].key", text(taint.get("key"))
-
-
-def _keys_of_volume(volume: InputObject) -> Iterator[tuple[str, str]]:
-    required = mapping(mapping(volume.spec.get("nodeAffinity")).get("required"))
-    for index, term in enumerate(mappings(required.get("nodeSelectorTerms"))):
-        path = f"spec.nodeAffinity.required.nodeSelectorTerms[{index}]"
-        for place, item in enumerate(mappings(term.get("matchExpressions"))):
-            yield f"{path}.matchExpressions[{place}].key", text(item.get("key"))
-
-
-def _keys_of_class(storage_class: InputObject) -> Iterator[tuple[str, str]]:
-    for index, term in enumerate(mappings(storage_class.value.get("allowedTopologies"))):
-        for place, item in enumerate(mappings(term.get("matchLabelExpressions"))):
-            yield f"allowedTopologies[{index}].matchLabelExpressions[{place}].key", text(item.get("key"))
-
-
-def _finding(subject: Subject, field: str, key: str) -> Finding:
-    message = f"{key}: {DEPRECATED_LABELS[key]}"
-    _before, _use, instead = DEPRECATED_LABELS[key].partition('use "')
-    fix = f"write {instead.partition(chr(34))[0]}" if instead else "use taints and tolerations"
-    return Finding.from_certainty(RULE, FRAGILE, subject, message, fix, field)
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("retired-label", scope=OBJECT, check=check)

@@ -1,57 +1,36 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An update that starts a pod more than a ResourceQuota allows.
-
-With `maxUnavailable` 0 (25% of three replicas is none) no old pod goes before a new one is ready, and that one is
-refused; KK pkg/controller/deployment/rolling.go, plugin/pkg/admission/resourcequota.
-"""
+"""A rollout whose first surge pod exceeds a ResourceQuota (Kubernetes pkg/controller/deployment/rolling.go)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import BLOCKED, Finding
-from ...api.quantity import ZERO, Quantity
+from ...api.findings import BLOCKED
+from ...api.quantity import ZERO
 from ...scheduling.simulation.rollout_limits import pace_of
-from ..context import CheckContext
-from ..rule import Check
-from ..support.quota_shares import Share, Shares
-from ..support.quotas import Quota, quotas, times
-
-RULE = "rollout-exceeds-quota"
-FIX = "raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1"
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.quotas import PodEvaluator, multiply, quotas
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    by_namespace = quotas(view)
-    if not by_namespace:
-        return
-    shares = Shares(view)
-    for found in by_namespace.values():
-        for quota in found:
-            yield from _of(quota, list(shares.of(quota)), dict(shares.used(quota)))
+def check(context: CheckContext) -> Diagnostics:
+    pods = PodEvaluator(context)
+    for quota in quotas(context):
+        usages, totals = list(pods.usages(quota)), dict(pods.used_by_others(quota))
+        for usage in usages:
+            for resource, amount in () if usage.workload.is_job else usage.per_pod.items():
+                totals[resource] = totals.get(resource, ZERO) + multiply(amount, usage.min_pods)
+        for workload, per_pod, min_pods, _max_pods, _autoscaler in usages:
+            if workload.kind != "Deployment" or not min_pods or pace_of(workload.ref).unavailable:
+                continue
+            for resource, amount in per_pod.items():
+                # quota-exceeded reports totals that are too high even without a rollout.
+                if totals[resource] <= quota.hard[resource] < (peak := totals[resource] + amount):
+                    cause = f"{quota.describe(resource)}, but a surge pod brings the total to {peak}"
+                    message = f"a rollout with maxUnavailable 0 hangs: {cause}"
+                    fix = "raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1"
+                    yield Diagnostic(workload, BLOCKED, "spec.strategy", message, fix)
+                    break
 
 
-def _of(quota: Quota, shares: list[Share], sums: dict[str, Quantity]) -> Iterator[Finding]:
-    """What passes the quota already without an update is told by another rule."""
-    for share in shares:
-        for name, amount in share.of_one.items() if share.is_steady else ():
-            sums[name] = sums.get(name, ZERO) + times(amount, share.fewest)
-    for share in shares:
-        ref = share.member.ref
-        if ref.kind != "Deployment" or not share.fewest or pace_of(ref).unavailable:
-            continue
-        for name, amount in share.of_one.items():
-            sum_, hard = sums[name], quota.hard[name]
-            if sum_ <= hard < sum_ + amount:
-                wanted = (sum_ + amount).canonical()
-                message = (
-                    f"with maxUnavailable 0 an update starts a pod before an old one goes: the quota {quota.name} "
-                    f"allows {name} {hard.canonical()}, and {wanted} would be wanted: it never ends"
-                )
-                yield Finding.from_certainty(RULE, BLOCKED, share.member.subject, message, FIX, "spec.strategy")
-                break
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("rollout-exceeds-quota", scope=RELEASE, check=check)

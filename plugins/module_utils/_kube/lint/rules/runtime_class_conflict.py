@@ -1,50 +1,36 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods that contradict their runtime class, which the API server forbids.
-
-KK plugin/pkg/admission/runtimeclass/admission.go (1.28 - 1.37) validateOverhead and setScheduling.
-"""
+"""A pod that contradicts its RuntimeClass (Kubernetes plugin/pkg/admission/runtimeclass, 1.28 - 1.37)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import IMPOSSIBLE, Finding
+from ...api.findings import IMPOSSIBLE
 from ...api.objects import mapping, string_map, text
-from ...api.quantity import QuantityError, parse_quantity
-from ..context import CheckContext
-from ..objects import Object, Workload
-from ..rule import Check
-
-RULE = "runtime-class-conflict"
-FIX = "leave to the RuntimeClass what it sets"
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.quotas import resource_list
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    classes = view.objects("RuntimeClass", "node.k8s.io")
-    for member in view.having("runtimeClassName"):
-        found = classes.get(("", text(member.spec.get("runtimeClassName"))))
-        for field, message in _conflicts(member, found) if found is not None else ():
-            yield Finding.from_certainty(RULE, IMPOSSIBLE, member.subject, message, FIX, member.field(field))
+def check(context: CheckContext) -> Diagnostics:
+    fix = "remove this field, because the RuntimeClass sets it"
+    classes = context.after_apply("RuntimeClass", "node.k8s.io")
+    for workload in context.workloads_with("runtimeClassName"):
+        name = text(workload.spec["runtimeClassName"])
+        if runtime := classes.get(("", name)):
+            required = string_map(mapping(runtime.get("scheduling")).get("nodeSelector"))
+            for key, value in workload.pod_info.node_selector.items():
+                if required.get(key, value) != value:
+                    message = f"the pod selects {key}={value}, but RuntimeClass {name} requires {key}={required[key]}"
+                    yield Diagnostic(workload, IMPOSSIBLE, workload.field(f"nodeSelector[{key}]"), message, fix)
+            overhead = workload.spec.get("overhead")
+            if overhead and _milli_values(overhead) != _milli_values(mapping(runtime.get("overhead")).get("podFixed")):
+                message = f"the overhead of the pod differs from that of RuntimeClass {name}"
+                yield Diagnostic(workload, IMPOSSIBLE, workload.field("overhead"), message, fix)
 
 
-def _conflicts(member: Workload, runtime: Object) -> Iterator[tuple[str, str]]:
-    name = text(member.spec.get("runtimeClassName"))
-    wanted = string_map(mapping(runtime.get("scheduling")).get("nodeSelector"))
-    for key, value in member.shape.node_selector.items():
-        if wanted.get(key, value) != value:
-            yield f"nodeSelector[{key}]", f"the pod selects {key}={value}, its RuntimeClass {name} {key}={wanted[key]}"
-    overhead = mapping(member.spec.get("overhead"))
-    if overhead and _thousandths(overhead) != _thousandths(mapping(mapping(runtime.get("overhead")).get("podFixed"))):
-        yield "overhead", f"the pod states another overhead than its RuntimeClass {name}"
+def _milli_values(resources: object) -> dict[str, int]:
+    return {name: amount.milli_value() for name, amount in resource_list(resources).items()}
 
 
-def _thousandths(amounts: Object) -> dict[str, int]:
-    try:
-        return {name: parse_quantity(amount).milli_value() for name, amount in amounts.items()}
-    except QuantityError:
-        return {}
-
-
-CHECK = Check(RULE, _run)
+RULE = Rule("runtime-class-conflict", scope=RELEASE, check=check)

@@ -1,43 +1,32 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Pods of a ServiceAccount that does not exist.
-
-KK plugin/pkg/admission/serviceaccount/admission.go (1.28 - 1.37): such a pod is forbidden.
-"""
+"""A pod whose ServiceAccount does not exist (Kubernetes plugin/pkg/admission/serviceaccount, 1.28 - 1.37)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import BLOCKED, Finding
+from ...api.findings import BLOCKED
 from ...api.objects import text
-from ..context import CheckContext
-from ..rule import Check
-
-RULE = "service-account-missing"
-FIX = "add the ServiceAccount to the input, or correct the name"
-KIND = "ServiceAccount"
+from ..framework.context import CheckContext
+from ..framework.objects import Workload
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.messages import not_found
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    """Once for each account, at the first workload that names it.
-
-    Without the cluster's accounts only where the input has accounts of that namespace, as most charts do.
-    """
-    known = {entry.namespace for entry in view.of(KIND)}
-    given = view.knows(KIND)
-    told: set[tuple[str, str]] = set()
-    for member in view.members:
-        name = text(member.spec.get("serviceAccountName")) or text(member.spec.get("serviceAccount"))
-        if name in ("", "default") or (member.namespace, name) in told:
-            continue
-        if (given or member.namespace in known) and not view.finds(KIND, member.namespace, name):
-            told.add((member.namespace, name))
-            where = "there is no" if given else "the input has no"
-            message = f"{where} {KIND} {name} in {member.namespace}: without it the API server forbids the pods"
-            field = member.field("serviceAccountName")
-            yield Finding.from_certainty(RULE, BLOCKED, member.subject, message, FIX, field, note=not given)
+def check(context: CheckContext) -> Diagnostics:
+    kind, certain = "ServiceAccount", context.knows_all("ServiceAccount")
+    # Without a snapshot, check only the namespaces in which the manifests create accounts, as most charts do.
+    namespaces = {obj.namespace for obj in context.of_kind(kind)}
+    first_user: dict[tuple[str, str], Workload] = {}
+    for workload in context.workloads:
+        name = text(workload.spec.get("serviceAccountName")) or text(workload.spec.get("serviceAccount"))
+        if name not in ("", "default") and (certain or workload.namespace in namespaces):
+            first_user.setdefault((workload.namespace, name), workload)
+    for (namespace, name), workload in first_user.items():
+        if not context.exists(kind, namespace, name):
+            message = f"{not_found(kind, namespace, name, certain)}; without it, the API server rejects the pods"
+            fix = "add the ServiceAccount, or correct serviceAccountName"
+            yield Diagnostic(workload, BLOCKED, workload.field("serviceAccountName"), message, fix, note=not certain)
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("service-account-missing", scope=RELEASE, check=check)

@@ -1,30 +1,22 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A spread constraint that counts other pods and not its own."""
+"""A topology spread constraint that counts only the pods of other workloads."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, Finding
+from ...api.findings import DEAD
 from ...api.selectors import selector_text
-from ..context import CheckContext
-from ..rule import Check
-from ..support.spread import strangers_of
-
-RULE = "spread-misses-own-pod"
-FIX = "make the constraint's labelSelector select the pod's own labels"
+from ..framework.context import CheckContext
+from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
+from ..support.selectors import mismatched_spread_selectors
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for member, field, selector in strangers_of(view):
-        if view.is_selected(member.namespace, selector):
-            message = (
-                f"{selector_text(selector)} selects other pods but not its own: "
-                "where these run never changes what the next of them is judged by"
-            )
-            yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, field)
+def check(context: CheckContext) -> Diagnostics:
+    for workload, field, value, selector in mismatched_spread_selectors(context):
+        if context.matches_any_pod(workload.namespace, selector):
+            message = f"{selector_text(selector)} matches only pods of other workloads, so the replicas are not spread"
+            yield Diagnostic(workload, DEAD, field, message, "use the pod's labels in labelSelector", value=value)
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("spread-misses-own-pod", scope=OBJECT, check=check)

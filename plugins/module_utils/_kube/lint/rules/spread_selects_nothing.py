@@ -1,29 +1,22 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A spread constraint that counts no pod at all."""
+"""A topology spread constraint that counts no pod."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, Finding
-from ...api.selectors import selector_text
-from ..context import CheckContext
-from ..rule import Check
-from ..support.near_matches import near_miss
-from ..support.spread import strangers_of
-
-RULE = "spread-selects-nothing"
-FIX = "make the constraint's labelSelector select the pod's own labels"
+from ...api.findings import DEAD
+from ..framework.context import CheckContext
+from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
+from ..support.messages import no_pod_matches
+from ..support.selectors import mismatched_spread_selectors
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    for member, field, selector in strangers_of(view):
-        if not view.is_selected(member.namespace, selector):
-            near = near_miss(view, member.namespace, selector)
-            message = f"no pod is selected by {selector_text(selector)}, not even its own: nothing is spread{near}"
-            yield Finding.from_certainty(RULE, DEAD, member.subject, message, FIX, field)
+def check(context: CheckContext) -> Diagnostics:
+    for workload, field, value, selector in mismatched_spread_selectors(context):
+        if not context.matches_any_pod(workload.namespace, selector):
+            message = no_pod_matches(context, workload.namespace, selector, "the replicas are not spread")
+            yield Diagnostic(workload, DEAD, field, message, "use the pod's labels in labelSelector", value=value)
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("spread-selects-nothing", scope=OBJECT, check=check)

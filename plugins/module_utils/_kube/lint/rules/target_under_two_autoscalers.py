@@ -1,32 +1,26 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Workloads that two autoscalers scale, so that none does.
-
-KK pkg/controller/podautoscaler/horizontal.go validateAndParseSelector (1.28 - 1.37): AmbiguousSelector.
-"""
+"""A workload with several autoscalers (Kubernetes pkg/controller/podautoscaler validateAndParseSelector)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from ...api.findings import DEAD, Finding
-from ..context import CheckContext
-from ..rule import Check
-from ..support.autoscalers import autoscalers, targets
-
-RULE = "target-under-two-autoscalers"
-FIX = "put the metrics of both into one HorizontalPodAutoscaler"
+from ...api.findings import DEAD
+from ..framework.context import CheckContext
+from ..framework.objects import WorkloadKey
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.autoscalers import autoscalers, scale_target
 
 
-def _run(view: CheckContext) -> Iterator[Finding]:
-    names = targets(view)
-    for each in autoscalers(view):
-        others = [name for name in names[each.target] if name != each.entry.name]
-        if others:
-            kind, _namespace, name = each.target
-            message = f"{kind} {name} is scaled by {' and '.join(sorted(others))} as well, and then by none of them"
-            yield Finding.from_certainty(RULE, DEAD, each.entry.subject, message, FIX, "spec.scaleTargetRef")
+def check(context: CheckContext) -> Diagnostics:
+    names: dict[WorkloadKey, set[str]] = {}
+    for (namespace, name), value in context.after_apply("HorizontalPodAutoscaler", "autoscaling").items():
+        names.setdefault(scale_target(value, namespace), set()).add(name)
+    for obj, _minimum, _maximum, (kind, namespace, name) in autoscalers(context):
+        if others := sorted(names[kind, namespace, name] - {obj.name}):
+            message = f"{kind} {name} is also the target of {' and '.join(others)}, so no autoscaler scales it"
+            fix = "merge the metrics into one HorizontalPodAutoscaler"
+            yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, fix)
 
 
-CHECK = Check(RULE, _run)
+RULE = Rule("target-under-two-autoscalers", scope=RELEASE, check=check)

@@ -1,77 +1,55 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which workloads are scaled, and between which bounds.
-
-Defaults: Kubernetes `pkg/apis/autoscaling/v2/defaults.go` (1.28 - 1.37).
-"""
+"""HorizontalPodAutoscalers and their bounds (Kubernetes pkg/apis/autoscaling/v2/defaults.go, 1.28 - 1.37)."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import NamedTuple, Optional
 
 from ...api.objects import int_or_default, mapping, text
-from ..context import CheckContext
-from ..objects import InputObject, Object, Workload
+from ..framework.context import CheckContext
+from ..framework.objects import InputObject, Object, Workload, WorkloadKey
 
-GROUP, KIND = "autoscaling", "HorizontalPodAutoscaler"
+SCALABLE_KINDS = frozenset(["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"])
 
 
 class Autoscaler(NamedTuple):
-    """A HorizontalPodAutoscaler of the input: its bounds, and the kind, namespace and name of what it scales."""
+    """A HorizontalPodAutoscaler of the manifests."""
 
-    entry: InputObject
+    obj: InputObject
     minimum: int
     maximum: int
-    target: tuple[str, str, str]
+    target: WorkloadKey
 
 
-def autoscalers(view: CheckContext) -> list[Autoscaler]:
-    """The autoscalers of the input, in order."""
-    return [_autoscaler(entry) for entry in view.of(KIND) if entry.group == GROUP]
+def autoscalers(context: CheckContext) -> Iterator[Autoscaler]:
+    """Yield the autoscalers of the manifests."""
+    for obj in context.of_kind("HorizontalPodAutoscaler", "autoscaling"):
+        minimum, maximum = int_or_default(obj.spec.get("minReplicas"), 1), int_or_default(obj.spec.get("maxReplicas"))
+        yield Autoscaler(obj, minimum, maximum, scale_target(obj.value, obj.namespace))
 
 
-def targets(view: CheckContext) -> dict[tuple[str, str, str], list[str]]:
-    """The names of the autoscalers of input and cluster by what they scale."""
-    found: dict[tuple[str, str, str], list[str]] = {}
-    for (namespace, name), value in view.objects(KIND, GROUP).items():
-        found.setdefault(_target(mapping(value.get("spec")), namespace), []).append(name)
-    return found
+def autoscalers_by_target(context: CheckContext) -> dict[WorkloadKey, Autoscaler]:
+    """Return the last autoscaler of each workload."""
+    return {autoscaler.target: autoscaler for autoscaler in autoscalers(context)}
 
 
-def by_target(view: CheckContext) -> dict[tuple[str, str, str], Autoscaler]:
-    """The autoscalers by what they scale."""
-    return {each.target: each for each in autoscalers(view)}
-
-
-def scaled_by_others(view: CheckContext) -> frozenset[tuple[str, str]]:
-    """Namespace and name of what other kinds of autoscalers scale, between bounds that are not known."""
-    found = set()
-    for entry in view.entries:
-        if "." in entry.group:
-            name = text(mapping(entry.spec.get("scaleTargetRef")).get("name"))
-            found.add((entry.namespace, name))
-    return frozenset(found)
-
-
-def place_of_member(member: Workload) -> tuple[str, str, str]:
-    """What an autoscaler names the workload by."""
-    return member.ref.kind, member.namespace, member.ref.name
-
-
-def bounds_of(member: Workload, autoscaler: Optional[Autoscaler]) -> tuple[int, int]:
-    """How many pods of the member there are at least and at most."""
-    wanted = member.replicas or 0
-    if autoscaler is None:
-        return wanted, wanted
-    return min(wanted, autoscaler.minimum) if wanted else autoscaler.minimum, max(wanted, autoscaler.maximum)
-
-
-def _autoscaler(entry: InputObject) -> Autoscaler:
-    low, high = int_or_default(entry.spec.get("minReplicas"), 1), int_or_default(entry.spec.get("maxReplicas"))
-    return Autoscaler(entry, low, high, _target(entry.spec, entry.namespace))
-
-
-def _target(spec: Object, namespace: str) -> tuple[str, str, str]:
-    target = mapping(spec.get("scaleTargetRef"))
+def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
+    """Return the workload that `spec.scaleTargetRef` refers to."""
+    target = mapping(mapping(autoscaler.get("spec")).get("scaleTargetRef"))
     return text(target.get("kind")), namespace, text(target.get("name"))
+
+
+def custom_scale_targets(context: CheckContext) -> set[tuple[str, str]]:
+    """Return the namespace and name of the workloads that a custom resource scales, within unknown bounds."""
+    return {scale_target(obj.value, obj.namespace)[1:] for obj in context.objects if "." in obj.group}
+
+
+def replica_range(workload: Workload, autoscaler: Optional[Autoscaler]) -> tuple[int, int]:
+    """Return the minimum and maximum number of pods."""
+    replicas = workload.replicas or 0
+    if autoscaler is None:
+        return replicas, replicas
+    return min(replicas or autoscaler.minimum, autoscaler.minimum), max(replicas, autoscaler.maximum)

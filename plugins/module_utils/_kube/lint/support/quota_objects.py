@@ -1,132 +1,106 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects that come into being with an input, as quotas count them.
+"""What objects other than pods use of a ResourceQuota.
 
-KK pkg/quota/v1/evaluator/core/{persistent_volume_claims,registry,services}.go (1.28 - 1.37): any kind counts by
-`count/<plural>.<group>`, some of the core group by their name as well, claims by their storage and by their class.
+Source: Kubernetes pkg/quota/v1/evaluator/core/{persistent_volume_claims,registry,services}.go (1.28 - 1.37).
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ...api.objects import int_or_default, mapping, mappings, string_map, text
-from ...api.quantity import Quantity, QuantityError, parse_quantity
-from ..context import CheckContext
-from ..objects import InputObject, Object, Workload
-from .quota_shares import Shares
-from .quotas import times
-from .references import CLAIM
+from ...api.objects import mapping, mappings, string_map, text
+from ...api.quantity import Quantity
+from ..framework.context import CheckContext
+from ..framework.objects import InputObject, Object, Workload, name_of
+from .claims import CLAIM
+from .quotas import ONE, PodEvaluator, multiply, resource_list
 
-ONE = parse_quantity("1")
-CLASS_OF_CLAIM = "volume.beta.kubernetes.io/storage-class"
-MOST_CLAIMS = 10_000
-_COUNTED_BY_NAME = frozenset(
+_MAX_CLAIMS = 10_000
+# Quotas accept these resources with and without the prefix `count/`.
+_LEGACY_COUNTS = frozenset(
     ["configmaps", "persistentvolumeclaims", "replicationcontrollers", "resourcequotas", "secrets", "services"]
 )
-_MADE_BY = {"CronJob": "count/jobs.batch", "Deployment": "count/replicasets.apps"}
-"""What a controller makes one of at the least."""
+# The controller of the kind creates at least one of these.
+_CHILD_COUNTS = {"CronJob": "count/jobs.batch", "Deployment": "count/replicasets.apps"}
 
 
-class Demand(NamedTuple):
-    """An object of the input with what it adds to quotas; whether that is new to the cluster, None if not known."""
+class ObjectUsage(NamedTuple):
+    """What an object uses. `is_new` is None if it is unknown whether the cluster already has it."""
 
-    entry: InputObject
+    obj: InputObject
     amounts: Mapping[str, Quantity]
     is_new: Optional[bool]
 
 
-def demands(view: CheckContext, namespaces: Collection[str]) -> dict[str, list[Demand]]:
-    """Of each of the namespaces the objects of the input, then the claims that its workloads make."""
-    found: dict[str, list[Demand]] = {namespace: [] for namespace in namespaces}
-    for entry in view.identities.values():
-        if entry.namespace in found:
-            is_new = (
-                not view.in_cluster(entry.kind, entry.namespace, entry.name) if view.is_complete(entry.kind) else None
-            )
-            found[entry.namespace].append(Demand(entry, dict(_of_object(entry)), is_new))
-    shares = Shares(view)
-    for member in view.members if found else ():
-        if member.namespace in found:
-            found[member.namespace] += _of_member(view, member, shares.bounds(member)[0])
-    return found
+def object_usages(context: CheckContext, pods: PodEvaluator, namespaces: Iterable[str]) -> dict[str, list[ObjectUsage]]:
+    """Return the usage of the objects in each namespace, followed by that of the claims which workloads create."""
+    usages: dict[str, list[ObjectUsage]] = {namespace: [] for namespace in namespaces}
+    for obj in context.by_identity.values():
+        if obj.namespace in usages:
+            exists = (obj.namespace, obj.name) in context.existing(obj.kind)
+            is_new = not exists if context.is_complete(obj.kind) else None
+            usages[obj.namespace].append(ObjectUsage(obj, dict(_object_usage(obj)), is_new))
+    for workload in (each for each in context.workloads if each.namespace in usages):
+        for claim, names in _generated_claims(workload, min(pods.pod_range(workload)[0], _MAX_CLAIMS)):
+            count = sum(not context.exists(CLAIM, workload.namespace, name) for name in names)
+            amounts = {name: multiply(amount, count) for name, amount in _claim_usage(claim)}
+            usages[workload.namespace].append(ObjectUsage(workload.owner, amounts, context.is_complete(CLAIM) or None))
+    return usages
 
 
-def _of_object(entry: InputObject) -> Iterator[tuple[str, Quantity]]:
-    plural = _plural(entry.kind.lower())
-    yield f"count/{plural}.{entry.group}" if entry.group else f"count/{plural}", ONE
-    if entry.kind in _MADE_BY:
-        yield _MADE_BY[entry.kind], ONE
-    if entry.group:
-        return
-    if plural in _COUNTED_BY_NAME:
-        yield plural, ONE
-    if entry.kind == "Service":
-        yield from _of_service(entry.spec)
-    elif entry.kind == CLAIM:
-        yield from _of_claim(entry.value)
+def _object_usage(obj: InputObject) -> Iterator[tuple[str, Quantity]]:
+    resource = _resource_name(obj.kind.lower()) + (f".{obj.group}" if obj.group else "")
+    yield f"count/{resource}", ONE
+    if obj.kind in _CHILD_COUNTS:
+        yield _CHILD_COUNTS[obj.kind], ONE
+    if resource in _LEGACY_COUNTS:
+        yield resource, ONE
+    if resource == "services":
+        yield from _service_usage(obj.spec)
+    elif resource == "persistentvolumeclaims":
+        yield from _claim_usage(obj.value)
 
 
-def _of_service(spec: Object) -> Iterator[tuple[str, Quantity]]:
-    """Every port of a NodePort or LoadBalancer counts; of one that allocates none, those that are stated."""
-    kind, ports = spec.get("type"), list(mappings(spec.get("ports")))
-    if kind == "LoadBalancer":
+def _service_usage(spec: Object) -> Iterator[tuple[str, Quantity]]:
+    ports = list(mappings(spec.get("ports")))
+    if spec.get("type") == "LoadBalancer":
         yield "services.loadbalancers", ONE
         if spec.get("allocateLoadBalancerNodePorts") is False:
             ports = [port for port in ports if port.get("nodePort")]
-    if kind in ("LoadBalancer", "NodePort"):
-        yield "services.nodeports", times(ONE, len(ports))
+    if spec.get("type") in ("LoadBalancer", "NodePort"):
+        yield "services.nodeports", multiply(ONE, len(ports))
 
 
-def _of_claim(claim: Object) -> Iterator[tuple[str, Quantity]]:
-    """The storage and the class of a claim; the default class, which admission fills in, is not known."""
+def _claim_usage(claim: Object) -> Iterator[tuple[str, Quantity]]:
     spec = mapping(claim.get("spec"))
+    requests = resource_list(mapping(spec.get("resources")).get("requests"))
     annotations = string_map(mapping(claim.get("metadata")).get("annotations"))
-    name = annotations.get(CLASS_OF_CLAIM) or text(spec.get("storageClassName"))
-    storage = _storage(spec)
-    if storage is not None:
-        yield "requests.storage", storage
-    if name:
-        yield f"{name}.storageclass.storage.k8s.io/persistentvolumeclaims", ONE
-        if storage is not None:
-            yield f"{name}.storageclass.storage.k8s.io/requests.storage", storage
+    # The default StorageClass, which admission fills in, is unknown.
+    storage_class = annotations.get("volume.beta.kubernetes.io/storage-class") or text(spec.get("storageClassName"))
+    yield "count/persistentvolumeclaims", ONE
+    for prefix in ["", f"{storage_class}.storageclass.storage.k8s.io/"] if storage_class else [""]:
+        yield f"{prefix}persistentvolumeclaims", ONE
+        if "storage" in requests:
+            yield f"{prefix}requests.storage", requests["storage"]
 
 
-def _storage(spec: Object) -> Optional[Quantity]:
-    stated = mapping(mapping(spec.get("resources")).get("requests")).get("storage")
-    try:
-        return None if stated is None else parse_quantity(stated)
-    except QuantityError:
-        return None
-
-
-def _of_member(view: CheckContext, member: Workload, pods: int) -> Iterator[Demand]:
-    """The claims of a StatefulSet's templates, and those of generic ephemeral volumes, that are not there already."""
-    is_new = True if view.is_complete(CLAIM) else None
-    for claim, names in _claims_made(member, min(pods, MOST_CLAIMS)):
-        count = sum(1 for name in names if not view.finds(CLAIM, member.namespace, name))
-        of_one = {**dict(_of_claim(claim)), "persistentvolumeclaims": ONE, "count/persistentvolumeclaims": ONE}
-        yield Demand(member.entry, {name: times(each, count) for name, each in of_one.items()}, is_new)
-
-
-def _claims_made(member: Workload, pods: int) -> Iterator[tuple[Object, list[str]]]:
-    spec, name = member.entry.spec, member.ref.name
-    if member.ref.kind == "StatefulSet":
-        first = int_or_default(mapping(spec.get("ordinals")).get("start"))
-        for template in mappings(spec.get("volumeClaimTemplates")):
-            of = text(mapping(template.get("metadata")).get("name"))
-            yield template, [f"{of}-{name}-{first + number}" for number in range(pods)]
-    for volume in mappings(member.spec.get("volumes")):
+def _generated_claims(workload: Workload, pods: int) -> Iterator[tuple[Object, list[str]]]:
+    """Yield each volumeClaimTemplate and generic ephemeral volume with the names of its claims."""
+    if workload.kind == "StatefulSet":
+        for template in mappings(workload.owner.spec.get("volumeClaimTemplates")):
+            yield template, [f"{name_of(template)}-{workload.name}-{ordinal}" for ordinal in workload.ordinals(pods)]
+    for volume in mappings(workload.spec.get("volumes")):
         claim = mapping(volume.get("ephemeral")).get("volumeClaimTemplate")
         if isinstance(claim, dict):
-            owner = [name] if member.ref.is_pod else [f"{name}-{number}" for number in range(pods)]
-            yield claim, [f"{each}-{text(volume.get('name'))}" for each in owner]
+            suffixes = [""] if workload.ref.is_pod else [f"-{number}" for number in range(pods)]
+            yield claim, [f"{workload.name}{suffix}-{text(volume.get('name'))}" for suffix in suffixes]
 
 
-def _plural(kind: str) -> str:
-    """As most kinds are called in the plural; those that are one already keep their name."""
+def _resource_name(kind: str) -> str:
+    """Guess the plural of a lowercase kind."""
     if kind == "endpoints":
         return kind
     if kind.endswith("y") and kind[-2:-1] not in "aeiou":

@@ -1,125 +1,139 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ResourceQuotas: which pods they count, what each counts for, and what they demand.
-
-KK pkg/quota/v1/evaluator/core/pods.go and pkg/apis/core/v1/helper (1.28 - 1.37).
-"""
+"""ResourceQuotas and what pods use of them (Kubernetes pkg/quota/v1/evaluator/core/pods.go, 1.28 - 1.37)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import NamedTuple
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple, Optional
 
-from ...api.objects import items, mapping, mappings, text
+from ...api.objects import HOSTNAME, items, mapping, mappings, text
 from ...api.quantity import ZERO, Quantity, QuantityError, parse_quantity
-from ...api.versions import FeatureGates
+from ...api.selectors import EVERYTHING
 from ...resources.qos import BEST_EFFORT, qos_class
-from ...resources.requests import is_pod_level_set, pod_limits, pod_requests
-from ...resources.resource_lists import LIMITS, REQUESTS, all_containers, quantities, resources_of
-from ..context import CheckContext
-from ..objects import Object
+from ...resources.requests import pod_limits, pod_requests
+from ...resources.resource_lists import quantities
+from ..framework.context import CheckContext
+from ..framework.objects import Object, Workload
+from .autoscalers import Autoscaler, autoscalers_by_target, custom_scale_targets, replica_range
+from .domains import eligible_domains
 
-COMPUTE = frozenset(["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
-_PLAIN = ("cpu", "memory", "ephemeral-storage", "hugepages-")
-"""What the names of requests begin with that quotas know without `requests.` as well."""
+ONE = parse_quantity("1")
+# Quotas accept these resources with and without the prefix `requests.`.
+_STANDARD_RESOURCES = ("cpu", "memory", "ephemeral-storage", "hugepages-")
 
 
 class Quota(NamedTuple):
-    """A quota: what is allowed altogether, and the scopes within which pods count."""
+    """A ResourceQuota. `scopes` are scope selector requirements; `used` is from its status."""
 
     name: str
     namespace: str
     hard: Mapping[str, Quantity]
-    scopes: tuple[tuple[str, str, tuple[str, ...]], ...]
-    """Each a name, an operator and values; all of them hold for a pod that counts."""
+    scopes: Sequence[Object]
     used: Mapping[str, Quantity]
-    """What the cluster says is used, by pods of the input that run already as well."""
+
+    def applies_to(self, context: CheckContext, workload: Workload) -> bool:
+        """Return whether the pods match all scopes."""
+        return all(_matches_scope(context, workload, scope) for scope in self.scopes)
+
+    def describe(self, resource: str) -> str:
+        """Return the limit of a resource as a phrase."""
+        return f"ResourceQuota {self.name} limits {resource} to {self.hard[resource]}"
 
 
-def quotas(view: CheckContext) -> dict[str, list[Quota]]:
-    """The quotas of input and cluster by namespace."""
-    found: dict[str, list[Quota]] = {}
-    for (namespace, name), value in view.objects("ResourceQuota").items():
-        spec = mapping(value.get("spec"))
-        used = _amounts(mapping(value.get("status")).get("used"))
-        quota = Quota(name, namespace, _amounts(spec.get("hard")), tuple(_scopes(spec)), used)
-        found.setdefault(namespace, []).append(quota)
-    return found
+class WorkloadUsage(NamedTuple):
+    """What the pods of one workload use of a quota."""
+
+    workload: Workload
+    per_pod: Mapping[str, Quantity]
+    min_pods: int
+    max_pods: int
+    autoscaler: Optional[Autoscaler]
 
 
-def counts(quota: Quota, spec: Object, gates: FeatureGates) -> bool:
-    """Whether the quota is about a pod with this finished specification."""
-    return all(_in_scope(scope, spec, gates) for scope in quota.scopes)
+class PodEvaluator:
+    """Computes the quota usage of the workloads in the manifests."""
+
+    def __init__(self, context: CheckContext) -> None:
+        self._context = context
+        self._autoscalers = autoscalers_by_target(context)
+        self._custom_scaled = custom_scale_targets(context)
+
+    def usages(self, quota: Quota) -> Iterator[WorkloadUsage]:
+        """Yield the usage of each workload that the quota applies to. Of duplicates, only the last one counts."""
+        context = self._context
+        for workload in context.pods.select(quota.namespace, EVERYTHING):
+            is_last = not workload.owner.name or context.by_identity[workload.owner.identity] is workload.owner
+            if is_last and workload.kind != "PodTemplate" and quota.applies_to(context, workload):
+                per_pod = {name: amount for name, amount in _pod_usage(context, workload) if name in quota.hard}
+                yield WorkloadUsage(workload, per_pod, *self.pod_range(workload), self._autoscalers.get(workload.key))
+
+    def pod_range(self, workload: Workload) -> tuple[int, int]:
+        """Return the minimum and maximum number of pods, or zeros if they are unknown."""
+        if (workload.namespace, workload.name) in self._custom_scaled:
+            return 0, 0
+        if workload.replicas is None:
+            nodes = eligible_domains(self._context, workload, HOSTNAME) if self._context.cluster else 0
+            return nodes or 0, nodes or 0
+        return replica_range(workload, self._autoscalers.get(workload.key))
+
+    def used_by_others(self, quota: Quota) -> Mapping[str, Quantity]:
+        """Return `status.used`, or nothing if it may include pods of the manifests."""
+        workloads = self._context.pods.select(quota.namespace, EVERYTHING)
+        all_new = self._context.is_complete("Pod") and not any(map(self._context.may_be_running, workloads))
+        return quota.used if all_new else {}
 
 
-def usage(spec: Object, gates: FeatureGates) -> dict[str, Quantity]:
-    """What one pod counts for, under every name that a quota may use."""
-    found = {"pods": parse_quantity("1"), "count/pods": parse_quantity("1")}
-    for name, amount in pod_requests(spec, gates).items():
-        found[f"requests.{name}"] = amount
-        if name.startswith(_PLAIN):
-            found[name] = amount
-    for name, amount in pod_limits(spec, gates).items():
-        found[f"limits.{name}"] = amount
-    return found
+def quotas(context: CheckContext) -> Iterator[Quota]:
+    """Yield the quotas of the manifests and the cluster."""
+    for (namespace, name), value in context.after_apply("ResourceQuota").items():
+        spec, status = mapping(value.get("spec")), mapping(value.get("status"))
+        scopes: list[Object] = [{"scopeName": scope, "operator": "Exists"} for scope in items(spec.get("scopes"))]
+        scopes += mappings(mapping(spec.get("scopeSelector")).get("matchExpressions"))
+        yield Quota(name, namespace, resource_list(spec.get("hard")), scopes, resource_list(status.get("used")))
 
 
-def unstated(quota: Quota, spec: Object, gates: FeatureGates) -> Iterator[tuple[str, str]]:
-    """What the quota limits and a container does not state, with the container's name: such a pod is refused."""
-    if is_pod_level_set(spec, gates):
-        return
-    for name in sorted(COMPUTE.intersection(quota.hard)):
-        kind, dot, resource = name.partition(".")
-        stated = (LIMITS if kind == LIMITS else REQUESTS, resource if dot else kind)
-        for container in all_containers(spec):
-            if stated[1] not in resources_of(container, stated[0]):
-                yield name, text(container.get("name"))
-
-
-def _amounts(value: object) -> dict[str, Quantity]:
+def resource_list(value: object) -> dict[str, Quantity]:
+    """Parse a mapping of quantities. Return nothing if it is malformed, which validation reports."""
     try:
         return quantities(mapping(value))
     except QuantityError:
         return {}
 
 
-def _scopes(spec: Object) -> Iterator[tuple[str, str, tuple[str, ...]]]:
-    for name in items(spec.get("scopes")):
-        yield text(name), "Exists", ()
-    for each in mappings(mapping(spec.get("scopeSelector")).get("matchExpressions")):
-        values = tuple(text(value) for value in items(each.get("values")))
-        yield text(each.get("scopeName")), text(each.get("operator")), values
-
-
-def _in_scope(scope: tuple[str, str, tuple[str, ...]], spec: Object, gates: FeatureGates) -> bool:
-    name, operator, values = scope
-    if name in ("Terminating", "NotTerminating"):
-        return (spec.get("activeDeadlineSeconds") is not None) == (name == "Terminating")
-    if name in ("BestEffort", "NotBestEffort"):
-        return (qos_class(spec, gates) == BEST_EFFORT) == (name == "BestEffort")
-    if name == "PriorityClass":
-        found = text(spec.get("priorityClassName"))
-        holds = bool(found) if operator in ("Exists", "DoesNotExist") else found in values
-        return holds != (operator in ("NotIn", "DoesNotExist"))
-    return name == "CrossNamespacePodAffinity" and _names_namespaces(spec)
-
-
-def _names_namespaces(spec: Object) -> bool:
-    for side in ("podAffinity", "podAntiAffinity"):
-        for terms in mapping(mapping(spec.get("affinity")).get(side)).values():
-            for entry in mappings(terms):
-                term = mapping(entry.get("podAffinityTerm")) or entry
-                if term.get("namespaces") or term.get("namespaceSelector") is not None:
-                    return True
-    return False
-
-
-def times(amount: Quantity, count: int) -> Quantity:
-    """The amount so many times."""
+def multiply(amount: Quantity, count: int) -> Quantity:
+    """Return the exact product, by repeated doubling."""
     product = ZERO
     while count > 0:
         if count & 1:
             product += amount
         amount, count = amount + amount, count >> 1
     return product
+
+
+def _pod_usage(context: CheckContext, workload: Workload) -> Iterator[tuple[str, Quantity]]:
+    spec = context.admitted_spec(workload)
+    yield "pods", ONE
+    yield "count/pods", ONE
+    for name, amount in pod_requests(spec, context.gates).items():
+        yield f"requests.{name}", amount
+        if name.startswith(_STANDARD_RESOURCES):
+            yield name, amount
+    for name, amount in pod_limits(spec, context.gates).items():
+        yield f"limits.{name}", amount
+
+
+def _matches_scope(context: CheckContext, workload: Workload, scope: Object) -> bool:
+    spec, name, operator = context.admitted_spec(workload), text(scope.get("scopeName")), scope.get("operator")
+    if name in ("Terminating", "NotTerminating"):
+        return (spec.get("activeDeadlineSeconds") is not None) == (name == "Terminating")
+    if name in ("BestEffort", "NotBestEffort"):
+        return (qos_class(spec, context.gates) == BEST_EFFORT) == (name == "BestEffort")
+    if name == "PriorityClass":
+        priority, values = text(spec.get("priorityClassName")), map(text, items(scope.get("values")))
+        matches = bool(priority) if operator in ("Exists", "DoesNotExist") else priority in values
+        return matches != (operator in ("NotIn", "DoesNotExist"))
+    return name == "CrossNamespacePodAffinity" and any(
+        term.value.get("namespaces") or term.value.get("namespaceSelector") is not None for term in workload.pod_terms()
+    )

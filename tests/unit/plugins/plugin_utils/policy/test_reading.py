@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import RULES
 from ansible_collections.quorum.kube.plugins.plugin_utils import policy
 from ansible_collections.quorum.kube.plugins.plugin_utils.policy.presets import PRESETS
 from ansible_collections.quorum.kube.plugins.plugin_utils.policy.rules import OF_ENGINE
@@ -236,7 +237,10 @@ def test_a_rule_replaces_the_one_of_its_name_in_a_preset() -> None:
 
 def test_every_rule_of_the_gate_can_be_named() -> None:
     source = (CHECKOUT / "plugins" / "plugin_utils" / "gate" / "findings.py").read_text(encoding="utf-8")
-    made = set(re.findall(r'Finding(?:\.certain)?\("([a-z-]+)"', source))
+    source += (CHECKOUT / "plugins/module_utils/_kube/results/validity.py").read_text(encoding="utf-8")
+    made = set(re.findall(r'Finding(?:\.from_certainty)?\(\s*"([a-z-]+)"', source)) | {
+        rule.group for rule in RULES if rule.group
+    }
 
     assert {"trap", "unknown", "unschedulable"} <= made
     assert made == OF_ENGINE | {"invalid", "unreadable"}

@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
@@ -84,7 +84,9 @@ def test_room_and_rollouts_are_estimated_as_they_are_simulated(
     documents = [Document(deployment(replicas, rule, STRATEGIES[strategy]), {"file": "f", "document": 1, "line": 1})]
     cluster = nodes(count, tainted)
     found = {
-        finding.rule for finding in judge(CheckContext(documents, Snapshot(cluster))) if finding.severity == "error"
+        finding.rule
+        for finding in run_rules(CheckContext(documents, Snapshot(cluster))).findings
+        if finding.severity == "error"
     }
     question = ScheduleRequest(
         manifests=Documents(documents, [], {}),

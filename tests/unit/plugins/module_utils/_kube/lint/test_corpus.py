@@ -16,8 +16,8 @@ from pathlib import Path
 
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import SUFFIXES, load
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.tests.kubernetes import corpus
 
@@ -53,7 +53,7 @@ def judged(root: Path) -> Iterator[str]:
 
 
 def section(root: Path, title: str, view: CheckContext) -> Iterator[str]:
-    found = [line(root, finding) for finding in judge(view)]
+    found = [line(root, finding) for finding in run_rules(view).findings]
     if found:
         yield from (f"# {title}", *found, "")
 

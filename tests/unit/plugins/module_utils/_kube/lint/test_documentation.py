@@ -12,15 +12,15 @@ from typing import Any, NamedTuple
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import CHECKS, judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import FINDING_RULES, run_rules
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 PAGE = next(
     folder / "docs" / "relations.md" for folder in Path(__file__).resolve().parents if (folder / "galaxy.yml").is_file()
 )
-RULES = [check.rule for check in CHECKS]
+RULES = sorted(FINDING_RULES)
 SIMULATED = ("loss-not-survived", "rollout-stuck")
 
 
@@ -86,4 +86,4 @@ def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
         assert snapshot is not None
         schedule = told(documents, snapshot)
         view = CheckContext(documents, snapshot, rollouts=schedule["rollouts"], survival=schedule["survival"])
-    assert rule in [finding.rule for finding in judge(view)]
+    assert rule in [finding.rule for finding in run_rules(view).findings]

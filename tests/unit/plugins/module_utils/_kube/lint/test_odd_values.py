@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.context import CheckContext
-from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import judge
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 
@@ -38,7 +38,7 @@ def test_odd_values_are_judged_by_every_check(rule: str) -> None:
         documents = [Document(value, {"file": "f", "document": 1, "line": None}) for value in case["input"]]
         snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
         try:
-            found = judge(CheckContext(documents, snapshot))
+            found = run_rules(CheckContext(documents, snapshot)).findings
         except Exception as error:
             raise AssertionError(f"seed {seed} of {rule}: {case['case']}") from error
         assert all(finding.message and finding.fix for finding in found)

@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 
-REPORT = Report(parse_feature_gates("1.37", None), {}, "default")
+REPORT = ValidityChecker(parse_feature_gates("1.37", None), {}, "default")
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 TERMS = f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms"
 IMPOSSIBLE, DEAD, FRAGILE = "impossible", "dead rule", "fragile"
@@ -36,8 +36,8 @@ def spread(**fields: Any) -> dict[str, Any]:
     return {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", **fields}
 
 
-def traps(value: dict[str, Any], report: Report = REPORT) -> list[tuple[str, str, str]]:
-    told = report.told(Document(value, "", 1, None))
+def traps(value: dict[str, Any], report: ValidityChecker = REPORT) -> list[tuple[str, str, str]]:
+    told = report.check([Document(value, "", 1, None)])[0].as_dict()
     return [(each["type"], each["severity"], each["field"]) for each in told["warnings"]]
 
 
@@ -188,16 +188,16 @@ def test_traps(title: str, value: dict[str, Any], expected: list[tuple[str, str,
 
 
 def test_the_field_that_was_meant_is_named() -> None:
-    (warning,) = REPORT.told(Document(pod(toleration=[]), "", 1, None))["warnings"]
+    (warning,) = REPORT.check([Document(pod(toleration=[]), "", 1, None)])[0].as_dict()["warnings"]
 
     assert (
-        "spec.toleration: unknown-field: the API knows no such field: the server drops it, and kubectl refuses the "
+        "spec.toleration: unknown-field: the API server drops this field, and kubectl rejects the "
         'object (did you mean "tolerations"?)'
     ) == warning["text"]
 
 
 def test_empty_resources_of_the_pod_silenced_its_containers_once() -> None:
-    older = Report(parse_feature_gates("1.36", None), {}, "default")
+    older = ValidityChecker(parse_feature_gates("1.36", None), {}, "default")
 
     assert [] == traps(pod(resources={}))
     assert [("empty-pod-resources", FRAGILE, "spec.resources")] == traps(pod(resources={}), older)

@@ -10,14 +10,18 @@ from typing import Any
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.template_paths import parse_template_paths
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 
 GATES = parse_feature_gates("1.37", None)
 WORKERS = {"spec": {"containers": [{"name": "A", "image": "b"}]}}
 
 
 def told(value: dict[str, Any], paths: dict[str, str] | None = None) -> dict[str, Any]:
-    return Report(GATES, parse_template_paths(paths), "other").told(Document(value, "m.yml", 2, 17))
+    return (
+        ValidityChecker(GATES, parse_template_paths(paths), "other")
+        .check([Document(value, "m.yml", 2, 17)])[0]
+        .as_dict()
+    )
 
 
 def test_an_object_with_one_error() -> None:
@@ -70,7 +74,16 @@ def test_an_accepted_node_has_no_namespace() -> None:
 
 
 def test_labels_without_an_object() -> None:
-    found = Report(GATES, {}, "default").told_labels({"a/b": "c d", "x": 1})
+    found = (
+        ValidityChecker(GATES, {}, "default")
+        .validate_labels(Document({"kind": "Labels", "labels": {"a/b": "c d", "x": 1}}, "labels", 1, None))
+        .as_dict()
+    )
 
     assert ["labels[x]: Invalid value: 1: must be a string"] == [error["text"] for error in found["errors"]]
-    assert [] == Report(GATES, {}, "default").told_labels({"example.com/rack": "r1"})["errors"]
+    assert (
+        []
+        == ValidityChecker(GATES, {}, "default")
+        .validate_labels(Document({"kind": "Labels", "labels": {"example.com/rack": "r1"}}, "labels", 1, None))
+        .as_dict()["errors"]
+    )

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 
@@ -41,10 +41,10 @@ KINDS = ["pod", "workload", "node"]
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_judging_changes_nothing(kind: str) -> None:
-    report = Report(GATES, {}, "default")
+    report = ValidityChecker(GATES, {}, "default")
     for value in generated(kind):
         before = copy.deepcopy(value)
-        report.told(Document(value, "", 1, None))
+        report.check([Document(value, "", 1, None)])[0].as_dict()
 
         assert before == value
 

@@ -15,8 +15,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: "no pod is selected by app=cache: no node can have one"
-      fix: make the term's labelSelector and namespaces select the pods that are meant, or leave the term out
+      message: no pod matches app=cache, so no node satisfies the affinity
+      fix: correct the term's labelSelector or namespaces, or remove the term
 - case: required and preferred affinity to a pod that is not in the cluster
   input:
     - kind: Pod
@@ -38,14 +38,14 @@
       certainty: blocked
       object: Pod default/web
       field: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: "no pod is selected by app=cache: no node can have one"
-      fix: make the term's labelSelector and namespaces select the pods that are meant, or leave the term out
+      message: no pod matches app=cache, so no node satisfies the affinity
+      fix: correct the term's labelSelector or namespaces, or remove the term
     - severity: warning
       certainty: dead
       object: Pod default/web
       field: spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm
-      message: "no pod is selected by app=disk: the preference counts for nothing"
-      fix: make the term's labelSelector and namespaces select the pods that are meant, or leave the term out
+      message: no pod matches app=disk, so the preference has no effect
+      fix: correct the term's labelSelector or namespaces, or remove the term
 - case: the term reaches another namespace than the pod's, where there is no such pod
   input:
     - kind: Pod
@@ -62,8 +62,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: "no pod is selected by app=web: no node can have one; it would select Pod web of the namespace default"
-      fix: make the term's labelSelector and namespaces select the pods that are meant, or leave the term out
+      message: no pod matches app=web, so no node satisfies the affinity; Pod web matches, but is in namespace default
+      fix: correct the term's labelSelector or namespaces, or remove the term
 - case: affinity to the pod itself, to another of the input, and to one of a namespace by its labels
   input:
     - {kind: Namespace, apiVersion: v1, metadata: {name: data, labels: {team: db}}}

@@ -23,8 +23,8 @@
       certainty: dead
       object: Deployment default/web
       field: spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm
-      message: "no pod is selected by app in (webs): nothing is kept apart; Deployment web has app=web"
-      fix: make the term's labelSelector and namespaces select the pods that are meant, mostly the pod's own labels
+      message: no pod matches app in (webs), so the anti-affinity has no effect; Deployment web has app=web
+      fix: correct the term's labelSelector or namespaces; to separate replicas, use the pod's labels
 - case: its own label, with the revision's hash as well, and other revisions that are not known
   input:
     - kind: Deployment

@@ -21,8 +21,8 @@
       certainty: style
       object: Deployment default/web
       field: spec.replicas
-      message: the autoscaler web sets the replicas, and every time the manifest is applied they are 2 again
-      fix: leave spec.replicas out of the manifest
+      message: HorizontalPodAutoscaler web manages the replicas, but every apply resets them to 2
+      fix: remove spec.replicas from the manifest
 - case: the autoscaler alone sets them
   input:
     - kind: HorizontalPodAutoscaler

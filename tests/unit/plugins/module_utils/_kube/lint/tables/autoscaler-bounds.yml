@@ -14,7 +14,7 @@
       certainty: impossible
       object: HorizontalPodAutoscaler default/web
       field: spec.maxReplicas
-      message: "maxReplicas 2 is below minReplicas 5: the API server refuses the object"
+      message: the API server rejects maxReplicas 2 with minReplicas 5
       fix: set maxReplicas to 5 or more
 - case: nothing between the bounds
   input:
@@ -31,8 +31,8 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.maxReplicas
-      message: "minReplicas and maxReplicas are both 2: nothing is ever scaled"
-      fix: raise maxReplicas, or leave the autoscaler out and state the replicas
+      message: minReplicas and maxReplicas are both 2, so the autoscaler never scales
+      fix: raise maxReplicas, or remove the autoscaler and set the workload's spec.replicas
 - case: room to scale
   input:
     - kind: HorizontalPodAutoscaler

@@ -35,8 +35,8 @@
       certainty: fragile
       object: HorizontalPodAutoscaler default/web
       field: spec.maxReplicas
-      message: maxReplicas is 5, each pod of Deployment web needs a node of its own for required anti-affinity to one another, and there are 2 for them
-      fix: lower maxReplicas, add nodes, or loosen the rule that keeps them apart
+      message: "Deployment web cannot scale to 5: required anti-affinity allows one pod per node, and the pods can use 2 nodes"
+      fix: lower maxReplicas, add nodes, or relax the constraint
 - case: as many pods at most as there are nodes, or the nodes are not known
   input:
     - kind: HorizontalPodAutoscaler

@@ -22,8 +22,8 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.metrics[0].resource
-      message: "it scales by a share of the cpu request, which Deployment web does not state in log: missing request for cpu, and nothing is scaled by it"
-      fix: state the request in every container, or give the metric an averageValue
+      message: "the autoscaler cannot compute the utilization: missing request for cpu in container log of Deployment web"
+      fix: set the request in every container, or target an averageValue
   cluster:
     - {kind: LimitRangeList, apiVersion: v1, items: []}
 - case: the metric of autoscaling/v1
@@ -46,8 +46,8 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.targetCPUUtilizationPercentage
-      message: "it scales by a share of the cpu request, which Deployment web does not state in c: missing request for cpu, and nothing is scaled by it"
-      fix: state the request in every container, or give the metric an averageValue
+      message: "the autoscaler cannot compute the utilization: missing request for cpu in container c of Deployment web"
+      fix: set the request in every container, or target an averageValue
   cluster:
     - {kind: LimitRangeList, apiVersion: v1, items: []}
 - case: a LimitRange that nobody knows may give the request
@@ -73,8 +73,8 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.metrics[0].resource
-      message: "it scales by a share of the cpu request, which Deployment web does not state in log: missing request for cpu, and nothing is scaled by it"
-      fix: state the request in every container, or give the metric an averageValue
+      message: "the autoscaler cannot compute the utilization: missing request for cpu in container log of Deployment web"
+      fix: set the request in every container, or target an averageValue
 - case: the limit is the request, the LimitRange gives one, an amount is wanted, and one container counts
   input:
     - kind: HorizontalPodAutoscaler
@@ -150,5 +150,5 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.metrics[0].containerResource
-      message: it scales by the container app, which Deployment web does not have
-      fix: name a container of the pods; one that is only added when they are created is not known here
+      message: the metric refers to container app, which Deployment web does not have
+      fix: correct the container name, unless a webhook injects this container

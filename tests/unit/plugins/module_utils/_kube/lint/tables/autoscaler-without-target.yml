@@ -21,8 +21,8 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.scaleTargetRef.name
-      message: "the input has no Deployment wbe in default: nothing is scaled; there is Deployment web"
-      fix: make spec.scaleTargetRef name the workload that is meant
+      message: Deployment default/wbe is not in the manifests, so the autoscaler has no target (did you mean "web"?)
+      fix: correct spec.scaleTargetRef
 - case: the cluster does not have it either
   input:
     - kind: HorizontalPodAutoscaler
@@ -40,8 +40,8 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.scaleTargetRef.name
-      message: "there is no Deployment web in default: nothing is scaled"
-      fix: make spec.scaleTargetRef name the workload that is meant
+      message: Deployment default/web does not exist, so the autoscaler has no target
+      fix: correct spec.scaleTargetRef
 - case: a workload of the input, and a kind of others
   input:
     - kind: HorizontalPodAutoscaler

@@ -17,8 +17,8 @@
       certainty: fragile
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
-      message: "minAvailable 1 of the 1 pod of Deployment web lets none be evicted: a drain of its node never ends"
-      fix: "let one pod be unavailable, such as with maxUnavailable: 1, or run one replica more"
+      message: minAvailable 1 allows no eviction with 1 pod of Deployment web, so node drains hang
+      fix: "use maxUnavailable: 1, or add a replica"
 - case: two thirds of three round up to three
   input:
     - kind: PodDisruptionBudget
@@ -37,8 +37,8 @@
       certainty: fragile
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
-      message: "minAvailable 67% of the 3 pods of Deployment web lets none be evicted: a drain of its node never ends"
-      fix: "let one pod be unavailable, such as with maxUnavailable: 1, or run one replica more"
+      message: minAvailable 67% allows no eviction with 3 pods of Deployment web, so node drains hang
+      fix: "use maxUnavailable: 1, or add a replica"
 - case: none may be unavailable
   input:
     - kind: PodDisruptionBudget
@@ -57,8 +57,8 @@
       certainty: fragile
       object: PodDisruptionBudget default/web
       field: spec.maxUnavailable
-      message: "maxUnavailable 0 of the 3 pods of Deployment web lets none be evicted: a drain of its node never ends"
-      fix: "let one pod be unavailable, such as with maxUnavailable: 1, or run one replica more"
+      message: maxUnavailable 0 allows no eviction with 3 pods of Deployment web, so node drains hang
+      fix: "use maxUnavailable: 1, or add a replica"
 - case: none may go while the autoscaler is at its minimum
   input:
     - kind: PodDisruptionBudget
@@ -84,8 +84,8 @@
       certainty: fragile
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
-      message: "minAvailable 80% of the 1 pod of Deployment web lets none be evicted while no more run: a drain of its node never ends"
-      fix: "let one pod be unavailable, such as with maxUnavailable: 1, or run one replica more"
+      message: minAvailable 80% allows no eviction with 1 pod of Deployment web, so node drains hang until the workload scales up
+      fix: "use maxUnavailable: 1, or add a replica"
 - case: another kind of autoscaler sets the replicas
   input:
     - kind: PodDisruptionBudget
@@ -105,8 +105,8 @@
       certainty: fragile
       object: PodDisruptionBudget default/web
       field: spec.minAvailable
-      message: "minAvailable 1 of the 1 pod of Deployment web lets none be evicted while no more run: a drain of its node never ends"
-      fix: "let one pod be unavailable, such as with maxUnavailable: 1, or run one replica more"
+      message: minAvailable 1 allows no eviction with 1 pod of Deployment web, so node drains hang until the workload scales up
+      fix: "use maxUnavailable: 1, or add a replica"
 - case: one may go of two, a share that rounds up, nothing runs, and the number is not known
   input:
     - kind: PodDisruptionBudget

@@ -17,8 +17,8 @@
       certainty: dead
       object: PodDisruptionBudget default/web
       field: spec.selector
-      message: no pod is selected by app=website, so that the budget protects none; Deployment web has app=web
-      fix: make spec.selector select the pods that are meant
+      message: no pod matches app=website, so the budget protects nothing; Deployment web has app=web
+      fix: set spec.selector to labels of the pod template
 - case: no selector at all
   input:
     - {kind: PodDisruptionBudget, apiVersion: policy/v1, metadata: {name: web}, spec: {maxUnavailable: 1}}
@@ -27,8 +27,8 @@
       certainty: dead
       object: PodDisruptionBudget default/web
       field: spec.selector
-      message: without a selector the budget protects no pod
-      fix: make spec.selector select the pods that are meant
+      message: the budget has no selector, so it protects nothing
+      fix: set spec.selector to labels of the pod template
 - case: the labels of the pods, and every pod
   input:
     - kind: PodDisruptionBudget

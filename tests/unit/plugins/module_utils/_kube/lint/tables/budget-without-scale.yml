@@ -25,23 +25,20 @@
       certainty: fragile
       object: PodDisruptionBudget default/job
       field: spec.maxUnavailable
-      message: "maxUnavailable 1 is a share of the pods that are wanted, and Job job does not say how many these are: none is
-        ever evicted, and a drain of its node never ends"
-      fix: state minAvailable as a number of pods, or leave the budget out
+      message: maxUnavailable 1 allows no eviction because Job job has no scale subresource, so node drains hang
+      fix: use minAvailable with an integer, or remove the budget
     - severity: warning
       certainty: fragile
       object: PodDisruptionBudget default/daemons
       field: spec.minAvailable
-      message: "minAvailable 50% is a share of the pods that are wanted, and DaemonSet daemons does not say how many these
-        are: none is ever evicted, and a drain of its node never ends"
-      fix: state minAvailable as a number of pods, or leave the budget out
+      message: minAvailable 50% allows no eviction because DaemonSet daemons has no scale subresource, so node drains hang
+      fix: use minAvailable with an integer, or remove the budget
     - severity: warning
       certainty: fragile
       object: PodDisruptionBudget default/pods
       field: spec.maxUnavailable
-      message: "maxUnavailable 50% is a share of the pods that are wanted, and Pod p does not say how many these are: none is
-        ever evicted, and a drain of its node never ends"
-      fix: state minAvailable as a number of pods, or leave the budget out
+      message: maxUnavailable 50% allows no eviction because Pod p has no scale subresource, so node drains hang
+      fix: use minAvailable with an integer, or remove the budget
 - case: a number, a suspended Job, pods beside those of a Deployment, and no pods
   input:
     - {<<: *budget, metadata: {name: a}, spec: {minAvailable: 1, selector: {matchLabels: {app: pods}}}}

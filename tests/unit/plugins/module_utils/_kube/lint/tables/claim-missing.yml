@@ -10,8 +10,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.volumes[0].persistentVolumeClaim.claimName
-      message: "the input has no claim data in default: without it the pods stay Pending"
-      fix: add the PersistentVolumeClaim to the input, or correct the name
+      message: PersistentVolumeClaim default/data is not in the manifests; without it, the pods stay Pending
+      fix: add the claim, or correct claimName
 - case: a claim that does not exist
   input:
     - kind: Pod
@@ -28,8 +28,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.volumes[0].persistentVolumeClaim.claimName
-      message: "there is no claim data in default: without it the pods stay Pending"
-      fix: add the PersistentVolumeClaim to the input, or correct the name
+      message: PersistentVolumeClaim default/data does not exist; without it, the pods stay Pending
+      fix: add the claim, or correct claimName
 - case: with kinds of its own in the input, an operator may create it
   input:
     - kind: Pod
@@ -44,8 +44,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.volumes[0].persistentVolumeClaim.claimName
-      message: "the input has no claim data in default: without it the pods stay Pending"
-      fix: add the PersistentVolumeClaim to the input, or correct the name
+      message: PersistentVolumeClaim default/data is not in the manifests; without it, the pods stay Pending
+      fix: add the claim, or correct claimName
 - case: a claim of the input, of the cluster, of a StatefulSet's own template, and by another one's volume of that
   input:
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}

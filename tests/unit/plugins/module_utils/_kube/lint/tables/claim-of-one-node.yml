@@ -43,26 +43,26 @@
       certainty: fragile
       object: Deployment default/web
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
-      message: "the claim data is ReadWriteOnce, and 2 replicas share it: they run on one node or not at all"
-      fix: use a StatefulSet with volumeClaimTemplates, or a claim of ReadWriteMany
+      message: 2 replicas share the ReadWriteOnce claim data, which only one node can mount
+      fix: use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim
     - severity: error
       certainty: blocked
       object: Deployment default/api
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
-      message: "the claim pod is ReadWriteOncePod, and 2 replicas share it: one of them can run"
-      fix: run one replica, or use a claim of ReadWriteMany
+      message: 2 replicas share the ReadWriteOncePod claim pod, so only one of them can run
+      fix: run one replica, or use a ReadWriteMany claim
     - severity: error
       certainty: blocked
       object: Deployment default/one
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
-      message: the claim pod is ReadWriteOncePod, and an update starts the new pod before the old one goes
+      message: "a rollout hangs: the new pod cannot start while the old one uses ReadWriteOncePod claim pod"
       fix: set spec.strategy.type to Recreate
     - severity: warning
       certainty: fragile
       object: DaemonSet default/agent
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
-      message: "the claim data is ReadWriteOnce, and the pods of all nodes share it: they run on one node or not at all"
-      fix: use a StatefulSet with volumeClaimTemplates, or a claim of ReadWriteMany
+      message: the pods on all nodes share the ReadWriteOnce claim data, which only one node can mount
+      fix: use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim
 - case: one replica, a claim for many, all on one node, in turn, and one that goes before the next comes
   input:
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}

@@ -20,8 +20,8 @@
       certainty: dead
       object: StatefulSet default/db
       field: spec.volumeClaimTemplates[2].metadata.name
-      message: every pod gets a claim of its own for logs, and no container mounts it
-      fix: mount it with volumeMounts of that name, or leave the template out
+      message: each pod gets a volume from the template logs, but no container mounts it
+      fix: add it to volumeMounts, or remove the template
 - case: no template
   input:
     - kind: StatefulSet

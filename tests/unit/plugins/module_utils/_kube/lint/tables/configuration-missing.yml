@@ -25,50 +25,50 @@
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[0].configMap.name
-      message: the input has no ConfigMap e, without which the containers of Pod web do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: ConfigMap e is not in the manifests; without it, Pod web cannot start
+      fix: "add the object, correct the name, or set optional: true"
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[1].secret.secretName
-      message: the input has no Secret f, without which the containers of Pod web do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: Secret f is not in the manifests; without it, Pod web cannot start
+      fix: "add the object, correct the name, or set optional: true"
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[2].projected.sources[0].configMap.name
-      message: the input has no ConfigMap g, without which the containers of Pod web do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: ConfigMap g is not in the manifests; without it, Pod web cannot start
+      fix: "add the object, correct the name, or set optional: true"
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[2].projected.sources[1].secret.name
-      message: the input has no Secret h, without which the containers of Pod web do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: Secret h is not in the manifests; without it, Pod web cannot start
+      fix: "add the object, correct the name, or set optional: true"
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].envFrom[0].configMapRef.name
-      message: the input has no ConfigMap a, without which the containers of Pod web and 1 more do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: ConfigMap a is not in the manifests; without it, Pod web and 1 more cannot start
+      fix: "add the object, correct the name, or set optional: true"
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].envFrom[1].secretRef.name
-      message: the input has no Secret b, without which the containers of Pod web do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: Secret b is not in the manifests; without it, Pod web cannot start
+      fix: "add the object, correct the name, or set optional: true"
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].env[0].valueFrom.configMapKeyRef.name
-      message: the input has no ConfigMap c, without which the containers of Pod web do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: ConfigMap c is not in the manifests; without it, Pod web cannot start
+      fix: "add the object, correct the name, or set optional: true"
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].env[1].valueFrom.secretKeyRef.name
-      message: the input has no Secret d, without which the containers of Pod web do not start
-      fix: add the object to the input, correct the name, or mark the reference optional
+      message: Secret d is not in the manifests; without it, Pod web cannot start
+      fix: "add the object, correct the name, or set optional: true"
 - case: in the input, in the cluster, optional, published everywhere, made for a certificate, and an unknown namespace
   input:
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a}}

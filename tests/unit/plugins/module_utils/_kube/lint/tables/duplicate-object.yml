@@ -10,14 +10,14 @@
       certainty: fragile
       object: ConfigMap default/a
       field: metadata.name
-      message: "ConfigMap a is in input.yml, document 1 as well, with other content: which of them stands depends on the order"
-      fix: keep one of them
+      message: ConfigMap a is also in input.yml, document 1, with different content; the one applied last wins
+      fix: remove one of the definitions
     - severity: note
       certainty: style
       object: ClusterRole /a
       field: metadata.name
-      message: ClusterRole a is in input.yml, document 3 as well, the same
-      fix: keep one of them
+      message: ClusterRole a is also in input.yml, document 3, with the same content
+      fix: remove one of the definitions
 - case: other kinds, groups and namespaces, names that are drawn, a patch, and hooks of Helm
   input:
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a}}

@@ -14,8 +14,8 @@
       certainty: dead
       object: StatefulSet default/db
       field: spec.serviceName
-      message: "the input has no Service dbs in default: its pods have no names in DNS; there is db"
-      fix: "add a Service with clusterIP: None that selects the pods, or correct spec.serviceName"
+      message: Service default/dbs is not in the manifests (did you mean "db"?); the pods need it for DNS names
+      fix: "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"
 - case: the cluster does not have it either
   input:
     - kind: StatefulSet
@@ -32,8 +32,8 @@
       certainty: dead
       object: StatefulSet default/db
       field: spec.serviceName
-      message: "there is no Service db in default: its pods have no names in DNS"
-      fix: "add a Service with clusterIP: None that selects the pods, or correct spec.serviceName"
+      message: Service default/db does not exist; the pods need it for DNS names
+      fix: "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"
 - case: a Service of the input, of the cluster, and none that is named
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {clusterIP: None, selector: {app: db}}}

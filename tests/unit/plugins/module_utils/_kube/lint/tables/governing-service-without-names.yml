@@ -22,14 +22,14 @@
       certainty: dead
       object: StatefulSet default/db
       field: spec.serviceName
-      message: the Service db selects app=database and none of its pods, which have no names in DNS
-      fix: "name a Service with clusterIP: None that selects the pods"
+      message: the pods do not match the selector app=database of Service db, so they get no DNS names
+      fix: "use a headless Service (clusterIP: None) that selects the pods"
     - severity: warning
       certainty: dead
       object: StatefulSet default/outer
       field: spec.serviceName
-      message: "the Service out is the name of another host: its pods have no names in DNS"
-      fix: "name a Service with clusterIP: None that selects the pods"
+      message: Service out has the type ExternalName, so the pods get no DNS names
+      fix: "use a headless Service (clusterIP: None) that selects the pods"
 - case: a Service with an address, for several pods
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {selector: {app: db}}}
@@ -46,8 +46,8 @@
       certainty: style
       object: StatefulSet default/db
       field: spec.serviceName
-      message: "the Service db has an address: names of pods are promised below one without only"
-      fix: "name a Service with clusterIP: None that selects the pods"
+      message: Service db is not headless, so DNS names for the pods are not guaranteed
+      fix: "use a headless Service (clusterIP: None) that selects the pods"
 - case: headless ones, by labels that pods get while they run as well, endpoints by hand, and an address for a single pod
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {clusterIP: None, selector: {app: db}}}

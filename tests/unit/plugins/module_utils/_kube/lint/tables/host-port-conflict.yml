@@ -28,14 +28,14 @@
       certainty: blocked
       object: DaemonSet default/agent
       field: spec.template.spec.containers
-      message: DaemonSet proxy holds 80/TCP, 443/TCP of nodes on which DaemonSet agent would run
-      fix: give one of them another host port, or nodes of its own
+      message: DaemonSet proxy already uses host port 80/TCP, 443/TCP on nodes where DaemonSet agent can run
+      fix: use different host ports, or run the workloads on separate nodes
     - severity: error
       certainty: blocked
       object: Pod default/web
       field: spec.containers
-      message: DaemonSet proxy holds 80/TCP of every node on which Pod web would run
-      fix: give one of them another host port, or nodes of its own
+      message: DaemonSet proxy already uses host port 80/TCP on every node where Pod web can run
+      fix: use different host ports, or run the workloads on separate nodes
 - case: the DaemonSet is on the only node that the pod may use
   input:
     - kind: DaemonSet
@@ -60,8 +60,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.containers
-      message: DaemonSet proxy holds 80/TCP of every node on which Pod web would run
-      fix: give one of them another host port, or nodes of its own
+      message: DaemonSet proxy already uses host port 80/TCP on every node where Pod web can run
+      fix: use different host ports, or run the workloads on separate nodes
 - case: other ports, protocols, addresses and nodes, and nodes that nobody knows
   input:
     - kind: DaemonSet

@@ -19,14 +19,14 @@
       certainty: style
       object: Pod default/web
       field: spec.nodeSelector[node-role.kubernetes.io/worker]
-      message: "no kubelet may set node-role.kubernetes.io/worker itself: nodes have it only where an administrator gave it to them"
-      fix: put the label on the nodes through the API, such as with quorum.kube.node_labels
+      message: kubelets may not set the label node-role.kubernetes.io/worker, so nodes lack it until an administrator adds it
+      fix: label the nodes through the API, for example with quorum.kube.node_labels
     - severity: note
       certainty: style
       object: Pod default/web
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].key
-      message: "no kubelet may set kubernetes.io/role itself: nodes have it only where an administrator gave it to them"
-      fix: put the label on the nodes through the API, such as with quorum.kube.node_labels
+      message: kubelets may not set the label kubernetes.io/role, so nodes lack it until an administrator adds it
+      fix: label the nodes through the API, for example with quorum.kube.node_labels
 - case: labels of kubelets, of administrators and of others, and one that a node has
   input:
     - kind: Pod

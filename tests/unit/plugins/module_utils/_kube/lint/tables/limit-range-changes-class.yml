@@ -11,8 +11,8 @@
       certainty: style
       object: Pod default/web
       field: spec.containers
-      message: the pods are Burstable by the defaults of bounds, and would be BestEffort without
-      fix: state in the containers what they are to get
+      message: LimitRange bounds adds defaults that change the QoS class from BestEffort to Burstable
+      fix: set the requests and limits in the containers
 - case: it states enough to keep its class
   input:
     - kind: LimitRange

@@ -14,8 +14,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.containers
-      message: "limits of the namespace (bounds) forbid its pods: maximum memory usage per Container is 1Gi, but limit is 2Gi"
-      fix: state requests and limits within the LimitRange, or change it
+      message: "LimitRange bounds rejects the pods: maximum memory usage per Container is 1Gi, but limit is 2Gi"
+      fix: adjust the requests and limits, or the LimitRange
 - case: the LimitRange of the cluster has a minimum above the request
   input:
     - kind: Deployment
@@ -36,8 +36,8 @@
       certainty: impossible
       object: Deployment default/web
       field: spec.template.spec.containers
-      message: "limits of the namespace (bounds) forbid its pods: minimum memory usage per Container is 128Mi, but request is 64Mi"
-      fix: state requests and limits within the LimitRange, or change it
+      message: "LimitRange bounds rejects the pods: minimum memory usage per Container is 128Mi, but request is 64Mi"
+      fix: adjust the requests and limits, or the LimitRange
 - case: within the bounds, in another namespace, and a LimitRange that cannot be read
   input:
     - kind: LimitRange

@@ -40,8 +40,8 @@
       certainty: fragile
       object: Deployment default/web
       field: ""
-      message: "when node-2 is lost, 2 pods find no other node (2 of 3 losses end so): 0/2 nodes are available: 2 Insufficient memory."
-      fix: make room on the other nodes, loosen the placement rules, or run fewer replicas
+      message: "losing node-2 leaves 2 pods unschedulable (2 of 3 scenarios fail): 0/2 nodes are available: 2 Insufficient memory."
+      fix: add capacity on other nodes, relax the scheduling constraints, or run fewer replicas
 - case: every loss is survived, or what is lost is not of the input
   input:
     - kind: Deployment

@@ -10,8 +10,8 @@
       certainty: blocked
       object: Service shpo/web
       field: metadata.namespace
-      message: "there is no namespace shpo: the API server refuses this object and 1 more of the input"
-      fix: add a Namespace to the input, or correct metadata.namespace
+      message: Namespace shpo does not exist, so the API server rejects Service web and 1 more
+      fix: add the Namespace, or correct metadata.namespace
 - case: of the cluster, of the input, of Kubernetes itself, and of no namespace
   input:
     - {kind: Namespace, apiVersion: v1, metadata: {name: new}}

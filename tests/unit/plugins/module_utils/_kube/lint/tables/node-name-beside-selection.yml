@@ -10,8 +10,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.nodeName
-      message: "nodeName is node-1 and the nodeSelector wants node-2: the kubelet refuses the pod"
-      fix: leave spec.nodeName out and let the scheduler choose, or leave the selection out
+      message: nodeName is node-1, but nodeSelector requires node-2, so the kubelet rejects the pod
+      fix: remove nodeName and let the scheduler choose, or remove the nodeSelector and node affinity
 - case: a selection beside nodeName, without the nodes
   input:
     - kind: Pod
@@ -23,8 +23,8 @@
       certainty: style
       object: Pod default/web
       field: spec.nodeName
-      message: "the selection chooses nothing: the pod goes to node-1, or is refused there"
-      fix: leave spec.nodeName out and let the scheduler choose, or leave the selection out
+      message: the pod is bound to node-1, so its nodeSelector or affinity can only make the kubelet reject it
+      fix: remove nodeName and let the scheduler choose, or remove the nodeSelector and node affinity
 - case: the named node has other labels, or is not there
   input:
     - kind: Pod
@@ -39,14 +39,14 @@
       certainty: impossible
       object: Pod default/web
       field: spec.nodeName
-      message: "the node node-1 is not one that its own selection matches: the kubelet refuses the pod"
-      fix: leave spec.nodeName out and let the scheduler choose, or leave the selection out
+      message: node node-1 does not match the nodeSelector or affinity, so its kubelet rejects the pod
+      fix: remove nodeName and let the scheduler choose, or remove the nodeSelector and node affinity
     - severity: error
       certainty: blocked
       object: Pod default/api
       field: spec.nodeName
-      message: "there is no node node-9: the pod stays Pending until it is deleted"
-      fix: leave spec.nodeName out and let the scheduler choose, or leave the selection out
+      message: node node-9 does not exist, so the pod stays Pending until it is deleted
+      fix: correct or remove nodeName
 - case: nodeName alone, and a selection that the node meets
   input:
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], nodeName: node-1}}

@@ -16,8 +16,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0]
-      message: "nodeSelector and the term ask for values of topology.kubernetes.io/zone that exclude each other: no node can fit"
-      fix: take one of the values away, or make them equal
+      message: the term contradicts nodeSelector on topology.kubernetes.io/zone, so no node fits
+      fix: remove or correct one of the conflicting requirements
 - case: one of two terms can match
   input:
     - kind: Pod
@@ -37,8 +37,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0]
-      message: "nodeSelector and the term ask for values of disk that exclude each other: the term can never match"
-      fix: take one of the values away, or make them equal
+      message: the term contradicts nodeSelector on disk, so it never matches
+      fix: remove or correct one of the conflicting requirements
 - case: both want the same
   input:
     - kind: Pod

@@ -21,9 +21,8 @@
       certainty: blocked
       object: StatefulSet default/db
       field: spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: the first pod needs one that statefulset.kubernetes.io/pod-name=db-2 selects, which db-2 would be, and with
-        podManagementPolicy OrderedReady that is created when the first one is ready
-      fix: set spec.podManagementPolicy to Parallel, or let the term select pods that are there before
+      message: the first pod requires affinity to db-2, which is created only after the first is ready
+      fix: set spec.podManagementPolicy to Parallel, or select a pod that starts earlier
 - case: the cluster has no such pod
   input: [*set]
   cluster:
@@ -33,9 +32,8 @@
       certainty: blocked
       object: StatefulSet default/db
       field: spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: the first pod needs one that statefulset.kubernetes.io/pod-name=db-2 selects, which db-2 would be, and with
-        podManagementPolicy OrderedReady that is created when the first one is ready
-      fix: set spec.podManagementPolicy to Parallel, or let the term select pods that are there before
+      message: the first pod requires affinity to db-2, which is created only after the first is ready
+      fix: set spec.podManagementPolicy to Parallel, or select a pod that starts earlier
 - case: all at once, the first pod itself, one that runs already, and pods of others
   input:
     - {<<: *set, spec: {<<: *spec, podManagementPolicy: Parallel}}

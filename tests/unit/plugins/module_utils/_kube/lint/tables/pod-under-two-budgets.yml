@@ -21,8 +21,8 @@
       certainty: blocked
       object: Deployment default/web
       field: ""
-      message: "the budgets all and web select the same pods: every eviction of one fails, and a drain of its node never ends"
-      fix: leave one PodDisruptionBudget, or make the selectors of both exclude each other
+      message: PodDisruptionBudgets all and web select the same pods, so every eviction fails and node drains hang
+      fix: keep one budget, or make the selectors disjoint
 - case: one of the input and one of the cluster
   input:
     - kind: PodDisruptionBudget
@@ -40,8 +40,8 @@
       certainty: blocked
       object: Pod default/web
       field: ""
-      message: "the budgets old and web select the same pods: every eviction of one fails, and a drain of its node never ends"
-      fix: leave one PodDisruptionBudget, or make the selectors of both exclude each other
+      message: PodDisruptionBudgets old and web select the same pods, so every eviction fails and node drains hang
+      fix: keep one budget, or make the selectors disjoint
 - case: the budget of the cluster is the one that the input changes, and one of another namespace
   input:
     - kind: PodDisruptionBudget

@@ -17,8 +17,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference
-      message: no node matches the preference
-      fix: correct the labels of the preference, or leave it out
+      message: "the preference has no effect: it matches no node"
+      fix: correct or remove the preference
 - case: the preference contradicts the nodeSelector, whatever nodes there are
   input:
     - kind: Pod
@@ -36,8 +36,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference
-      message: the preference and what is required ask for values of disk that exclude each other
-      fix: correct the labels of the preference, or leave it out
+      message: "the preference has no effect: it contradicts nodeSelector or itself on disk"
+      fix: correct or remove the preference
 - case: the preferred node is none of those that are required
   input:
     - kind: Pod
@@ -58,8 +58,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference
-      message: none of the nodes that the pod may use matches the preference
-      fix: correct the labels of the preference, or leave it out
+      message: "the preference has no effect: it matches no node that the pod can use"
+      fix: correct or remove the preference
 - case: a node has the label, or the nodes are not known
   input:
     - kind: Pod

@@ -7,8 +7,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.priorityClassName
-      message: "the input has no PriorityClass high: without it the API server forbids the pods"
-      fix: create the PriorityClass before, or name one that exists
+      message: PriorityClass high is not in the manifests; without it, the API server rejects the pods
+      fix: add the PriorityClass, or correct priorityClassName
 - case: a class that does not exist
   input:
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], priorityClassName: high}}
@@ -19,8 +19,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.priorityClassName
-      message: "there is no PriorityClass high: without it the API server forbids the pods"
-      fix: create the PriorityClass before, or name one that exists
+      message: PriorityClass high does not exist; without it, the API server rejects the pods
+      fix: add the PriorityClass, or correct priorityClassName
 - case: a class of the input, of the cluster, and of Kubernetes itself
   input:
     - {kind: PriorityClass, apiVersion: scheduling.k8s.io/v1, metadata: {name: high}, value: 1000}

@@ -18,9 +18,8 @@
       certainty: blocked
       object: StatefulSet default/db
       field: spec.template.spec.containers[0].readinessProbe.tcpSocket.port
-      message: "the container c has no port named metrics; it has sql: the pod is never ready, and with podManagementPolicy
-        OrderedReady the 2 after it are never created"
-      fix: name a port of the same container, or write its number
+      message: container c has no port named metrics (it has sql), so the pod never becomes ready and the StatefulSet never creates its other replicas
+      fix: use a port name of this container, or the port number
 - case: startup and liveness probes of a sidecar and of a container without ports
   input:
     - kind: Pod
@@ -34,14 +33,14 @@
       certainty: blocked
       object: Pod default/p
       field: spec.initContainers[0].startupProbe.httpGet.port
-      message: "the container s has no port named http: the container never counts as started, and the pod is never ready"
-      fix: name a port of the same container, or write its number
+      message: container s has no port named http, so the pod never becomes ready
+      fix: use a port name of this container, or the port number
     - severity: warning
       certainty: dead
       object: Pod default/p
       field: spec.containers[0].livenessProbe.httpGet.port
-      message: "the container c has no port named http: the container is never restarted for it"
-      fix: name a port of the same container, or write its number
+      message: container c has no port named http, so the probe never restarts it
+      fix: use a port name of this container, or the port number
 - case: a name that is there, numbers, a number as text, and probes of other kinds
   input:
     - kind: Pod

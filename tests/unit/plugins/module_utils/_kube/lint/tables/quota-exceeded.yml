@@ -21,14 +21,14 @@
       certainty: blocked
       object: Deployment default/api
       field: spec.template.spec.containers
-      message: the quota team allows pods 3; Deployment api adds 2, which makes 4 with those before it
-      fix: raise the quota, or run fewer and smaller pods in the namespace
+      message: ResourceQuota team limits pods to 3, but Deployment api adds 2 for a total of 4
+      fix: raise the quota, or run fewer or smaller pods in the namespace
     - severity: error
       certainty: blocked
       object: Deployment default/api
       field: spec.template.spec.containers
-      message: the quota team allows requests.cpu 3; Deployment api adds 2, which makes 4 with those before it
-      fix: raise the quota, or run fewer and smaller pods in the namespace
+      message: ResourceQuota team limits requests.cpu to 3, but Deployment api adds 2 for a total of 4
+      fix: raise the quota, or run fewer or smaller pods in the namespace
 - case: more objects than the quota of the cluster allows
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: a}, spec: {type: LoadBalancer}}
@@ -44,14 +44,14 @@
       certainty: blocked
       object: Service default/b
       field: ""
-      message: the quota team allows services.loadbalancers 1; Service b adds 1, which makes 2 with those before it
-      fix: raise the quota, or leave objects out
+      message: ResourceQuota team limits services.loadbalancers to 1, but Service b adds 1 for a total of 2
+      fix: raise the quota, or remove objects from the namespace
     - severity: error
       certainty: blocked
       object: Role default/a
       field: ""
-      message: the quota team allows count/roles.rbac.authorization.k8s.io 0; Role a adds 1, which makes 1 with those before it
-      fix: raise the quota, or leave objects out
+      message: ResourceQuota team limits count/roles.rbac.authorization.k8s.io to 0, but Role a adds 1 for a total of 1
+      fix: raise the quota, or remove objects from the namespace
 - case: other pods use what is missing
   input:
     - kind: Deployment
@@ -76,8 +76,8 @@
       certainty: blocked
       object: Deployment default/web
       field: spec.template.spec.containers
-      message: the quota team allows requests.cpu 3; 1500m are used, Deployment web adds 2, which makes 3500m with those before it
-      fix: raise the quota, or run fewer and smaller pods in the namespace
+      message: ResourceQuota team limits requests.cpu to 3 (1500m already in use), but Deployment web adds 2 for a total of 3500m
+      fix: raise the quota, or run fewer or smaller pods in the namespace
 - case: as much as is allowed, out of scope, of another namespace, and what runs later
   input:
     - kind: ResourceQuota
@@ -179,8 +179,8 @@
       certainty: blocked
       object: Deployment default/web
       field: ""
-      message: the quota team allows requests.storage 40Gi; Deployment web adds 11000Mi, which makes 41720Mi with those before it
-      fix: raise the quota, or leave objects out
+      message: ResourceQuota team limits requests.storage to 40Gi, but Deployment web adds 11000Mi for a total of 41720Mi
+      fix: raise the quota, or remove objects from the namespace
 - case: claims of a class
   input:
     - kind: ResourceQuota
@@ -194,9 +194,8 @@
       certainty: blocked
       object: StatefulSet default/db
       field: ""
-      message: the quota team allows fast.storageclass.storage.k8s.io/persistentvolumeclaims 2; StatefulSet db adds 2, which
-        makes 3 with those before it
-      fix: raise the quota, or leave objects out
+      message: ResourceQuota team limits fast.storageclass.storage.k8s.io/persistentvolumeclaims to 2, but StatefulSet db adds 2 for a total of 3
+      fix: raise the quota, or remove objects from the namespace
 - case: a CronJob and a Job that no pod of finds room beside what stays, and an autoscaler on its way
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {requests.cpu: "3"}}}
@@ -226,22 +225,20 @@
       certainty: fragile
       object: HorizontalPodAutoscaler default/web
       field: spec.maxReplicas
-      message: the quota team allows requests.cpu 3, and with 5 pods of Deployment web 5 are wanted
+      message: ResourceQuota team limits requests.cpu to 3, but scaling Deployment web to 5 pods brings the total to 5
       fix: lower maxReplicas, or raise the quota
     - severity: error
       certainty: blocked
       object: CronJob default/nightly
       field: spec.jobTemplate.spec.template.spec.containers
-      message: the quota team allows requests.cpu 3; the other workloads want 2, which leaves no room for one pod of CronJob
-        nightly with 2
-      fix: raise the quota, or run fewer and smaller pods in the namespace
+      message: ResourceQuota team limits requests.cpu to 3 and other workloads use 2, but one pod of CronJob nightly needs 2
+      fix: raise the quota, or run fewer or smaller pods in the namespace
     - severity: error
       certainty: blocked
       object: Job default/once
       field: spec.template.spec.containers
-      message: the quota team allows requests.cpu 3; the other workloads want 2, which leaves no room for one pod of Job once
-        with 2
-      fix: raise the quota, or run fewer and smaller pods in the namespace
+      message: ResourceQuota team limits requests.cpu to 3 and other workloads use 2, but one pod of Job once needs 2
+      fix: raise the quota, or run fewer or smaller pods in the namespace
 - case: ports of Services, what controllers make, and objects that are there already
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: a}, spec: {type: NodePort, ports: [{port: 80}, {port: 443}]}}
@@ -269,8 +266,8 @@
       certainty: blocked
       object: Deployment default/web
       field: ""
-      message: the quota sets allows count/replicasets.apps 0; Deployment web adds 1, which makes 1 with those before it
-      fix: raise the quota, or leave objects out
+      message: ResourceQuota sets limits count/replicasets.apps to 0, but Deployment web adds 1 for a total of 1
+      fix: raise the quota, or remove objects from the namespace
 - case: runs one after another, and what is known of autoscalers
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {requests.cpu: "3"}}}
@@ -322,6 +319,5 @@
       certainty: style
       object: Job default/wide
       field: spec.template.spec.containers
-      message: "the quota team allows requests.cpu 3; the other workloads want 1, which leaves no room for 1000000000 pods
-        of Job wide at once: some start when others are done"
-      fix: raise the quota, or lower parallelism to what it leaves room for
+      message: ResourceQuota team limits requests.cpu to 3 and other workloads use 1, so Job wide cannot run 1000000000 pods in parallel
+      fix: raise the quota, or lower parallelism

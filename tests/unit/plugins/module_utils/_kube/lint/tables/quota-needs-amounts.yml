@@ -16,8 +16,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.containers
-      message: "the quota team refuses its pods: they must specify limits.memory for i, c; requests.cpu for c"
-      fix: state them in the containers, or give the namespace a LimitRange with defaults
+      message: "ResourceQuota team rejects the pods: must specify limits.memory for i, c; requests.cpu for c"
+      fix: set them in the containers, or add a LimitRange with defaults to the namespace
   cluster:
     - {kind: LimitRangeList, apiVersion: v1, items: []}
 - case: a LimitRange that nobody knows may give the amounts
@@ -37,8 +37,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.containers
-      message: "the quota team refuses its pods: they must specify limits.memory for i, c; requests.cpu for c"
-      fix: state them in the containers, or give the namespace a LimitRange with defaults
+      message: "ResourceQuota team rejects the pods: must specify limits.memory for i, c; requests.cpu for c"
+      fix: set them in the containers, or add a LimitRange with defaults to the namespace
 - case: the input creates the namespace, and with it all of its limits
   input:
     - {kind: Namespace, apiVersion: v1, metadata: {name: shop}}
@@ -57,8 +57,8 @@
       certainty: impossible
       object: Pod shop/web
       field: spec.containers
-      message: "the quota team refuses its pods: they must specify limits.memory for i, c; requests.cpu for c"
-      fix: state them in the containers, or give the namespace a LimitRange with defaults
+      message: "ResourceQuota team rejects the pods: must specify limits.memory for i, c; requests.cpu for c"
+      fix: set them in the containers, or add a LimitRange with defaults to the namespace
 - case: a LimitRange fills them in, other scopes, and what needs no statement
   input:
     - kind: ResourceQuota

@@ -27,8 +27,8 @@
       certainty: blocked
       object: Deployment default/web
       field: spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: "3 replicas need a node each for required anti-affinity to one another, and there are 2 for them: 1 can never run"
-      fix: run fewer replicas, add nodes, or loosen the rule that keeps them apart
+      message: "1 of 3 replicas cannot run: required anti-affinity allows one pod per node, and the pods can use 2 nodes"
+      fix: run fewer replicas, add nodes, or relax the constraint
 - case: two replicas with a host port that name the one node they may use
   input:
     - kind: Deployment
@@ -47,8 +47,8 @@
       certainty: blocked
       object: Deployment default/web
       field: spec.template.spec.containers
-      message: "2 replicas need a node each for the host port 80, and there is 1 for them: 1 can never run"
-      fix: run fewer replicas, add nodes, or loosen the rule that keeps them apart
+      message: "1 of 2 replicas cannot run: host port 80 allows one pod per node, and the pods can use 1 node"
+      fix: run fewer replicas, add nodes, or relax the constraint
 - case: as many replicas as nodes, one replica, and pods of a Job that wait their turn
   input:
     - kind: Deployment

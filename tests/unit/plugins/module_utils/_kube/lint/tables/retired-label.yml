@@ -40,44 +40,44 @@
       certainty: fragile
       object: Pod default/web
       field: spec.nodeSelector[beta.kubernetes.io/arch]
-      message: 'beta.kubernetes.io/arch: deprecated since v1.14; use "kubernetes.io/arch" instead'
-      fix: write kubernetes.io/arch
+      message: the label beta.kubernetes.io/arch is deprecated since v1.14
+      fix: use "kubernetes.io/arch" instead
     - severity: warning
       certainty: fragile
       object: Pod default/web
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].key
-      message: 'node-role.kubernetes.io/master: use "node-role.kubernetes.io/control-plane" instead'
-      fix: write node-role.kubernetes.io/control-plane
+      message: the label node-role.kubernetes.io/master is deprecated
+      fix: use "node-role.kubernetes.io/control-plane" instead
     - severity: warning
       certainty: fragile
       object: Pod default/web
       field: spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey
-      message: 'failure-domain.beta.kubernetes.io/zone: deprecated since v1.17; use "topology.kubernetes.io/zone" instead'
-      fix: write topology.kubernetes.io/zone
+      message: the label failure-domain.beta.kubernetes.io/zone is deprecated since v1.17
+      fix: use "topology.kubernetes.io/zone" instead
     - severity: warning
       certainty: fragile
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].topologyKey
-      message: 'failure-domain.beta.kubernetes.io/region: deprecated since v1.17; use "topology.kubernetes.io/region" instead'
-      fix: write topology.kubernetes.io/region
+      message: the label failure-domain.beta.kubernetes.io/region is deprecated since v1.17
+      fix: use "topology.kubernetes.io/region" instead
     - severity: warning
       certainty: fragile
       object: Node /node-1
       field: spec.taints[0].key
-      message: 'node-role.kubernetes.io/master: use "node-role.kubernetes.io/control-plane" instead'
-      fix: write node-role.kubernetes.io/control-plane
+      message: the label node-role.kubernetes.io/master is deprecated
+      fix: use "node-role.kubernetes.io/control-plane" instead
     - severity: warning
       certainty: fragile
       object: PersistentVolume /disk
       field: spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].key
-      message: 'beta.kubernetes.io/os: deprecated since v1.14; use "kubernetes.io/os" instead'
-      fix: write kubernetes.io/os
+      message: the label beta.kubernetes.io/os is deprecated since v1.14
+      fix: use "kubernetes.io/os" instead
     - severity: warning
       certainty: fragile
       object: StorageClass /zonal
       field: allowedTopologies[0].matchLabelExpressions[0].key
-      message: 'failure-domain.beta.kubernetes.io/zone: deprecated since v1.17; use "topology.kubernetes.io/zone" instead'
-      fix: write topology.kubernetes.io/zone
+      message: the label failure-domain.beta.kubernetes.io/zone is deprecated since v1.17
+      fix: use "topology.kubernetes.io/zone" instead
 - case: the labels of today
   input:
     - kind: Pod

@@ -19,15 +19,13 @@
       certainty: blocked
       object: Deployment default/web
       field: spec.strategy
-      message: "with maxUnavailable 0 an update starts a pod before an old one goes: the quota team allows pods 4, and 5
-        would be wanted: it never ends"
+      message: "a rollout with maxUnavailable 0 hangs: ResourceQuota team limits pods to 4, but a surge pod brings the total to 5"
       fix: raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1
     - severity: error
       certainty: blocked
       object: Deployment default/web
       field: spec.strategy
-      message: "with maxUnavailable 0 an update starts a pod before an old one goes: the quota cpu allows requests.cpu 4, and
-        4500m would be wanted: it never ends"
+      message: "a rollout with maxUnavailable 0 hangs: ResourceQuota cpu limits requests.cpu to 4, but a surge pod brings the total to 4500m"
       fix: raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1
 - case: room for one, one may be unavailable, all go first, no replicas, and what is passed anyway
   input:

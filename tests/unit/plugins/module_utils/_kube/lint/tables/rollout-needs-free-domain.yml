@@ -27,7 +27,9 @@
       certainty: blocked
       object: Deployment default/web
       field: spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: "with maxUnavailable 0 and required anti-affinity to one another an update of 2 replicas needs 3 nodes, and there are 2: it never ends"
+      message: >-
+        a rollout with maxUnavailable 0 hangs unless 3 pods fit at once: required anti-affinity allows one pod per node,
+        and the pods can use 2 nodes
       fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
 - case: how many nodes there are is not known
   input:
@@ -50,7 +52,7 @@
       certainty: fragile
       object: Deployment default/web
       field: spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: with maxUnavailable 0 and required anti-affinity to one another an update of 2 replicas needs 3 nodes; with fewer it never ends
+      message: "a rollout with maxUnavailable 0 hangs unless 3 pods fit at once: required anti-affinity allows one pod per node"
       fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
 - case: the node is named, and its port is held by the old pod
   input:
@@ -69,7 +71,7 @@
       certainty: blocked
       object: Deployment default/web
       field: spec.template.spec.containers
-      message: "with maxUnavailable 0 and the host port 80 an update of 1 replica needs 2 nodes, and there is 1: it never ends"
+      message: "a rollout with maxUnavailable 0 hangs unless 2 pods fit at once: host port 80 allows one pod per node, and the pods can use 1 node"
       fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
 - case: one may be unavailable, all are replaced at once, each revision by itself, and a third node
   input:

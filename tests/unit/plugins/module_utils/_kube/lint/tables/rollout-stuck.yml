@@ -41,14 +41,16 @@
       certainty: blocked
       object: Deployment default/web
       field: spec.strategy
-      message: "the update stops at 0 of 2 pods (maxSurge 1, maxUnavailable 0): 0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules."
-      fix: make room for one pod more, or let one be unavailable with spec.strategy.rollingUpdate.maxUnavailable
+      message: >-
+        the rollout hangs after 0 of 2 pods (maxSurge 1, maxUnavailable 0): 0/2 nodes are available: 2 node(s) didn't
+        match pod anti-affinity rules.
+      fix: add capacity for one more pod, or raise spec.strategy.rollingUpdate.maxUnavailable
     - severity: error
       certainty: blocked
       object: Deployment default/large
       field: spec.strategy
-      message: "not even the 2 pods that the update would replace find a node: 0/2 nodes are available: 2 Insufficient cpu."
-      fix: make room for one pod more, or let one be unavailable with spec.strategy.rollingUpdate.maxUnavailable
+      message: "the replicas (2) do not fit even before the rollout: 0/2 nodes are available: 2 Insufficient cpu."
+      fix: add capacity for one more pod, or raise spec.strategy.rollingUpdate.maxUnavailable
 - case: it finishes, or it is a workload of the cluster
   input:
     - kind: Deployment

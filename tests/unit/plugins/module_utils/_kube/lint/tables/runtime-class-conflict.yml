@@ -16,14 +16,14 @@
       certainty: impossible
       object: Pod default/web
       field: spec.nodeSelector[runtime]
-      message: the pod selects runtime=runc, its RuntimeClass kata runtime=kata
-      fix: leave to the RuntimeClass what it sets
+      message: the pod selects runtime=runc, but RuntimeClass kata requires runtime=kata
+      fix: remove this field, because the RuntimeClass sets it
     - severity: error
       certainty: impossible
       object: Pod default/web
       field: spec.overhead
-      message: the pod states another overhead than its RuntimeClass kata
-      fix: leave to the RuntimeClass what it sets
+      message: the overhead of the pod differs from that of RuntimeClass kata
+      fix: remove this field, because the RuntimeClass sets it
 - case: the same in other words, and nothing at all
   input:
     - kind: RuntimeClass

@@ -7,8 +7,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.runtimeClassName
-      message: "the input has no RuntimeClass kata: without it the API server forbids the pods"
-      fix: create the RuntimeClass before, or name one that exists
+      message: RuntimeClass kata is not in the manifests; without it, the API server rejects the pods
+      fix: add the RuntimeClass, or correct runtimeClassName
 - case: a class that does not exist
   input:
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], runtimeClassName: kata}}
@@ -19,8 +19,8 @@
       certainty: impossible
       object: Pod default/web
       field: spec.runtimeClassName
-      message: "there is no RuntimeClass kata: without it the API server forbids the pods"
-      fix: create the RuntimeClass before, or name one that exists
+      message: RuntimeClass kata does not exist; without it, the API server rejects the pods
+      fix: add the RuntimeClass, or correct runtimeClassName
 - case: a class of the input
   input:
     - {kind: RuntimeClass, apiVersion: node.k8s.io/v1, metadata: {name: kata}, handler: kata}

@@ -9,8 +9,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.serviceAccountName
-      message: "the input has no ServiceAccount wbe in default: without it the API server forbids the pods"
-      fix: add the ServiceAccount to the input, or correct the name
+      message: ServiceAccount default/wbe is not in the manifests; without it, the API server rejects the pods
+      fix: add the ServiceAccount, or correct serviceAccountName
 - case: the cluster's accounts are known
   input:
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], serviceAccountName: web}}
@@ -21,8 +21,8 @@
       certainty: blocked
       object: Pod default/web
       field: spec.serviceAccountName
-      message: "there is no ServiceAccount web in default: without it the API server forbids the pods"
-      fix: add the ServiceAccount to the input, or correct the name
+      message: ServiceAccount default/web does not exist; without it, the API server rejects the pods
+      fix: add the ServiceAccount, or correct serviceAccountName
 - case: of the input, the default one, and where no accounts are known
   input:
     - {kind: ServiceAccount, apiVersion: v1, metadata: {name: web}}

@@ -16,14 +16,14 @@
       certainty: dead
       object: Service default/web
       field: spec.ports[0].targetPort
-      message: no container of Pod web has a TCP port named web; there is http
-      fix: make targetPort a port name or number of the containers
+      message: "no container of Pod web has a TCP port named web (named ports: http/TCP)"
+      fix: set targetPort to the name or number of a container port
     - severity: warning
       certainty: dead
       object: Service default/web
       field: spec.ports[1].targetPort
-      message: no container of Pod web has a UDP port named http; there is http
-      fix: make targetPort a port name or number of the containers
+      message: "no container of Pod web has a UDP port named http (named ports: http/TCP)"
+      fix: set targetPort to the name or number of a container port
 - case: the name of one of the containers, a number, no target, and pods that are not in the input
   input:
     - kind: Service

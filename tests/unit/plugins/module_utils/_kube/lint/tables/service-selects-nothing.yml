@@ -11,8 +11,8 @@
       certainty: dead
       object: Service shop/web
       field: spec.selector
-      message: no pod has app=wbe, so that the Service has no endpoint; Pod web-0 has app=web
-      fix: make spec.selector equal to labels of the pods that are meant
+      message: no pod matches app=wbe, so the Service has no endpoints; Pod web-0 has app=web
+      fix: set spec.selector to labels of the pod template
 - case: the pod is in another namespace
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web}, spec: {selector: {app: web}}}
@@ -25,8 +25,8 @@
       certainty: dead
       object: Service default/web
       field: spec.selector
-      message: no pod has app=web, so that the Service has no endpoint; it would select Pod web-0 of the namespace shop
-      fix: make spec.selector equal to labels of the pods that are meant
+      message: no pod matches app=web, so the Service has no endpoints; Pod web-0 matches, but is in namespace shop
+      fix: set spec.selector to labels of the pod template
 - case: one label of two differs
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web}, spec: {selector: {app: web, tier: front}}}
@@ -39,8 +39,8 @@
       certainty: dead
       object: Service default/web
       field: spec.selector
-      message: no pod has app=web,tier=front, so that the Service has no endpoint; Pod web-0 has tier=frontend
-      fix: make spec.selector equal to labels of the pods that are meant
+      message: no pod matches app=web,tier=front, so the Service has no endpoints; Pod web-0 has tier=frontend
+      fix: set spec.selector to labels of the pod template
 - case: all pods are known, so that it is more than a note
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web}, spec: {selector: {app: web}}}
@@ -51,8 +51,8 @@
       certainty: dead
       object: Service default/web
       field: spec.selector
-      message: no pod has app=web, so that the Service has no endpoint
-      fix: make spec.selector equal to labels of the pods that are meant
+      message: no pod matches app=web, so the Service has no endpoints
+      fix: set spec.selector to labels of the pod template
 - case: with kinds of its own in the input, an operator may create pods
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {selector: {app: db}}}
@@ -64,8 +64,8 @@
       certainty: dead
       object: Service default/db
       field: spec.selector
-      message: no pod has app=db, so that the Service has no endpoint
-      fix: make spec.selector equal to labels of the pods that are meant
+      message: no pod matches app=db, so the Service has no endpoints
+      fix: set spec.selector to labels of the pod template
 - case: a label that a pod may get while it runs, such as that of the leader
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: primary}, spec: {selector: {app: db, role: primary}}}
@@ -83,8 +83,8 @@
       certainty: dead
       object: Service default/primary
       field: spec.selector
-      message: no pod has app=db,role=primary, so that the Service has no endpoint; StatefulSet db has no label role
-      fix: make spec.selector equal to labels of the pods that are meant
+      message: no pod matches app=db,role=primary, so the Service has no endpoints; StatefulSet db has no label role
+      fix: set spec.selector to labels of the pod template
 - case: the pod of a StatefulSet that is not there
   input:
     - kind: Service
@@ -105,8 +105,8 @@
       certainty: dead
       object: Service default/one
       field: spec.selector
-      message: no pod has statefulset.kubernetes.io/pod-name=dbs-1, so that the Service has no endpoint
-      fix: make spec.selector equal to labels of the pods that are meant
+      message: no pod matches statefulset.kubernetes.io/pod-name=dbs-1, so the Service has no endpoints
+      fix: set spec.selector to labels of the pod template
 - case: a pod of the input, a pod of the cluster, no selector, another kind of Service
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web}, spec: {selector: {app: web}}}

@@ -17,8 +17,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].labelSelector
-      message: "app=api selects other pods but not its own: where these run never changes what the next of them is judged by"
-      fix: make the constraint's labelSelector select the pod's own labels
+      message: app=api matches only pods of other workloads, so the replicas are not spread
+      fix: use the pod's labels in labelSelector
 - case: the key of matchLabelKeys that leaves the selector as it is, and misses its own pod all the same
   input:
     - kind: Pod
@@ -41,8 +41,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].labelSelector
-      message: "app=api,version in (2) selects other pods but not its own: where these run never changes what the next of them is judged by"
-      fix: make the constraint's labelSelector select the pod's own labels
+      message: app=api,version in (2) matches only pods of other workloads, so the replicas are not spread
+      fix: use the pod's labels in labelSelector
 - case: its own labels, one of them by matchLabelKeys
   input:
     - kind: Deployment

@@ -16,8 +16,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].labelSelector
-      message: "no pod is selected by application=web, not even its own: nothing is spread"
-      fix: make the constraint's labelSelector select the pod's own labels
+      message: no pod matches application=web, so the replicas are not spread
+      fix: use the pod's labels in labelSelector
 - case: its own label
   input:
     - kind: Pod

@@ -14,14 +14,14 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/a
       field: spec.scaleTargetRef
-      message: Deployment web is scaled by b and c as well, and then by none of them
-      fix: put the metrics of both into one HorizontalPodAutoscaler
+      message: Deployment web is also the target of b and c, so no autoscaler scales it
+      fix: merge the metrics into one HorizontalPodAutoscaler
     - severity: warning
       certainty: dead
       object: HorizontalPodAutoscaler default/b
       field: spec.scaleTargetRef
-      message: Deployment web is scaled by a and c as well, and then by none of them
-      fix: put the metrics of both into one HorizontalPodAutoscaler
+      message: Deployment web is also the target of a and c, so no autoscaler scales it
+      fix: merge the metrics into one HorizontalPodAutoscaler
 - case: one that replaces itself, another namespace, and another target
   input:
     - *scaler

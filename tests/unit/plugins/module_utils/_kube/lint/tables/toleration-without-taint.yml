@@ -15,8 +15,8 @@
       certainty: dead
       object: Pod default/web
       field: spec.tolerations[0]
-      message: no node has a taint that it tolerates; there is dedicated=batch:NoSchedule
-      fix: correct the toleration, or leave it out
+      message: the toleration matches no taint of any node; a node has dedicated=batch:NoSchedule
+      fix: correct or remove the toleration
 - case: a taint of a node, every taint, and those that come and go
   input:
     - kind: Pod

@@ -25,20 +25,20 @@
       certainty: dead
       object: Pod default/web
       field: spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm.topologyKey
-      message: "no node has the label rack: the rule has no effect"
-      fix: make topologyKey a label of the nodes
+      message: no node has the label rack, so the constraint has no effect
+      fix: set topologyKey to a node label
     - severity: warning
       certainty: dead
       object: Pod default/web
       field: spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey
-      message: "no node has the label kubernetes.io/host: the rule has no effect; there is kubernetes.io/hostname"
-      fix: make topologyKey a label of the nodes
+      message: no node has the label kubernetes.io/host, so the constraint has no effect (did you mean "kubernetes.io/hostname"?)
+      fix: set topologyKey to a node label
     - severity: warning
       certainty: dead
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].topologyKey
-      message: "no node has the label topology.kubernetes.io/zone: the rule has no effect"
-      fix: make topologyKey a label of the nodes
+      message: no node has the label topology.kubernetes.io/zone, so the constraint has no effect
+      fix: set topologyKey to a node label
 - case: labels of the nodes, and rules without which the pod is not scheduled at all
   input:
     - kind: Pod

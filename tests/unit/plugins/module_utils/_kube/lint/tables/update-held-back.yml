@@ -21,14 +21,14 @@
       certainty: dead
       object: StatefulSet default/db
       field: spec.updateStrategy.rollingUpdate.partition
-      message: "the partition 3 holds back all 3 pods: no change reaches one"
-      fix: set it below 3, 0 for all pods
+      message: partition 3 is not below replicas (3), so no pod is updated
+      fix: lower the partition; 0 updates all pods
     - severity: note
       certainty: style
       object: Deployment default/web
       field: spec.paused
-      message: "the Deployment is paused: no change reaches a pod until it is resumed"
-      fix: leave spec.paused out
+      message: the Deployment is paused, so no pod is updated until you resume it
+      fix: remove spec.paused
 - case: a canary, and no partition
   input:
     - kind: StatefulSet

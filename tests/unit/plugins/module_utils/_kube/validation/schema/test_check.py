@@ -11,14 +11,14 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import Report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import fields_of, unknown_fields
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import KINDS, Validator
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 
 JUDGE = Validator(parse_feature_gates(None, None))
-REPORT = Report(parse_feature_gates(None, None), {}, "default")
+REPORT = ValidityChecker(parse_feature_gates(None, None), {}, "default")
 ROUNDS = 2000
 QUANTITY = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 
@@ -143,7 +143,7 @@ def test_odd_input_never_raises() -> None:
         draw = Generator(number)
         value = source.choice((draw.pod, draw.workload, draw.node))()
         spoil(value, source)
-        told = REPORT.told(Document(value, "", 1, None))
+        told = REPORT.check([Document(value, "", 1, None)])[0].as_dict()
 
         assert told["valid"] == (not told["errors"])
         assert all(isinstance(error["text"], str) for error in told["errors"] + told["warnings"])

@@ -1,0 +1,258 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The manifests and their target cluster, indexed for the lint rules."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
+from typing import Any, Optional
+
+from ...api.documents import SourceDocument
+from ...api.errors import InputError
+from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
+from ...api.scopes import CLUSTER_SCOPED
+from ...api.selectors import EVERYTHING, Selector, selects
+from ...api.versions import FeatureGates, default_feature_gates
+from ...api.workloads import WORKLOADS, TemplatePaths, is_workload, pod_templates
+from ...resources.limit_ranges import LimitRange, parse_limit_range
+from ...scheduling.cluster.cache import Cluster
+from ...scheduling.cluster.node import node_of
+from ...scheduling.cluster.node_set import NodeSet
+from ...scheduling.cluster.pod import is_over
+from ...scheduling.cluster.snapshot import Snapshot, place_of
+from ...scheduling.cluster.terms import pod_selector
+from ...scheduling.results.admission import Admission
+from ...validation.schema.check import SchemaCache
+from .label_index import ExistingPod, LabelIndex
+from .objects import CONTROLLER_LABELS, PATCH, POD_NAME, InputObject, Object, Workload
+
+ByName = dict[tuple[str, str], Object]  # by namespace and name
+
+# All other API groups of Kubernetes end in .k8s.io.
+BUILT_IN_GROUPS = frozenset(["", "apps", "autoscaling", "batch", "extensions", "policy"])
+
+
+class CheckContext:
+    """Everything that a rule can look up. An object of the manifests replaces its namesake in the cluster.
+
+    `decoded` are the documents that kube-apiserver can decode: it serves their version, and all field types are right.
+    `rollouts` and `survival` are the results of the simulations, if they ran.
+    """
+
+    def __init__(
+        self,
+        documents: Iterable[SourceDocument],
+        snapshot: Optional[Snapshot] = None,
+        gates: Optional[FeatureGates] = None,
+        template_paths: Optional[TemplatePaths] = None,
+        namespace: str = "default",
+        schemas: Optional[SchemaCache] = None,
+        decoded: Iterable[SourceDocument] = (),
+        rollouts: Optional[Sequence[Mapping[str, Any]]] = None,
+        survival: Sequence[Mapping[str, Any]] = (),
+    ) -> None:
+        self.snapshot = snapshot
+        self.gates = gates or default_feature_gates()
+        self.schemas = schemas or SchemaCache()
+        self.rollouts = rollouts
+        self.survival = survival
+        self.objects: list[InputObject] = []
+        self.workloads: list[Workload] = []
+        self.decoded_objects: list[InputObject] = []
+        self.decoded_workloads: list[Workload] = []
+        self._malformed: list[Workload] = []  # Validation reports their type errors; here only their labels count.
+        self._by_kind: dict[str, list[InputObject]] = {}
+        self._names: dict[str, dict[str, list[str]]] = {}
+        self._existing: dict[str, ByName] = {}
+        self._admitted: dict[Workload, Object] = {}
+        self._domain_counts: dict[tuple[str, NodeSet], int] = {}
+        decoded_ids = {id(document) for document in decoded}
+        for document in documents:
+            self._add(InputObject(document, namespace), template_paths or {}, id(document) in decoded_ids)
+        # The last of several duplicates wins, as when they are applied.
+        self.by_identity = {obj.identity: obj for obj in self.objects}
+        self.by_key = {workload.key: workload for workload in self.workloads}
+
+    def _add(self, obj: InputObject, paths: TemplatePaths, decoded: bool) -> None:
+        refs = pod_templates(obj.value, paths, obj.namespace) if is_workload(obj.value, paths) else ()
+        workloads = [Workload(obj, ref, self.gates) for ref in refs]
+        if decoded:
+            self.decoded_objects.append(obj)
+            self.decoded_workloads += workloads
+        if PATCH in obj.value:
+            return
+        self.objects.append(obj)
+        self._by_kind.setdefault(obj.kind, []).append(obj)
+        for workload in workloads:
+            value, schema = (obj.value, obj.kind) if obj.kind in WORKLOADS else (workload.spec, "PodSpec")
+            (self.workloads if self._has_valid_types(value, schema) else self._malformed).append(workload)
+
+    def _has_valid_types(self, value: Object, schema: str) -> bool:
+        return not self.schemas.of(value, schema)[0]
+
+    def of_kind(self, kind: str, group: Optional[str] = None) -> list[InputObject]:
+        """Return the objects of a kind in the manifests, by default of any API group."""
+        return [obj for obj in self._by_kind.get(kind, ()) if group in (None, obj.group)]
+
+    def workloads_with(self, *fields: str) -> list[Workload]:
+        """Return the workloads whose pod spec has one of the fields."""
+        return [workload for workload in self.workloads if not workload.spec.keys().isdisjoint(fields)]
+
+    def decoded_with(self, *fields: str) -> list[Workload]:
+        """Return the decoded workloads whose pod spec has one of the fields."""
+        return [workload for workload in self.decoded_workloads if not workload.spec.keys().isdisjoint(fields)]
+
+    def names(self, kind: str, namespace: str) -> Sequence[str]:
+        """Return the sorted names of the manifests' objects of a kind in a namespace."""
+        if kind not in self._names:
+            self._names[kind] = {}
+            for obj in sorted(self.of_kind(kind), key=lambda obj: obj.name):
+                self._names[kind].setdefault(obj.namespace, []).append(obj.name)
+        return self._names[kind].get(namespace, ())
+
+    def existing(self, kind: str) -> ByName:
+        """Return the objects of a kind in the cluster."""
+        if kind not in self._existing:
+            self._existing[kind] = {}
+            for value in () if self.snapshot is None else self.snapshot.of(kind):
+                namespace, name = place_of(value)
+                self._existing[kind]["" if kind in CLUSTER_SCOPED else namespace, name] = value
+        return self._existing[kind]
+
+    def after_apply(self, kind: str, group: str = "") -> ByName:
+        """Return the objects of a kind in the manifests and the cluster."""
+        return {**self.existing(kind), **{(obj.namespace, obj.name): obj.value for obj in self.of_kind(kind, group)}}
+
+    def exists(self, kind: str, namespace: str, name: str, group: str = "") -> bool:
+        """Return whether the manifests or the cluster contain the object."""
+        return (group, kind, namespace, name) in self.by_identity or (namespace, name) in self.existing(kind)
+
+    def is_complete(self, kind: str) -> bool:
+        """Return whether the snapshot lists all objects of a kind in the cluster."""
+        return self.snapshot is not None and self.snapshot.is_complete(kind)
+
+    def knows_all(self, kind: str) -> bool:
+        """Return whether the kind is complete, and no operator will create more for a custom resource."""
+        return self.is_complete(kind) and not self._has_custom_resources
+
+    def knows_limit_ranges(self, namespace: str) -> bool:
+        """Return whether all LimitRanges of a namespace are known, as they are if the manifests create it."""
+        return self.is_complete("LimitRange") or ("", "Namespace", "", namespace) in self.by_identity
+
+    @cached_property
+    def _has_custom_resources(self) -> bool:
+        groups = {obj.group for obj in self.objects} - BUILT_IN_GROUPS
+        return "CustomResourceDefinition" in self._by_kind or any(not group.endswith(".k8s.io") for group in groups)
+
+    @cached_property
+    def pods(self) -> LabelIndex[Workload]:
+        return LabelIndex(self.workloads)
+
+    @cached_property
+    def _malformed_pods(self) -> LabelIndex[Workload]:
+        return LabelIndex(self._malformed)
+
+    @cached_property
+    def existing_pods(self) -> LabelIndex[ExistingPod]:
+        """The pods of the cluster that have not terminated and that the manifests do not replace."""
+        replaced = {(obj.namespace, obj.name) for obj in self.of_kind("Pod")}
+        return LabelIndex(
+            ExistingPod(namespace, _labels(pod))
+            for (namespace, name), pod in self.existing("Pod").items()
+            if (namespace, name) not in replaced and not is_over(pod)
+        )
+
+    def select(self, namespace: str, selector: Selector) -> list[Workload]:
+        """Return the matching workloads, assuming that the labels which controllers add will match."""
+        workloads = self.pods.select(namespace, _without_controller_labels(selector))
+        owners = {name.rpartition("-")[0] for each in selector or () if each.key == POD_NAME for name in each.values}
+        if owners:
+            return [workload for workload in workloads if workload.kind == "StatefulSet" and workload.name in owners]
+        return workloads
+
+    def matches_any_pod(self, namespace: str, selector: Selector) -> bool:
+        """Return whether a pod of the manifests, even a malformed one, or of the cluster matches."""
+        return bool(
+            self.select(namespace, selector)
+            or self.existing_pods.select(namespace, selector)
+            or self._malformed_pods.select(namespace, _without_controller_labels(selector))
+        )
+
+    def may_match_later(self, namespace: str, selector: Selector) -> bool:
+        """Return whether an unknown pod may match, or a known one after it gets another label."""
+        return not self.knows_all("Pod") or self.pods.missing_one_label(namespace, selector) is not None
+
+    def may_be_running(self, workload: Workload) -> bool:
+        """Return whether the cluster may already have pods of the workload."""
+        if workload.ref.is_pod:
+            return (workload.namespace, workload.name) in self.existing("Pod")
+        selector = pod_selector(workload.owner.spec.get("selector")) or EVERYTHING
+        return bool(self.existing_pods.select(workload.namespace, selector))
+
+    def term_namespaces(self, term: PodTerm) -> frozenset[str]:
+        """Return the namespaces in which a pod affinity term looks for pods."""
+        if term.namespace_selector is None:
+            return term.namespaces
+        labels = self._namespace_labels
+        return term.namespaces.union(name for name in labels if selects(term.namespace_selector, labels[name]))
+
+    @cached_property
+    def _namespace_labels(self) -> dict[str, dict[str, str]]:
+        objects = self.after_apply("Namespace")
+        names = {*self.pods.namespaces, *self._malformed_pods.namespaces, *self.existing_pods.namespaces}
+        return {name: {NAMESPACE_NAME: name, **_labels(objects.get(("", name), {}))} for name in names}
+
+    @cached_property
+    def cluster(self) -> Optional[Cluster]:
+        """The nodes without their pods, or None if the nodes are unknown or malformed."""
+        if self.snapshot is None or not self.snapshot.of("Node"):
+            return None
+        nodes = [node_of(value) for value in self.snapshot.of("Node")]
+        if len({node.name for node in nodes}) < len(nodes):
+            return None
+        try:
+            return Cluster(nodes, (), self.snapshot, self.gates)
+        except InputError:
+            return None
+
+    def domain_count(self, key: str, nodes: NodeSet) -> int:
+        """Return the number of distinct values of a label among the nodes."""
+        if (key, nodes) not in self._domain_counts:
+            domains = {} if self.cluster is None else self.cluster.domains(key)
+            self._domain_counts[key, nodes] = sum(1 for domain in domains.values() if domain & nodes)
+        return self._domain_counts[key, nodes]
+
+    @cached_property
+    def limit_ranges(self) -> dict[str, list[LimitRange]]:
+        """The well-formed LimitRanges by namespace."""
+        ranges: dict[str, list[LimitRange]] = {}
+        for (namespace, _name), value in self.after_apply("LimitRange").items():
+            if self._has_valid_types(value, "LimitRange"):
+                ranges.setdefault(namespace, []).append(parse_limit_range(value))
+        return ranges
+
+    def admitted_spec(self, workload: Workload) -> Object:
+        """Return the pod spec after defaulting and the LimitRanger, Priority and RuntimeClass admission plugins."""
+        if workload not in self._admitted:
+            self._admitted[workload] = self._admission.admit(workload.spec, workload.namespace)[0]
+        return self._admitted[workload]
+
+    @cached_property
+    def _admission(self) -> Admission:
+        ranges = [each for each in self.after_apply("LimitRange").values() if self._has_valid_types(each, "LimitRange")]
+        priorities = self.after_apply("PriorityClass", "scheduling.k8s.io").values()
+        runtimes = self.after_apply("RuntimeClass", "node.k8s.io").values()
+        try:
+            return Admission(Snapshot([*ranges, *priorities, *runtimes]), self.gates)
+        except InputError:  # Validation reports the malformed class.
+            return Admission(Snapshot(ranges), self.gates)
+
+
+def _labels(value: Object) -> dict[str, str]:
+    return string_map(mapping(value.get("metadata")).get("labels"))
+
+
+def _without_controller_labels(selector: Selector) -> Selector:
+    return selector and tuple(requirement for requirement in selector if requirement.key not in CONTROLLER_LABELS)

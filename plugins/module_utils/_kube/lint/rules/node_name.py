@@ -1,0 +1,20 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A pod that sets nodeName."""
+
+from __future__ import annotations
+
+from ...api.findings import FRAGILE
+from ..framework.context import CheckContext
+from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
+
+
+def check(context: CheckContext) -> Diagnostics:
+    for workload in context.decoded_workloads:
+        if name := workload.spec.get("nodeName"):
+            message = "nodeName bypasses the scheduler and its checks of resources, affinity, taints and volumes"
+            yield Diagnostic(workload, FRAGILE, workload.field("nodeName"), message, value=name)
+
+
+RULE = Rule("node-name", scope=OBJECT, check=check, group=TRAP)

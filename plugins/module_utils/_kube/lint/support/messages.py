@@ -1,0 +1,67 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Phrases and hints that several rules use in their messages."""
+
+from __future__ import annotations
+
+from bisect import bisect
+from collections.abc import Sequence
+from difflib import get_close_matches
+
+from ...api.selectors import Selector, selector_text
+from ..framework.context import CheckContext
+
+# These limits keep the cost of a hint independent of the size of the input.
+_MAX_NAMESPACES = 20
+_NEIGHBORS = 2
+
+
+def plural(count: int, noun: str) -> str:
+    """Return "1 pod" or "2 pods"."""
+    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
+
+
+def first_and_more(names: Sequence[object]) -> str:
+    """Return "Pod a" or "Pod a and 2 more"."""
+    return f"{names[0]} and {len(names) - 1} more" if len(names) > 1 else str(names[0])
+
+
+def not_found(kind: str, namespace: str, name: str, certain: bool) -> str:
+    """Return the phrase for a missing object. Unless `certain`, the cluster may have it."""
+    qualified = f"{namespace}/{name}" if namespace else name
+    return f"{kind} {qualified} {'does not exist' if certain else 'is not in the manifests'}"
+
+
+def did_you_mean(name: str) -> str:
+    """Return a suffix that suggests the name, if there is one."""
+    return f' (did you mean "{name}"?)' if name else ""
+
+
+def similar_name(name: str, sorted_names: Sequence[str], cutoff: float = 0.6) -> str:
+    """Return the most similar of the alphabetical neighbors of a name, or an empty string."""
+    index = bisect(sorted_names, name)
+    neighbors = sorted_names[max(0, index - _NEIGHBORS) : index + _NEIGHBORS]
+    return next(iter(get_close_matches(name, neighbors, n=1, cutoff=cutoff)), "")
+
+
+def no_pod_matches(context: CheckContext, namespace: str, selector: Selector, effect: str) -> str:
+    """Return the message for a selector without matches. It names the workload that comes closest."""
+    hint = _closest_workload(context, namespace, selector)
+    return f"no pod matches {selector_text(selector) or 'the empty selector'}, so {effect}{hint}"
+
+
+def _closest_workload(context: CheckContext, namespace: str, selector: Selector) -> str:
+    for requirement in selector or ():
+        rest = tuple(each for each in selector or () if each is not requirement)
+        values, workloads = context.pods.values(namespace, rest, requirement.key)
+        for value in requirement.values:
+            similar = values[0] if rest and len(values) == 1 else similar_name(value, values)
+            if similar and similar != value:
+                return f"; {workloads[similar]} has {requirement.key}={similar}"
+    if missing := context.pods.missing_one_label(namespace, selector):
+        return f"; {missing[0]} has no label {missing[1]}"
+    for other in context.pods.namespaces[:_MAX_NAMESPACES]:
+        if matches := context.pods.select(other, selector):
+            return f"; {matches[0]} matches, but is in namespace {other}"
+    return ""

@@ -1,0 +1,52 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The pod selectors of affinity terms, topology spread constraints and Services."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Optional
+
+from ...api.objects import items, mappings, string_map
+from ...api.selectors import Selector, selector_from_labels, selects
+from ..framework.context import CheckContext
+from ..framework.objects import REVISION_KEYS, InputObject, Object, Term, Workload
+
+
+def affinity_selectors(
+    context: CheckContext, workload: Workload, kind: str
+) -> Iterator[tuple[Term, Selector, frozenset[str]]]:
+    """Yield each term of `podAffinity` or `podAntiAffinity` with its merged selector and its namespaces."""
+    pod = workload.pod_info
+    if kind == "podAffinity":
+        merged = [*pod.affinity, *(weighted.term for weighted in pod.preferred_affinity)]
+    else:
+        merged = [*pod.anti_affinity, *(weighted.term for weighted in pod.preferred_anti_affinity)]
+    for term, parsed in zip(workload.pod_terms(kind), merged):
+        # A term that excludes its own revision matches pods of other revisions, which are unknown.
+        if parsed.selector is not None and REVISION_KEYS.isdisjoint(items(term.value.get("mismatchLabelKeys"))):
+            yield term, parsed.selector, context.term_namespaces(parsed)
+
+
+def mismatched_spread_selectors(context: CheckContext) -> Iterator[tuple[Workload, str, Object, Selector]]:
+    """Yield the workload, field, value and merged selector of each spread constraint that misses its own pod."""
+    for workload in context.workloads_with("topologySpreadConstraints"):
+        constraints = mappings(workload.spec["topologySpreadConstraints"])
+        for index, (constraint, parsed) in enumerate(zip(constraints, workload.pod_info.spread)):
+            if parsed.selector and not selects(parsed.selector, workload.labels):
+                field = workload.field(f"topologySpreadConstraints[{index}].labelSelector")
+                yield workload, field, constraint["labelSelector"], parsed.selector
+
+
+def service_selectors(context: CheckContext) -> Iterator[tuple[InputObject, Selector]]:
+    """Yield each Service that selects pods, with its selector."""
+    for service in context.of_kind("Service", ""):
+        labels = string_map(service.spec.get("selector"))
+        if labels and service.spec.get("type") != "ExternalName":
+            yield service, selector_from_labels(labels)
+
+
+def is_empty(selector: Optional[Object]) -> bool:
+    """Return whether a label selector is present but has no requirement."""
+    return selector is not None and not selector.get("matchLabels") and not selector.get("matchExpressions")
