@@ -1,13 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What relations cost: beside a bare parse of the same manifests, and when the input is ten times as large.
+"""CPU time of the lint rules, compared with parsing the same manifests and with ten times the input.
 
-CPU time of one process, in turns; ratios are medians over the rounds. What is parsed is a dense input, and the real
-manifests that QUORUM_KUBE_CORPUS names, where there are any. A shop is a Deployment of ten pods with a
-Service, a budget, an autoscaler, a claim and configuration, and with rules of every kind between them; every tenth one
-has mistakes, since looking for what was meant costs, too. The types of the fields have been looked at before, as they
-have in the gate. The cluster has a node for every ten pods.
+Ratios are medians of alternating rounds. The inputs are generated shops and, if present, QUORUM_KUBE_CORPUS. A shop is
+a Deployment of ten pods with a Service, a budget, an autoscaler, a claim and a ConfigMap. Every tenth shop has wrong
+selectors, because hints cost time too. The schema cache is warm, as in the gate. There is one node per ten pods.
 """
 
 from __future__ import annotations
@@ -39,10 +37,10 @@ class Document(NamedTuple):
 
 
 def shop(number: int, right: int) -> list[dict[str, Any]]:
-    """The objects of one shop; of every ten so many select what is there."""
+    """Return the objects of one shop. `right` out of ten shops have matching selectors."""
     name, namespace = f"shop-{number}", f"team-{number % NAMESPACES}"
-    own = {"app.kubernetes.io/name": "shop", "app.kubernetes.io/instance": name}
-    meant = {**own, "app.kubernetes.io/instance": f"{name}-old"} if number % 10 >= right else own
+    labels = {"app.kubernetes.io/name": "shop", "app.kubernetes.io/instance": name}
+    selected = {**labels, "app.kubernetes.io/instance": f"{name}-old"} if number % 10 >= right else labels
     meta = {"name": name, "namespace": namespace}
     pod = {
         "serviceAccountName": name,
@@ -60,7 +58,7 @@ def shop(number: int, right: int) -> list[dict[str, Any]]:
         "affinity": {
             "podAntiAffinity": {
                 "requiredDuringSchedulingIgnoredDuringExecution": [
-                    {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": meant}}
+                    {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": selected}}
                 ]
             },
             "nodeAffinity": {
@@ -77,7 +75,7 @@ def shop(number: int, right: int) -> list[dict[str, Any]]:
                 "maxSkew": 1,
                 "topologyKey": "topology.kubernetes.io/zone",
                 "whenUnsatisfiable": "ScheduleAnyway",
-                "labelSelector": {"matchLabels": meant},
+                "labelSelector": {"matchLabels": selected},
             }
         ],
     }
@@ -86,9 +84,9 @@ def shop(number: int, right: int) -> list[dict[str, Any]]:
         _object("v1", "ServiceAccount", meta),
         _object("v1", "ConfigMap", meta, data={"a": "b"}),
         _object("v1", "PersistentVolumeClaim", meta, spec={"accessModes": ["ReadWriteMany"]}),
-        _object("v1", "Service", meta, spec={"selector": meant, "ports": [{"port": 80, "targetPort": "http"}]}),
+        _object("v1", "Service", meta, spec={"selector": selected, "ports": [{"port": 80, "targetPort": "http"}]}),
         _object(
-            "policy/v1", "PodDisruptionBudget", meta, spec={"maxUnavailable": 1, "selector": {"matchLabels": meant}}
+            "policy/v1", "PodDisruptionBudget", meta, spec={"maxUnavailable": 1, "selector": {"matchLabels": selected}}
         ),
         _object("autoscaling/v2", "HorizontalPodAutoscaler", meta, spec={"scaleTargetRef": target, "maxReplicas": 20}),
         _object(
@@ -97,8 +95,8 @@ def shop(number: int, right: int) -> list[dict[str, Any]]:
             meta,
             spec={
                 "replicas": PODS_OF_A_SHOP,
-                "selector": {"matchLabels": own},
-                "template": {"metadata": {"labels": own}, "spec": pod},
+                "selector": {"matchLabels": labels},
+                "template": {"metadata": {"labels": labels}, "spec": pod},
             },
         ),
     ]
@@ -108,7 +106,7 @@ def _object(version: str, kind: str, meta: dict[str, Any], **content: Any) -> di
     return {"apiVersion": version, "kind": kind, "metadata": dict(meta), **content}
 
 
-def around() -> list[dict[str, Any]]:
+def team_objects() -> list[dict[str, Any]]:
     """A namespace, limits and a quota for each team."""
     found = []
     for number in range(NAMESPACES):
@@ -139,7 +137,7 @@ def cluster(pods: int) -> Snapshot:
 
 
 def documents(pods: int, right: int = 9) -> list[Document]:
-    objects = [*around(), *(each for number in range(pods // PODS_OF_A_SHOP) for each in shop(number, right))]
+    objects = [*team_objects(), *(each for number in range(pods // PODS_OF_A_SHOP) for each in shop(number, right))]
     return [
         Document(value, {"file": "input.yml", "document": number, "line": None})
         for number, value in enumerate(objects, start=1)
@@ -155,16 +153,16 @@ def main() -> int:
         len(run_rules(CheckContext(few, small, schemas=schemas)).findings),
         len(run_rules(CheckContext(many, large, schemas=schemas)).findings),
     )
-    parsed, judged, grown = [], [], []
+    parsed, linted, grown = [], [], []
     for _round in range(ROUNDS):
         parsed.append(cpu_seconds(lambda: list(yaml.load_all(text, yaml.CSafeLoader))))
-        judged.append(cpu_seconds(lambda: run_rules(CheckContext(few, small, schemas=schemas)).findings))
+        linted.append(cpu_seconds(lambda: run_rules(CheckContext(few, small, schemas=schemas)).findings))
         grown.append(cpu_seconds(lambda: run_rules(CheckContext(many, large, schemas=schemas)).findings))
-    growth = ratio(grown, judged)
-    print(f"{FEW} pods in {len(few)} objects: {found[0]} findings in {statistics.median(judged):.3f} s of CPU")
+    growth = ratio(grown, linted)
+    print(f"{FEW} pods in {len(few)} objects: {found[0]} findings in {statistics.median(linted):.3f} s of CPU")
     print(f"{MANY} pods in {len(many)} objects: {found[1]} findings in {statistics.median(grown):.3f} s of CPU")
     good = [
-        within("beside a bare parse", ratio(judged, parsed), DENSE),
+        within("relative to parsing", ratio(linted, parsed), DENSE),
         within("ten times as large", growth, GROWTH),
     ]
     wrong = documents(FEW, 0), documents(MANY, 0)
@@ -172,26 +170,26 @@ def main() -> int:
     more = [cpu_seconds(lambda: run_rules(CheckContext(wrong[1], large)).findings) for dummy in range(ROUNDS)]
     good.append(within("ten times as large, all of it wrong", ratio(more, fewer), GROWTH))
     if CORPUS.is_dir():
-        good.append(within("beside a bare parse of real manifests", of_real_manifests(), REAL))
+        good.append(within("relative to parsing real manifests", of_real_manifests(), REAL))
     else:
-        print(f"real manifests: left out, {CORPUS} is no folder (QUORUM_KUBE_CORPUS names another)")
+        print(f"real manifests: skipped, {CORPUS} is not a directory (QUORUM_KUBE_CORPUS names another)")
     return 0 if all(good) else 1
 
 
 def of_real_manifests() -> float:
-    """Relations of all real manifests as one input, beside a bare parse of their files."""
+    """Return the time to lint all real manifests as one input, relative to parsing them."""
     real = load([str(CORPUS)]).documents
     schemas = SchemaCache()
     run_rules(CheckContext(real, schemas=schemas))
-    parsed, judged = [], []
+    parsed, linted = [], []
     for _round in range(ROUNDS):
         parsed.append(cpu_seconds(lambda: parse(CORPUS)))
-        judged.append(cpu_seconds(lambda: run_rules(CheckContext(real, schemas=schemas)).findings))
-    return ratio(judged, parsed)
+        linted.append(cpu_seconds(lambda: run_rules(CheckContext(real, schemas=schemas)).findings))
+    return ratio(linted, parsed)
 
 
 def within(name: str, measured: float, bound: float) -> bool:
-    """Prints a ratio beside its bound; tells whether it is within."""
+    """Print a ratio with its bound, and return whether it is within the bound."""
     good = measured <= bound
     print(f"    {name:<38} {measured:6.2f} x  of {bound:5.2f} x  {'ok' if good else 'TOO LONG'}")
     return good

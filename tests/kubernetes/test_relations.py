@@ -1,16 +1,15 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What relations call impossible or blocked because the API server refuses it is refused by the real one.
+"""The real kube-apiserver rejects what the lint rules predict it rejects.
 
-The tables of the unit tests are asked: the object of each error is refused after everything else has been created, and
-the inputs in which nothing is found are accepted. Of workloads their pods and claims are created, as controllers do.
+The cases come from the tables of the unit tests. The object of an error must be rejected after all others are created,
+and inputs without findings must be accepted. The test creates the pods and claims of workloads, as controllers would.
 """
 
 from __future__ import annotations
 
 import copy
-import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -29,7 +28,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 Manifest = dict[str, Any]
 
 TABLES = Path(__file__).resolve().parents[1] / "unit/plugins/module_utils/_kube/lint/tables"
-REFUSED = (
+ADMISSION_RULES = (
     "autoscaler-bounds",
     "limit-range-refuses",
     "namespace-missing",
@@ -40,57 +39,55 @@ REFUSED = (
     "runtime-class-missing",
     "service-account-missing",
 )
-ALWAYS_THERE = "default"
+DEFAULT_NAMESPACE = "default"
 CONFLICT = 409
 CREATED_LATER = ("CronJob",)
-UNKNOWN = "(is|are) known|cannot be read|run already"
 
 
-def cases(wrong: bool) -> list[Any]:
-    """The cases in which there is an error, or nothing at all.
+def cases(with_errors: bool) -> list[Any]:
+    """Return the cases with an error, or those without findings.
 
-    A note depends on what nobody has created, and nothing is found either where nothing is known: such inputs and those
-    that nobody can read are left out.
+    `skip_api_server` marks cases that have no finding only because something is unknown or malformed.
     """
     found = []
-    for rule in REFUSED:
+    for rule in ADMISSION_RULES:
         for case in yaml.safe_load((TABLES / f"{rule}.yml").read_text(encoding="utf-8")):
             errors = [each["object"] for each in case["expected"] if each["severity"] == "error"]
-            if errors if wrong else not case["expected"] and not re.search(UNKNOWN, case["case"]):
+            if errors if with_errors else not case["expected"] and not case.get("skip_api_server"):
                 found.append(pytest.param(case, errors, id=f"{rule}: {case['case']}"))
     return found
 
 
 @pytest.fixture(scope="module")
 def plane(programs: Programs) -> Iterator[ControlPlane]:
-    """A control plane that asks for service accounts, too."""
+    """Start a control plane with the ServiceAccount admission plugin."""
     with ControlPlane(programs, scheduler=False, admission_off="TaintNodesByCondition") as running:
-        must(running.client.create(account(ALWAYS_THERE)))
+        must(running.client.create(account(DEFAULT_NAMESPACE)))
         yield running
 
 
 def account(namespace: str) -> Manifest:
-    """The account that the controller manager puts into every namespace."""
+    """Return the account that the controller manager puts into every namespace."""
     return {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default", "namespace": namespace}}
 
 
-class World:
-    """What a case creates; all of it is gone afterwards."""
+class Sandbox:
+    """Creates the objects of a case and deletes them on exit."""
 
     def __init__(self, client: Client) -> None:
         self._client = client
         self._created: list[Manifest] = []
 
-    def __enter__(self) -> World:
+    def __enter__(self) -> Sandbox:
         return self
 
     def __exit__(self, *_reason: object) -> None:
         for manifest in reversed(self._created):
-            if manifest["kind"] != "Namespace":  # nobody finishes the deletion of a namespace here
+            if manifest["kind"] != "Namespace":  # no controller finishes the deletion of a namespace here
                 self._client.delete(manifest)
 
     def create(self, value: Manifest, now: bool = False) -> list[Answer]:
-        """The answers to an object, or to what comes of a workload; `now` has a CronJob run."""
+        """Create an object, or the pods of a workload. `now` also runs a CronJob."""
         return [self._create(manifest) for manifest in manifests_of(value, now)]
 
     def _create(self, manifest: Manifest) -> Answer:
@@ -113,7 +110,7 @@ def head(manifest: Manifest) -> Manifest:
 
 
 def manifests_of(value: Manifest, now: bool = False) -> Iterator[Manifest]:
-    """The object itself, or what its controller makes, with what the API asks for and the tables leave out."""
+    """Yield the object, or what its controller creates, with the required fields that the tables omit."""
     value = copy.deepcopy(value)
     known = RESOURCES.get(value["apiVersion"], {})
     if (value["kind"] in CREATED_LATER and not now) or value["kind"] not in known:
@@ -122,7 +119,7 @@ def manifests_of(value: Manifest, now: bool = False) -> Iterator[Manifest]:
         if value["kind"] == "Service":
             value["spec"] = {"ports": [{"port": 80}], **value.get("spec", {})}
         if value["kind"] not in CLUSTER_SCOPED:
-            value["metadata"].setdefault("namespace", ALWAYS_THERE)
+            value["metadata"].setdefault("namespace", DEFAULT_NAMESPACE)
         yield value
         return
     for ref in pod_templates(value):
@@ -140,7 +137,7 @@ def manifests_of(value: Manifest, now: bool = False) -> Iterator[Manifest]:
 
 
 def claims_of(value: Manifest, ref: PodTemplateRef, pod: str) -> Iterator[Manifest]:
-    """The claims that are made for a pod."""
+    """Yield the claims that controllers create for a pod."""
     for template in value["spec"].get("volumeClaimTemplates", ()):
         meta = {"name": f"{template['metadata']['name']}-{pod}", "namespace": ref.namespace}
         yield {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": template["spec"]}
@@ -152,10 +149,10 @@ def claims_of(value: Manifest, ref: PodTemplateRef, pod: str) -> Iterator[Manife
 
 
 def namespaces(objects: list[Manifest]) -> list[str]:
-    """The namespaces that are named and that nobody creates."""
-    own = {value["metadata"]["name"] for value in objects if value["kind"] == "Namespace"}
-    named = {value["metadata"].get("namespace", ALWAYS_THERE) for value in objects if value["kind"] in kinds()}
-    return sorted(name for name in named - own - {ALWAYS_THERE} if not name.startswith("kube-"))
+    """Return the namespaces that the objects use but do not create."""
+    created = {value["metadata"]["name"] for value in objects if value["kind"] == "Namespace"}
+    named = {value["metadata"].get("namespace", DEFAULT_NAMESPACE) for value in objects if value["kind"] in kinds()}
+    return sorted(name for name in named - created - {DEFAULT_NAMESPACE} if not name.startswith("kube-"))
 
 
 def kinds() -> set[str]:
@@ -163,30 +160,30 @@ def kinds() -> set[str]:
 
 
 def title(value: Manifest) -> str:
-    """How the tables tell an object."""
+    """Return the name of an object as the tables write it."""
     meta = value["metadata"]
-    return f"{value['kind']} {meta.get('namespace', ALWAYS_THERE)}/{meta['name']}"
+    return f"{value['kind']} {meta.get('namespace', DEFAULT_NAMESPACE)}/{meta['name']}"
 
 
-@pytest.mark.parametrize(("case", "errors"), cases(wrong=True))
-def test_the_api_server_refuses_what_is_an_error(plane: ControlPlane, case: Manifest, errors: list[str]) -> None:
-    with World(plane.client) as world:
+@pytest.mark.parametrize(("case", "errors"), cases(with_errors=True))
+def test_the_api_server_rejects_objects_with_errors(plane: ControlPlane, case: Manifest, errors: list[str]) -> None:
+    with Sandbox(plane.client) as sandbox:
         for value in case.get("cluster", []):
-            world.create(value)
+            sandbox.create(value)
         for value in sorted(case["input"], key=lambda value: title(value) in errors):
-            answers = world.create(value, now=title(value) in errors)
+            answers = sandbox.create(value, now=title(value) in errors)
             if title(value) in errors:
                 assert not all(answer.accepted for answer in answers), f"{title(value)} was accepted"
 
 
-@pytest.mark.parametrize(("case", "errors"), cases(wrong=False))
-def test_the_api_server_accepts_what_is_none(plane: ControlPlane, case: Manifest, errors: list[str]) -> None:
+@pytest.mark.parametrize(("case", "errors"), cases(with_errors=False))
+def test_the_api_server_accepts_inputs_without_findings(plane: ControlPlane, case: Manifest, errors: list[str]) -> None:
     objects = [*case.get("cluster", []), *case["input"]]
-    with World(plane.client) as world:
+    with Sandbox(plane.client) as sandbox:
         for name in namespaces(objects):
-            world.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
+            sandbox.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
         for value in objects:
-            for answer in world.create(value):
+            for answer in sandbox.create(value):
                 assert answer.accepted, f"{title(value)}: {answer.message}"
 
 
@@ -195,25 +192,25 @@ def test_a_pod_under_two_budgets_is_never_evicted(plane: ControlPlane) -> None:
     pod = {
         "apiVersion": "v1",
         "kind": "Pod",
-        "metadata": {"name": "web", "namespace": ALWAYS_THERE, "labels": labels},
+        "metadata": {"name": "web", "namespace": DEFAULT_NAMESPACE, "labels": labels},
         "spec": {"containers": [{"name": "c", "image": "i"}], "nodeName": "node-1"},
     }
     budgets = [
         {
             "apiVersion": "policy/v1",
             "kind": "PodDisruptionBudget",
-            "metadata": {"name": name, "namespace": ALWAYS_THERE},
+            "metadata": {"name": name, "namespace": DEFAULT_NAMESPACE},
             "spec": {"maxUnavailable": 1, "selector": {"matchLabels": labels}},
         }
         for name in ("one", "two")
     ]
-    with World(plane.client) as world:
+    with Sandbox(plane.client) as sandbox:
         for value in (pod, *budgets):
-            assert all(answer.accepted for answer in world.create(value))
+            assert all(answer.accepted for answer in sandbox.create(value))
         pod["metadata"]["name"] = "web-0"
         running = {**must(plane.client.get(pod)), **head(pod), "status": {"phase": "Running"}}
         must(plane.client.replace(running, "status"))
         eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": pod["metadata"]}
-        path = f"/api/v1/namespaces/{ALWAYS_THERE}/pods/web-0/eviction"
+        path = f"/api/v1/namespaces/{DEFAULT_NAMESPACE}/pods/web-0/eviction"
         answer = plane.client.request("POST", path, eviction)
     assert (500, True) == (answer.status, "more than one PodDisruptionBudget" in answer.message), answer

@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the relations say of real manifests is what a person has looked at, line by line: corpus.txt.
+"""The findings for real manifests equal the reviewed list in corpus.txt.
 
-An input is one folder with the files right in it, as `kubectl apply --filename` takes it; the workloads that come with
-nodes are judged against these as well. A changed line is looked at before it goes into the file:
-`QUORUM_KUBE_GOLDEN=write` writes it anew.
+Each directory is one input, as for `kubectl apply --filename`. Workloads that come with nodes are also checked against
+them. `QUORUM_KUBE_GOLDEN=write` rewrites the file; review the diff.
 """
 
 from __future__ import annotations
@@ -26,12 +25,12 @@ WITH_NODES = ("open-simulator/example/application", "open-simulator/example/clus
 
 
 def inputs(root: Path) -> Iterator[tuple[str, list[str]]]:
-    """Each folder with the manifests that are right in it."""
-    for folder, folders, names in os.walk(root):
-        folders.sort()
-        files = sorted(os.path.join(folder, name) for name in names if name.lower().endswith(SUFFIXES))
+    """Yield each directory with its manifest files."""
+    for directory, subdirectories, names in os.walk(root):
+        subdirectories.sort()
+        files = sorted(os.path.join(directory, name) for name in names if name.lower().endswith(SUFFIXES))
         if files:
-            yield os.path.relpath(folder, root), files
+            yield os.path.relpath(directory, root), files
 
 
 def line(root: Path, finding: Finding) -> str:
@@ -42,30 +41,30 @@ def line(root: Path, finding: Finding) -> str:
     return f"{finding.severity:<7} {finding.rule}  {place}  {name}  {finding.field}: {message}"
 
 
-def judged(root: Path) -> Iterator[str]:
-    for folder, files in inputs(root):
-        yield from section(root, folder, CheckContext(load(files).documents))
+def report_lines(root: Path) -> Iterator[str]:
+    for directory, files in inputs(root):
+        yield from section(root, directory, CheckContext(load(files).documents))
     workloads, cluster = (root / name for name in WITH_NODES)
     snapshot = [document.value for document in load([str(cluster)]).documents]
-    for folder, files in inputs(workloads):
-        view = CheckContext(load(files).documents, Snapshot(snapshot))
-        yield from section(root, f"{WITH_NODES[0]}/{folder} on {WITH_NODES[1]}", view)
+    for directory, files in inputs(workloads):
+        context = CheckContext(load(files).documents, Snapshot(snapshot))
+        yield from section(root, f"{WITH_NODES[0]}/{directory} on {WITH_NODES[1]}", context)
 
 
-def section(root: Path, title: str, view: CheckContext) -> Iterator[str]:
-    found = [line(root, finding) for finding in run_rules(view).findings]
+def section(root: Path, title: str, context: CheckContext) -> Iterator[str]:
+    found = [line(root, finding) for finding in run_rules(context).findings]
     if found:
         yield from (f"# {title}", *found, "")
 
 
-def test_the_findings_of_real_manifests_are_those_that_a_person_has_judged() -> None:
-    text = "\n".join(judged(corpus.folder()))
+def test_the_findings_of_real_manifests_equal_the_reviewed_list() -> None:
+    text = "\n".join(report_lines(corpus.folder()))
     if os.environ.get("QUORUM_KUBE_GOLDEN") == "write":
         GOLDEN.write_text(text, encoding="utf-8")
     assert GOLDEN.read_text(encoding="utf-8") == text
 
 
-def test_no_real_release_is_refused_without_its_cluster() -> None:
-    """Every error in the golden file is one against nodes that came with the workloads."""
+def test_no_real_release_has_errors_without_its_cluster() -> None:
+    """Every error in the golden file depends on the nodes that came with the workloads."""
     titles = [part.partition("\n")[0] for part in GOLDEN.read_text(encoding="utf-8").split("# ") if "error " in part]
     assert [title for title in titles if " on " not in title] == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values that nobody means to write, anywhere in the inputs of the tables: every check answers all the same."""
+"""No rule crashes on unexpected values anywhere in the inputs of the tables."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class Document(NamedTuple):
 
 
 @pytest.mark.parametrize("rule", sorted(path.stem for path in TABLES.glob("*.yml")))
-def test_odd_values_are_judged_by_every_check(rule: str) -> None:
+def test_no_rule_crashes_on_odd_values(rule: str) -> None:
     cases = yaml.safe_load((TABLES / f"{rule}.yml").read_text(encoding="utf-8"))
     for seed in range(ROUNDS):
         source = random.Random(f"{rule} {seed}")
@@ -38,7 +38,7 @@ def test_odd_values_are_judged_by_every_check(rule: str) -> None:
         documents = [Document(value, {"file": "f", "document": 1, "line": None}) for value in case["input"]]
         snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
         try:
-            found = run_rules(CheckContext(documents, snapshot)).findings
+            findings = run_rules(CheckContext(documents, snapshot)).findings
         except Exception as error:
             raise AssertionError(f"seed {seed} of {rule}: {case['case']}") from error
-        assert all(finding.message and finding.fix for finding in found)
+        assert all(finding.message and finding.fix for finding in findings)

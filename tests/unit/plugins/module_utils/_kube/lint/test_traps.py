@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is legal but a trap: whole lists of rules and fields, and what is no trap."""
+"""The complete warnings of the OBJECT rules, as affinity_info returns them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.manifests impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 
-REPORT = ValidityChecker(parse_feature_gates("1.37", None), {}, "default")
+CHECKER = ValidityChecker(parse_feature_gates("1.37", None), {}, "default")
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 TERMS = f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms"
 IMPOSSIBLE, DEAD, FRAGILE = "impossible", "dead rule", "fragile"
@@ -28,7 +28,7 @@ def terms(*each: Any, **spec: Any) -> dict[str, Any]:
     return pod(affinity={"nodeAffinity": {REQUIRED: {"nodeSelectorTerms": list(each)}}}, **spec)
 
 
-def wants(*expressions: tuple[str, str, list[str]]) -> dict[str, Any]:
+def term(*expressions: tuple[str, str, list[str]]) -> dict[str, Any]:
     return {"matchExpressions": [{"key": key, "operator": how, "values": values} for key, how, values in expressions]}
 
 
@@ -36,9 +36,9 @@ def spread(**fields: Any) -> dict[str, Any]:
     return {"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", **fields}
 
 
-def traps(value: dict[str, Any], report: ValidityChecker = REPORT) -> list[tuple[str, str, str]]:
-    told = report.check([Document(value, "", 1, None)])[0].as_dict()
-    return [(each["type"], each["severity"], each["field"]) for each in told["warnings"]]
+def warnings(value: dict[str, Any], checker: ValidityChecker = CHECKER) -> list[tuple[str, str, str]]:
+    result = checker.check([Document(value, "", 1, None)])[0].as_dict()
+    return [(each["type"], each["severity"], each["field"]) for each in result["warnings"]]
 
 
 ROWS = [
@@ -46,12 +46,12 @@ ROWS = [
     ("one empty term", terms({}), [("empty-node-term", IMPOSSIBLE, f"{TERMS}[0]")]),
     (
         "an empty term among others",
-        terms({}, wants(("zone", "Exists", []))),
+        terms({}, term(("zone", "Exists", []))),
         [("empty-node-term", DEAD, f"{TERMS}[0]")],
     ),
     (
-        "a number that is none",
-        terms(wants(("gen", "Gt", ["many"])), wants(("zone", "In", ["a"]))),
+        "Gt without an integer",
+        terms(term(("gen", "Gt", ["many"])), term(("zone", "In", ["a"]))),
         [
             ("contradiction", DEAD, f"{TERMS}[0]"),
             ("number-of-gt-and-lt", DEAD, f"{TERMS}[0].matchExpressions[0].values[0]"),
@@ -59,36 +59,36 @@ ROWS = [
     ),
     (
         "a contradiction with nodeSelector",
-        terms(wants(("zone", "In", ["b"])), nodeSelector={"zone": "a"}),
+        terms(term(("zone", "In", ["b"])), nodeSelector={"zone": "a"}),
         [("contradiction", IMPOSSIBLE, f"{TERMS}[0]")],
     ),
     (
         "only one term contradicts",
-        terms(wants(("zone", "In", ["b"])), wants(("zone", "In", ["a", "b"])), nodeSelector={"zone": "a"}),
+        terms(term(("zone", "In", ["b"])), term(("zone", "In", ["a", "b"])), nodeSelector={"zone": "a"}),
         [("contradiction", DEAD, f"{TERMS}[0]")],
     ),
     (
         "In and NotIn leave nothing",
-        terms(wants(("zone", "In", ["a"]), ("zone", "NotIn", ["a", "c"]))),
+        terms(term(("zone", "In", ["a"]), ("zone", "NotIn", ["a", "c"]))),
         [("contradiction", IMPOSSIBLE, f"{TERMS}[0]")],
     ),
     (
-        "there and not there",
-        terms(wants(("zone", "Exists", []), ("zone", "DoesNotExist", []))),
+        "Exists and DoesNotExist",
+        terms(term(("zone", "Exists", []), ("zone", "DoesNotExist", []))),
         [("contradiction", IMPOSSIBLE, f"{TERMS}[0]")],
     ),
     (
         "no number between",
-        terms(wants(("gen", "Gt", ["3"]), ("gen", "Lt", ["4"]))),
+        terms(term(("gen", "Gt", ["3"]), ("gen", "Lt", ["4"]))),
         [("contradiction", IMPOSSIBLE, f"{TERMS}[0]")],
     ),
-    ("a number between", terms(wants(("gen", "Gt", ["3"]), ("gen", "Lt", ["5"]))), []),
+    ("a number between", terms(term(("gen", "Gt", ["3"]), ("gen", "Lt", ["5"]))), []),
     (
         "a listed number that is too small",
-        terms(wants(("gen", "Gt", ["3"]), ("gen", "In", ["3", "x"]))),
+        terms(term(("gen", "Gt", ["3"]), ("gen", "In", ["3", "x"]))),
         [("contradiction", IMPOSSIBLE, f"{TERMS}[0]")],
     ),
-    ("NotIn needs no key", terms(wants(("zone", "NotIn", ["a"]), ("zone", "DoesNotExist", []))), []),
+    ("NotIn needs no key", terms(term(("zone", "NotIn", ["a"]), ("zone", "DoesNotExist", []))), []),
     (
         "an old label",
         pod(nodeSelector={"beta.kubernetes.io/os": "linux"}),
@@ -161,11 +161,11 @@ ROWS = [
             ("fraction-of-a-byte", FRAGILE, "spec.containers[0].resources.requests[memory]"),
         ],
     ),
-    ("a misspelt field", pod(toleration=[]), [("unknown-field", DEAD, "spec.toleration")]),
-    ("traps are told beside errors", pod(nodeName="A"), [("node-name", FRAGILE, "spec.nodeName")]),
-    ("no traps where types are wrong", pod(nodeName=1), []),
+    ("a misspelled field", pod(toleration=[]), [("unknown-field", DEAD, "spec.toleration")]),
+    ("an invalid object has warnings too", pod(nodeName="A"), [("node-name", FRAGILE, "spec.nodeName")]),
+    ("no warnings if a type is wrong", pod(nodeName=1), []),
     (
-        "a node without room and name",
+        "a node without pods and hostname",
         {
             "apiVersion": "v1",
             "kind": "Node",
@@ -183,12 +183,12 @@ ROWS = [
 
 
 @pytest.mark.parametrize(("title", "value", "expected"), ROWS, ids=[row[0] for row in ROWS])
-def test_traps(title: str, value: dict[str, Any], expected: list[tuple[str, str, str]]) -> None:
-    assert expected == traps(value)
+def test_warnings(title: str, value: dict[str, Any], expected: list[tuple[str, str, str]]) -> None:
+    assert expected == warnings(value)
 
 
-def test_the_field_that_was_meant_is_named() -> None:
-    (warning,) = REPORT.check([Document(pod(toleration=[]), "", 1, None)])[0].as_dict()["warnings"]
+def test_an_unknown_field_suggests_a_similar_one() -> None:
+    (warning,) = CHECKER.check([Document(pod(toleration=[]), "", 1, None)])[0].as_dict()["warnings"]
 
     assert (
         "spec.toleration: unknown-field: the API server drops this field, and kubectl rejects the "
@@ -196,11 +196,11 @@ def test_the_field_that_was_meant_is_named() -> None:
     ) == warning["text"]
 
 
-def test_empty_resources_of_the_pod_silenced_its_containers_once() -> None:
+def test_empty_pod_resources_matter_up_to_1_36() -> None:
     older = ValidityChecker(parse_feature_gates("1.36", None), {}, "default")
 
-    assert [] == traps(pod(resources={}))
-    assert [("empty-pod-resources", FRAGILE, "spec.resources")] == traps(pod(resources={}), older)
+    assert [] == warnings(pod(resources={}))
+    assert [("empty-pod-resources", FRAGILE, "spec.resources")] == warnings(pod(resources={}), older)
 
 
 def test_paths_of_templates_are_those_of_the_object() -> None:
@@ -214,4 +214,4 @@ def test_paths_of_templates_are_those_of_the_object() -> None:
         "spec": {"selector": selector, "template": template},
     }
 
-    assert [("toleration-of-empty-value", FRAGILE, "spec.template.spec.tolerations[0]")] == traps(value)
+    assert [("toleration-of-empty-value", FRAGILE, "spec.template.spec.tolerations[0]")] == warnings(value)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What affinity_info tells of an object, whole."""
+"""The complete result of affinity_info for an object."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ GATES = parse_feature_gates("1.37", None)
 WORKERS = {"spec": {"containers": [{"name": "A", "image": "b"}]}}
 
 
-def told(value: dict[str, Any], paths: dict[str, str] | None = None) -> dict[str, Any]:
+def check(value: dict[str, Any], paths: dict[str, str] | None = None) -> dict[str, Any]:
     return (
         ValidityChecker(GATES, parse_template_paths(paths), "other")
         .check([Document(value, "m.yml", 2, 17)])[0]
@@ -46,41 +46,41 @@ def test_an_object_with_one_error() -> None:
         ],
         "warnings": [],
         "message": f'Pod "p" is invalid: {line}',
-    } == told({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": spec})
+    } == check({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": spec})
 
 
-def test_several_errors_are_one_sentence() -> None:
+def test_several_errors_form_one_message() -> None:
     value = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "r"}, "spec": {"replicas": -1}}
 
     assert (
         'ReplicaSet.apps "r" is invalid: [spec.replicas: Invalid value: -1: must be greater than or equal to 0, '
         "spec.selector: Required value, spec.template.metadata.labels: Invalid value: null: `selector` does not match "
         "template `labels`, spec.template.spec.containers: Required value]"
-    ) == told(value)["message"]
+    ) == check(value)["message"]
 
 
-def test_the_templates_of_a_custom_resource_are_judged_at_their_paths() -> None:
+def test_the_templates_of_a_custom_resource_are_validated_at_their_paths() -> None:
     value = {"apiVersion": "example.com/v1", "kind": "Train", "spec": {"workers": [{"template": WORKERS}]}}
-    found = told(value, {"Train": "spec.workers[*].template"})
+    result = check(value, {"Train": "spec.workers[*].template"})
 
     fields = ["metadata.name", "spec.workers[0].template.spec.containers[0].name"]
-    assert fields == [error["field"] for error in found["errors"]]
+    assert fields == [error["field"] for error in result["errors"]]
 
 
 def test_an_accepted_node_has_no_namespace() -> None:
-    found = told({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}})
+    result = check({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}})
 
-    assert (True, "", "", []) == (found["valid"], found["namespace"], found["message"], found["warnings"])
+    assert (True, "", "", []) == (result["valid"], result["namespace"], result["message"], result["warnings"])
 
 
 def test_labels_without_an_object() -> None:
-    found = (
+    result = (
         ValidityChecker(GATES, {}, "default")
         .validate_labels(Document({"kind": "Labels", "labels": {"a/b": "c d", "x": 1}}, "labels", 1, None))
         .as_dict()
     )
 
-    assert ["labels[x]: Invalid value: 1: must be a string"] == [error["text"] for error in found["errors"]]
+    assert ["labels[x]: Invalid value: 1: must be a string"] == [error["text"] for error in result["errors"]]
     assert (
         []
         == ValidityChecker(GATES, {}, "default")

@@ -46,7 +46,7 @@
       field: spec.affinity.podAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm
       message: no pod matches app=disk, so the preference has no effect
       fix: correct the term's labelSelector or namespaces, or remove the term
-- case: the term reaches another namespace than the pod's, where there is no such pod
+- case: the term names another namespace, which has no matching pod
   input:
     - kind: Pod
       apiVersion: v1
@@ -64,7 +64,7 @@
       field: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
       message: no pod matches app=web, so no node satisfies the affinity; Pod web matches, but is in namespace default
       fix: correct the term's labelSelector or namespaces, or remove the term
-- case: affinity to the pod itself, to another of the input, and to one of a namespace by its labels
+- case: affinity to the pod itself, to another pod of the input, and by namespaceSelector
   input:
     - {kind: Namespace, apiVersion: v1, metadata: {name: data, labels: {team: db}}}
     - kind: Pod

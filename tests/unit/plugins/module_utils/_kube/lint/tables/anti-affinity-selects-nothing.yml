@@ -25,7 +25,7 @@
       field: spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm
       message: no pod matches app in (webs), so the anti-affinity has no effect; Deployment web has app=web
       fix: correct the term's labelSelector or namespaces; to separate replicas, use the pod's labels
-- case: its own label, with the revision's hash as well, and other revisions that are not known
+- case: the pod's labels, with the revision hash, and unknown other revisions
   input:
     - kind: Deployment
       apiVersion: apps/v1

@@ -23,7 +23,7 @@
       field: spec.replicas
       message: HorizontalPodAutoscaler web manages the replicas, but every apply resets them to 2
       fix: remove spec.replicas from the manifest
-- case: the autoscaler alone sets them
+- case: only the autoscaler sets the replicas
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2

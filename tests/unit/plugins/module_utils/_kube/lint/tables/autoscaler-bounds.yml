@@ -16,7 +16,7 @@
       field: spec.maxReplicas
       message: the API server rejects maxReplicas 2 with minReplicas 5
       fix: set maxReplicas to 5 or more
-- case: nothing between the bounds
+- case: equal bounds
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2

@@ -1,5 +1,5 @@
 ---
-- case: five pods at most, and two nodes
+- case: maxReplicas 5 with two nodes
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2
@@ -37,7 +37,7 @@
       field: spec.maxReplicas
       message: "Deployment web cannot scale to 5: required anti-affinity allows one pod per node, and the pods can use 2 nodes"
       fix: lower maxReplicas, add nodes, or relax the constraint
-- case: as many pods at most as there are nodes, or the nodes are not known
+- case: maxReplicas equals the number of nodes, or the nodes are unknown
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2

@@ -1,5 +1,5 @@
 ---
-- case: one container of two states no request
+- case: one of two containers has no request
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2
@@ -50,7 +50,7 @@
       fix: set the request in every container, or target an averageValue
   cluster:
     - {kind: LimitRangeList, apiVersion: v1, items: []}
-- case: a LimitRange that nobody knows may give the request
+- case: an unknown LimitRange may set the request
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2
@@ -75,7 +75,7 @@
       field: spec.metrics[0].resource
       message: "the autoscaler cannot compute the utilization: missing request for cpu in container log of Deployment web"
       fix: set the request in every container, or target an averageValue
-- case: the limit is the request, the LimitRange gives one, an amount is wanted, and one container counts
+- case: a request from the limit or a LimitRange, an averageValue, and a containerResource metric
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2
@@ -128,7 +128,7 @@
           metadata: {labels: {app: web}}
           spec: {containers: [{name: c, resources: {requests: {cpu: 100m}}}, {name: log}]}
   expected: []
-- case: a container that the pods do not have, as far as is known
+- case: a container that the pod template does not have
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2

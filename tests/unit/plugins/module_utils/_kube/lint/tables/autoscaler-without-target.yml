@@ -1,5 +1,5 @@
 ---
-- case: a mistake in the name
+- case: a misspelled name
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2
@@ -42,7 +42,7 @@
       field: spec.scaleTargetRef.name
       message: Deployment default/web does not exist, so the autoscaler has no target
       fix: correct spec.scaleTargetRef
-- case: a workload of the input, and a kind of others
+- case: a workload of the input, and a custom kind
   input:
     - kind: HorizontalPodAutoscaler
       apiVersion: autoscaling/v2

@@ -1,5 +1,5 @@
 ---
-- case: one replica of which one must stay
+- case: minAvailable 1 with one replica
   input:
     - kind: PodDisruptionBudget
       apiVersion: policy/v1
@@ -39,7 +39,7 @@
       field: spec.minAvailable
       message: minAvailable 67% allows no eviction with 3 pods of Deployment web, so node drains hang
       fix: "use maxUnavailable: 1, or add a replica"
-- case: none may be unavailable
+- case: maxUnavailable 0
   input:
     - kind: PodDisruptionBudget
       apiVersion: policy/v1
@@ -59,7 +59,7 @@
       field: spec.maxUnavailable
       message: maxUnavailable 0 allows no eviction with 3 pods of Deployment web, so node drains hang
       fix: "use maxUnavailable: 1, or add a replica"
-- case: none may go while the autoscaler is at its minimum
+- case: no eviction while the autoscaler is at its minimum
   input:
     - kind: PodDisruptionBudget
       apiVersion: policy/v1
@@ -107,7 +107,7 @@
       field: spec.minAvailable
       message: minAvailable 1 allows no eviction with 1 pod of Deployment web, so node drains hang until the workload scales up
       fix: "use maxUnavailable: 1, or add a replica"
-- case: one may go of two, a share that rounds up, nothing runs, and the number is not known
+- case: one of two may be evicted, a percentage that rounds up, no replicas, and an unknown count
   input:
     - kind: PodDisruptionBudget
       apiVersion: policy/v1

@@ -1,5 +1,5 @@
 ---
-- case: another label than that of the pods
+- case: the selector differs from the pod labels
   input:
     - kind: PodDisruptionBudget
       apiVersion: policy/v1
@@ -47,7 +47,7 @@
         selector: {matchLabels: {app: web}}
         template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c}]}}
   expected: []
-- case: a selector of a wrong type is told by validation
+- case: a malformed selector is left to validation
   input:
     - kind: PodDisruptionBudget
       apiVersion: policy/v1

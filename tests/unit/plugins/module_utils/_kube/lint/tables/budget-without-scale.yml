@@ -1,5 +1,5 @@
 ---
-- case: shares of the pods of a Job, of a DaemonSet, and of pods without a controller
+- case: a Job, a DaemonSet, and bare pods
   input:
     - &budget
       kind: PodDisruptionBudget
@@ -39,7 +39,7 @@
       field: spec.maxUnavailable
       message: maxUnavailable 50% allows no eviction because Pod p has no scale subresource, so node drains hang
       fix: use minAvailable with an integer, or remove the budget
-- case: a number, a suspended Job, pods beside those of a Deployment, and no pods
+- case: an integer, a suspended Job, bare pods next to a Deployment, and no pods
   input:
     - {<<: *budget, metadata: {name: a}, spec: {minAvailable: 1, selector: {matchLabels: {app: pods}}}}
     - {<<: *budget, metadata: {name: b}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: suspended}}}}

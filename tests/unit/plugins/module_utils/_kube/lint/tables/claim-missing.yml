@@ -30,7 +30,7 @@
       field: spec.volumes[0].persistentVolumeClaim.claimName
       message: PersistentVolumeClaim default/data does not exist; without it, the pods stay Pending
       fix: add the claim, or correct claimName
-- case: with kinds of its own in the input, an operator may create it
+- case: with a custom resource in the input, an operator may create the claim
   input:
     - kind: Pod
       apiVersion: v1
@@ -46,7 +46,7 @@
       field: spec.volumes[0].persistentVolumeClaim.claimName
       message: PersistentVolumeClaim default/data is not in the manifests; without it, the pods stay Pending
       fix: add the claim, or correct claimName
-- case: a claim of the input, of the cluster, of a StatefulSet's own template, and by another one's volume of that
+- case: a claim of the input, of the cluster, and of a volumeClaimTemplate, also if another pod uses it
   input:
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}
     - kind: Pod

@@ -1,5 +1,5 @@
 ---
-- case: replicas share a claim of one node, or of one pod
+- case: replicas share a ReadWriteOnce or ReadWriteOncePod claim
   input:
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: pod}, spec: {accessModes: [ReadWriteOncePod]}}
@@ -63,7 +63,7 @@
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
       message: the pods on all nodes share the ReadWriteOnce claim data, which only one node can mount
       fix: use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim
-- case: one replica, a claim for many, all on one node, in turn, and one that goes before the next comes
+- case: one replica, ReadWriteMany, a single node, a Job, and the Recreate strategy
   input:
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}
     - kind: PersistentVolumeClaim
@@ -122,7 +122,7 @@
             containers: [{name: c}]
             volumes: [{name: data, persistentVolumeClaim: {claimName: pod}}]
   expected: []
-- case: replicas that are kept together on one node by their own rule
+- case: pod affinity keeps the replicas on one node
   input:
     - kind: PersistentVolumeClaim
       apiVersion: v1

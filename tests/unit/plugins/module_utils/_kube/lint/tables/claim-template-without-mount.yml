@@ -1,5 +1,5 @@
 ---
-- case: a template that nothing mounts, beside one that is mounted and one that is a device
+- case: an unused template next to a mounted one and a device
   input:
     - kind: StatefulSet
       apiVersion: apps/v1

@@ -1,5 +1,5 @@
 ---
-- case: every way to name one, in a namespace that the input creates
+- case: every kind of reference, in a namespace that the input creates
   input:
     - {kind: Namespace, apiVersion: v1, metadata: {name: shop}}
     - kind: Pod
@@ -69,7 +69,7 @@
       field: spec.containers[0].env[1].valueFrom.secretKeyRef.name
       message: Secret d is not in the manifests; without it, Pod web cannot start
       fix: "add the object, correct the name, or set optional: true"
-- case: in the input, in the cluster, optional, published everywhere, made for a certificate, and an unknown namespace
+- case: in the input, in the cluster, optional, published everywhere, issued for a Certificate, and an unknown namespace
   input:
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a}}
     - {kind: Certificate, apiVersion: cert-manager.io/v1, metadata: {name: web}, spec: {secretName: tls}}

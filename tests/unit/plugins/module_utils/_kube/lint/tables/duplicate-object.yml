@@ -1,5 +1,5 @@
 ---
-- case: the same twice, and another with the same name
+- case: duplicates with equal and with different content
   input:
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a}, data: {x: "1"}}
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a, namespace: default}, data: {x: "2"}}
@@ -18,7 +18,7 @@
       field: metadata.name
       message: ClusterRole a is also in input.yml, document 3, with the same content
       fix: remove one of the definitions
-- case: other kinds, groups and namespaces, names that are drawn, a patch, and hooks of Helm
+- case: other kinds, groups and namespaces, generateName, a patch, and Helm hooks
   input:
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a}}
     - {kind: Secret, apiVersion: v1, metadata: {name: a}}

@@ -1,5 +1,5 @@
 ---
-- case: a mistake in the name
+- case: a misspelled name
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {clusterIP: None, selector: {app: db}}}
     - kind: StatefulSet
@@ -34,7 +34,7 @@
       field: spec.serviceName
       message: Service default/db does not exist; the pods need it for DNS names
       fix: "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"
-- case: a Service of the input, of the cluster, and none that is named
+- case: a Service of the input, of the cluster, and no serviceName
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {clusterIP: None, selector: {app: db}}}
     - kind: StatefulSet

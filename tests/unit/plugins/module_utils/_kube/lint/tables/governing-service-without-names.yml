@@ -1,5 +1,5 @@
 ---
-- case: a Service of other pods, and one that is another host's name
+- case: a Service that selects other pods, and an ExternalName
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {clusterIP: None, selector: {app: database}}}
     - {kind: Service, apiVersion: v1, metadata: {name: out}, spec: {type: ExternalName, externalName: db.example.com}}
@@ -30,7 +30,7 @@
       field: spec.serviceName
       message: Service out has the type ExternalName, so the pods get no DNS names
       fix: "use a headless Service (clusterIP: None) that selects the pods"
-- case: a Service with an address, for several pods
+- case: a Service with a cluster IP and several pods
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {selector: {app: db}}}
     - kind: StatefulSet
@@ -48,7 +48,7 @@
       field: spec.serviceName
       message: Service db is not headless, so DNS names for the pods are not guaranteed
       fix: "use a headless Service (clusterIP: None) that selects the pods"
-- case: headless ones, by labels that pods get while they run as well, endpoints by hand, and an address for a single pod
+- case: headless Services, labels set at run time, manual endpoints, and a cluster IP with a single pod
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {clusterIP: None, selector: {app: db}}}
     - {kind: Service, apiVersion: v1, metadata: {name: leader}, spec: {clusterIP: None, selector: {app: db, role: leader}}}

@@ -1,5 +1,5 @@
 ---
-- case: two DaemonSets and a Pod want the same ports of every node
+- case: two DaemonSets and a Pod use the same host ports
   input:
     - kind: DaemonSet
       apiVersion: apps/v1
@@ -62,7 +62,7 @@
       field: spec.containers
       message: DaemonSet proxy already uses host port 80/TCP on every node where Pod web can run
       fix: use different host ports, or run the workloads on separate nodes
-- case: other ports, protocols, addresses and nodes, and nodes that nobody knows
+- case: other ports, protocols, addresses and nodes, and unknown nodes
   input:
     - kind: DaemonSet
       apiVersion: apps/v1

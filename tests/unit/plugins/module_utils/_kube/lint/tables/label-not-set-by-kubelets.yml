@@ -1,5 +1,5 @@
 ---
-- case: a role, and a name of Kubernetes' own that nobody sets
+- case: a node role, and an unknown label under kubernetes.io
   input:
     - kind: Pod
       apiVersion: v1
@@ -27,7 +27,7 @@
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].key
       message: kubelets may not set the label kubernetes.io/role, so nodes lack it until an administrator adds it
       fix: label the nodes through the API, for example with quorum.kube.node_labels
-- case: labels of kubelets, of administrators and of others, and one that a node has
+- case: kubelet labels, administrator labels, third-party labels, and one that a node has
   input:
     - kind: Pod
       apiVersion: v1

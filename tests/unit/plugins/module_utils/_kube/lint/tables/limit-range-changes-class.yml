@@ -1,5 +1,5 @@
 ---
-- case: without requests it is BestEffort, but the namespace gives some
+- case: default requests turn BestEffort into Burstable
   input:
     - kind: LimitRange
       apiVersion: v1
@@ -13,7 +13,7 @@
       field: spec.containers
       message: LimitRange bounds adds defaults that change the QoS class from BestEffort to Burstable
       fix: set the requests and limits in the containers
-- case: it states enough to keep its class
+- case: the defaults do not change the class
   input:
     - kind: LimitRange
       apiVersion: v1

@@ -38,7 +38,8 @@
       field: spec.template.spec.containers
       message: "LimitRange bounds rejects the pods: minimum memory usage per Container is 128Mi, but request is 64Mi"
       fix: adjust the requests and limits, or the LimitRange
-- case: within the bounds, in another namespace, and a LimitRange that cannot be read
+- case: within the bounds, in another namespace, and a malformed LimitRange
+  skip_api_server: true
   input:
     - kind: LimitRange
       apiVersion: v1

@@ -1,5 +1,5 @@
 ---
-- case: two losses, of which the worse is told
+- case: the worse of two losses is reported
   input:
     - kind: Deployment
       apiVersion: apps/v1
@@ -42,7 +42,7 @@
       field: ""
       message: "losing node-2 leaves 2 pods unschedulable (2 of 3 scenarios fail): 0/2 nodes are available: 2 Insufficient memory."
       fix: add capacity on other nodes, relax the scheduling constraints, or run fewer replicas
-- case: every loss is survived, or what is lost is not of the input
+- case: every loss is survived, or the affected pods are not in the input
   input:
     - kind: Deployment
       apiVersion: apps/v1

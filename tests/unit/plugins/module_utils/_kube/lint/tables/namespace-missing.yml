@@ -1,5 +1,5 @@
 ---
-- case: a namespace that nobody creates
+- case: a namespace that does not exist
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web, namespace: shpo}}
     - {kind: Service, apiVersion: v1, metadata: {name: api, namespace: shpo}}
@@ -12,7 +12,7 @@
       field: metadata.namespace
       message: Namespace shpo does not exist, so the API server rejects Service web and 1 more
       fix: add the Namespace, or correct metadata.namespace
-- case: of the cluster, of the input, of Kubernetes itself, and of no namespace
+- case: a namespace of the cluster, of the input, a built-in one, and a cluster-scoped object
   input:
     - {kind: Namespace, apiVersion: v1, metadata: {name: new}}
     - {kind: Service, apiVersion: v1, metadata: {name: web, namespace: new}}
@@ -23,7 +23,8 @@
   cluster:
     - {kind: Namespace, apiVersion: v1, metadata: {name: shop}}
   expected: []
-- case: without the cluster's namespaces nothing is known
+- case: the namespaces of the cluster are unknown
+  skip_api_server: true
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web, namespace: shop}}
   expected: []

@@ -12,7 +12,7 @@
       field: spec.nodeName
       message: nodeName is node-1, but nodeSelector requires node-2, so the kubelet rejects the pod
       fix: remove nodeName and let the scheduler choose, or remove the nodeSelector and node affinity
-- case: a selection beside nodeName, without the nodes
+- case: nodeName with a node selection, and unknown nodes
   input:
     - kind: Pod
       apiVersion: v1
@@ -25,7 +25,7 @@
       field: spec.nodeName
       message: the pod is bound to node-1, so its nodeSelector or affinity can only make the kubelet reject it
       fix: remove nodeName and let the scheduler choose, or remove the nodeSelector and node affinity
-- case: the named node has other labels, or is not there
+- case: the node has other labels, or does not exist
   input:
     - kind: Pod
       apiVersion: v1
@@ -47,7 +47,7 @@
       field: spec.nodeName
       message: node node-9 does not exist, so the pod stays Pending until it is deleted
       fix: correct or remove nodeName
-- case: nodeName alone, and a selection that the node meets
+- case: nodeName alone, and a selection that the node matches
   input:
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], nodeName: node-1}}
     - kind: Pod

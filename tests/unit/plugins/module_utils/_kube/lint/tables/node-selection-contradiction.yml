@@ -1,5 +1,5 @@
 ---
-- case: nodeSelector and the only required term want two zones
+- case: nodeSelector and the only required term select different zones
   input:
     - kind: Pod
       apiVersion: v1
@@ -39,7 +39,7 @@
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0]
       message: the term contradicts nodeSelector on disk, so it never matches
       fix: remove or correct one of the conflicting requirements
-- case: both want the same
+- case: both select the same value
   input:
     - kind: Pod
       apiVersion: v1

@@ -1,5 +1,5 @@
 ---
-- case: the first pod wants to be beside the last, as far as is known, and for certain
+- case: the first pod requires affinity to the last
   input:
     - &set
       kind: StatefulSet
@@ -34,7 +34,7 @@
       field: spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
       message: the first pod requires affinity to db-2, which is created only after the first is ready
       fix: set spec.podManagementPolicy to Parallel, or select a pod that starts earlier
-- case: all at once, the first pod itself, one that runs already, and pods of others
+- case: Parallel, affinity to the first pod, to a running pod, and to another workload
   input:
     - {<<: *set, spec: {<<: *spec, podManagementPolicy: Parallel}}
     - kind: StatefulSet
@@ -54,7 +54,7 @@
                   - {topologyKey: zone, labelSelector: {matchLabels: {app: first}}}
                   - {topologyKey: zone, labelSelector: {matchLabels: {statefulset.kubernetes.io/pod-name: db-2}}}
   expected: []
-- case: its pods run already
+- case: its pods are already running
   input: [*set]
   cluster:
     - kind: Pod

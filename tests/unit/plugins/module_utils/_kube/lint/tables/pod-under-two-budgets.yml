@@ -42,7 +42,7 @@
       field: ""
       message: PodDisruptionBudgets old and web select the same pods, so every eviction fails and node drains hang
       fix: keep one budget, or make the selectors disjoint
-- case: the budget of the cluster is the one that the input changes, and one of another namespace
+- case: the input replaces the budget of the cluster, and a budget in another namespace
   input:
     - kind: PodDisruptionBudget
       apiVersion: policy/v1
@@ -59,7 +59,7 @@
       metadata: {name: web, namespace: default}
       spec: {maxUnavailable: 2, selector: {matchLabels: {app: web}}}
   expected: []
-- case: two budgets over no pods
+- case: two budgets that select no pods
   input:
     - &budget
       kind: PodDisruptionBudget

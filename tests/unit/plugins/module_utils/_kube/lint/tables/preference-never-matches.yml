@@ -38,7 +38,7 @@
       field: spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].preference
       message: "the preference has no effect: it contradicts nodeSelector or itself on disk"
       fix: correct or remove the preference
-- case: the preferred node is none of those that are required
+- case: the preferred node is not among the required ones
   input:
     - kind: Pod
       apiVersion: v1

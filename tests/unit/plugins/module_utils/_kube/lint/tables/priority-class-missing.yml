@@ -21,7 +21,7 @@
       field: spec.priorityClassName
       message: PriorityClass high does not exist; without it, the API server rejects the pods
       fix: add the PriorityClass, or correct priorityClassName
-- case: a class of the input, of the cluster, and of Kubernetes itself
+- case: a class of the input, of the cluster, and a built-in one
   input:
     - {kind: PriorityClass, apiVersion: scheduling.k8s.io/v1, metadata: {name: high}, value: 1000}
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], priorityClassName: high}}

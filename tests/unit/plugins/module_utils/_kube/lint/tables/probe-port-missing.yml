@@ -1,5 +1,5 @@
 ---
-- case: a readiness probe of a port of another container, in the first pod of an ordered StatefulSet
+- case: the readiness probe of an ordered StatefulSet uses a port of another container
   input:
     - kind: StatefulSet
       apiVersion: apps/v1
@@ -41,7 +41,7 @@
       field: spec.containers[0].livenessProbe.httpGet.port
       message: container c has no port named http, so the probe never restarts it
       fix: use a port name of this container, or the port number
-- case: a name that is there, numbers, a number as text, and probes of other kinds
+- case: an existing name, numbers, a number as a string, and other kinds of probes
   input:
     - kind: Pod
       apiVersion: v1

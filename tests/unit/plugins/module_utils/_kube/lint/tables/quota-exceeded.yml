@@ -52,7 +52,7 @@
       field: ""
       message: ResourceQuota team limits count/roles.rbac.authorization.k8s.io to 0, but Role a adds 1 for a total of 1
       fix: raise the quota, or remove objects from the namespace
-- case: other pods use what is missing
+- case: other pods already use part of the quota
   input:
     - kind: Deployment
       apiVersion: apps/v1
@@ -78,7 +78,7 @@
       field: spec.template.spec.containers
       message: ResourceQuota team limits requests.cpu to 3 (1500m already in use), but Deployment web adds 2 for a total of 3500m
       fix: raise the quota, or run fewer or smaller pods in the namespace
-- case: as much as is allowed, out of scope, of another namespace, and what runs later
+- case: exactly at the limit, out of scope, in another namespace, and pods that run later
   input:
     - kind: ResourceQuota
       apiVersion: v1
@@ -117,7 +117,8 @@
       metadata: {name: web, namespace: shop}
       spec: {containers: [{name: c, resources: {requests: {cpu: "9"}}}]}
   expected: []
-- case: what is used is used by the pods that run already
+- case: status.used includes running pods of the input
+  skip_api_server: true
   input:
     - kind: Deployment
       apiVersion: apps/v1
@@ -141,7 +142,7 @@
       metadata: {name: web-0, labels: {app: web}}
       spec: {nodeName: a, containers: [{name: c}]}
   expected: []
-- case: storage of a claim by itself, of templates, and of ephemeral volumes
+- case: storage of a claim, of volumeClaimTemplates, and of ephemeral volumes
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {requests.storage: 40Gi, persistentvolumeclaims: "5"}}}
     - &claim
@@ -181,7 +182,7 @@
       field: ""
       message: ResourceQuota team limits requests.storage to 40Gi, but Deployment web adds 11000Mi for a total of 41720Mi
       fix: raise the quota, or remove objects from the namespace
-- case: claims of a class
+- case: claims of a StorageClass
   input:
     - kind: ResourceQuota
       apiVersion: v1
@@ -196,7 +197,7 @@
       field: ""
       message: ResourceQuota team limits fast.storageclass.storage.k8s.io/persistentvolumeclaims to 2, but StatefulSet db adds 2 for a total of 3
       fix: raise the quota, or remove objects from the namespace
-- case: a CronJob and a Job that no pod of finds room beside what stays, and an autoscaler on its way
+- case: a CronJob and a Job without room for one pod, and an autoscaler at its maximum
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {requests.cpu: "3"}}}
     - kind: Deployment
@@ -239,7 +240,7 @@
       field: spec.template.spec.containers
       message: ResourceQuota team limits requests.cpu to 3 and other workloads use 2, but one pod of Job once needs 2
       fix: raise the quota, or run fewer or smaller pods in the namespace
-- case: ports of Services, what controllers make, and objects that are there already
+- case: Service ports, objects that controllers create, and existing objects
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: a}, spec: {type: NodePort, ports: [{port: 80}, {port: 443}]}}
     - kind: Service
@@ -268,7 +269,8 @@
       field: ""
       message: ResourceQuota sets limits count/replicasets.apps to 0, but Deployment web adds 1 for a total of 1
       fix: raise the quota, or remove objects from the namespace
-- case: runs one after another, and what is known of autoscalers
+- case: Jobs that take turns, and autoscalers
+  skip_api_server: true
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {requests.cpu: "3"}}}
     - kind: Deployment
@@ -292,7 +294,7 @@
     - {<<: *job, metadata: {name: b}}
     - {<<: *job, metadata: {name: c}, spec: {suspend: true, template: {spec: {containers: [{name: c}]}}}}
   expected: []
-- case: a Job whose pods find room one after another, and one whose pods all do
+- case: a Job whose pods fit one after another, and one whose pods all fit
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {requests.cpu: "3"}}}
     - kind: Deployment

@@ -1,5 +1,5 @@
 ---
-- case: a quota of limits, and a container without
+- case: a quota on limits, and a container without limits
   input:
     - kind: ResourceQuota
       apiVersion: v1
@@ -20,7 +20,7 @@
       fix: set them in the containers, or add a LimitRange with defaults to the namespace
   cluster:
     - {kind: LimitRangeList, apiVersion: v1, items: []}
-- case: a LimitRange that nobody knows may give the amounts
+- case: an unknown LimitRange may set the defaults
   input:
     - kind: ResourceQuota
       apiVersion: v1
@@ -39,7 +39,7 @@
       field: spec.containers
       message: "ResourceQuota team rejects the pods: must specify limits.memory for i, c; requests.cpu for c"
       fix: set them in the containers, or add a LimitRange with defaults to the namespace
-- case: the input creates the namespace, and with it all of its limits
+- case: the input creates the namespace, so all its LimitRanges are known
   input:
     - {kind: Namespace, apiVersion: v1, metadata: {name: shop}}
     - kind: ResourceQuota
@@ -59,7 +59,7 @@
       field: spec.containers
       message: "ResourceQuota team rejects the pods: must specify limits.memory for i, c; requests.cpu for c"
       fix: set them in the containers, or add a LimitRange with defaults to the namespace
-- case: a LimitRange fills them in, other scopes, and what needs no statement
+- case: defaults from a LimitRange, other scopes, and resources that are not required
   input:
     - kind: ResourceQuota
       apiVersion: v1

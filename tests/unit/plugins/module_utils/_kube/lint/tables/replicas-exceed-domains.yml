@@ -29,7 +29,7 @@
       field: spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
       message: "1 of 3 replicas cannot run: required anti-affinity allows one pod per node, and the pods can use 2 nodes"
       fix: run fewer replicas, add nodes, or relax the constraint
-- case: two replicas with a host port that name the one node they may use
+- case: two replicas with a host port that select a single node
   input:
     - kind: Deployment
       apiVersion: apps/v1

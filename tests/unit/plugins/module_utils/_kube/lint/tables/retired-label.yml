@@ -1,5 +1,5 @@
 ---
-- case: in every place where a node label may stand
+- case: every field that can contain a node label
   input:
     - kind: Pod
       apiVersion: v1
@@ -78,7 +78,7 @@
       field: allowedTopologies[0].matchLabelExpressions[0].key
       message: the label failure-domain.beta.kubernetes.io/zone is deprecated since v1.17
       fix: use "topology.kubernetes.io/zone" instead
-- case: the labels of today
+- case: current labels
   input:
     - kind: Pod
       apiVersion: v1

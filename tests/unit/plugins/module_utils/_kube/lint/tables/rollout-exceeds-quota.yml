@@ -1,5 +1,5 @@
 ---
-- case: no room for one pod more, by number and by request
+- case: no room for a surge pod, by count and by request
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team}, spec: {hard: {pods: "4"}}}
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: cpu}, spec: {hard: {requests.cpu: "4"}}}
@@ -27,7 +27,7 @@
       field: spec.strategy
       message: "a rollout with maxUnavailable 0 hangs: ResourceQuota cpu limits requests.cpu to 4, but a surge pod brings the total to 4500m"
       fix: raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1
-- case: room for one, one may be unavailable, all go first, no replicas, and what is passed anyway
+- case: room for a surge pod, maxUnavailable 1, Recreate, no replicas, and a quota that is already exceeded
   input:
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team, namespace: a}, spec: {hard: {pods: "4"}}}
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: team, namespace: b}, spec: {hard: {pods: "4"}}}

@@ -1,5 +1,5 @@
 ---
-- case: two nodes for two replicas that all stay until a new one is ready
+- case: two replicas on two nodes with maxUnavailable 0
   input:
     - kind: Deployment
       apiVersion: apps/v1
@@ -31,7 +31,7 @@
         a rollout with maxUnavailable 0 hangs unless 3 pods fit at once: required anti-affinity allows one pod per node,
         and the pods can use 2 nodes
       fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
-- case: how many nodes there are is not known
+- case: the number of nodes is unknown
   input:
     - kind: Deployment
       apiVersion: apps/v1
@@ -54,7 +54,7 @@
       field: spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
       message: "a rollout with maxUnavailable 0 hangs unless 3 pods fit at once: required anti-affinity allows one pod per node"
       fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
-- case: the node is named, and its port is held by the old pod
+- case: the old pod holds the host port on the only selected node
   input:
     - kind: Deployment
       apiVersion: apps/v1
@@ -73,7 +73,7 @@
       field: spec.template.spec.containers
       message: "a rollout with maxUnavailable 0 hangs unless 2 pods fit at once: host port 80 allows one pod per node, and the pods can use 1 node"
       fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
-- case: one may be unavailable, all are replaced at once, each revision by itself, and a third node
+- case: maxUnavailable 1, Recreate, anti-affinity per revision, and a third node
   input:
     - kind: Deployment
       apiVersion: apps/v1

@@ -1,5 +1,5 @@
 ---
-- case: what the simulation says of the new pods, and of the old ones
+- case: stuck during the rollout, and before it
   input:
     - kind: Deployment
       apiVersion: apps/v1

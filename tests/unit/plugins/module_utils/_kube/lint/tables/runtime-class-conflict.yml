@@ -1,5 +1,5 @@
 ---
-- case: the pod selects other nodes and states another overhead
+- case: the pod selects other nodes and has a different overhead
   input:
     - kind: RuntimeClass
       apiVersion: node.k8s.io/v1
@@ -24,7 +24,7 @@
       field: spec.overhead
       message: the overhead of the pod differs from that of RuntimeClass kata
       fix: remove this field, because the RuntimeClass sets it
-- case: the same in other words, and nothing at all
+- case: equal values in another notation, and no values
   input:
     - kind: RuntimeClass
       apiVersion: node.k8s.io/v1

@@ -23,7 +23,8 @@
       field: spec.serviceAccountName
       message: ServiceAccount default/web does not exist; without it, the API server rejects the pods
       fix: add the ServiceAccount, or correct serviceAccountName
-- case: of the input, the default one, and where no accounts are known
+- case: an account of the input, the default account, and unknown accounts
+  skip_api_server: true
   input:
     - {kind: ServiceAccount, apiVersion: v1, metadata: {name: web}}
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], serviceAccountName: web}}

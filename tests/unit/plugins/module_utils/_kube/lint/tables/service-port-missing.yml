@@ -1,5 +1,5 @@
 ---
-- case: another name than the container's, and another protocol
+- case: a different port name, and a different protocol
   input:
     - kind: Service
       apiVersion: v1
@@ -24,7 +24,7 @@
       field: spec.ports[1].targetPort
       message: "no container of Pod web has a UDP port named http (named ports: http/TCP)"
       fix: set targetPort to the name or number of a container port
-- case: the name of one of the containers, a number, no target, and pods that are not in the input
+- case: the name of a container port, a number, no targetPort, and pods that are not in the input
   input:
     - kind: Service
       apiVersion: v1

@@ -1,5 +1,5 @@
 ---
-- case: a mistake in spelling, and the pod that was meant
+- case: a misspelled label names the closest pod
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web, namespace: shop}, spec: {selector: {app: wbe}}}
     - kind: Pod
@@ -41,7 +41,7 @@
       field: spec.selector
       message: no pod matches app=web,tier=front, so the Service has no endpoints; Pod web-0 has tier=frontend
       fix: set spec.selector to labels of the pod template
-- case: all pods are known, so that it is more than a note
+- case: all pods are known, so it is a warning
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: web}, spec: {selector: {app: web}}}
   cluster:
@@ -53,7 +53,7 @@
       field: spec.selector
       message: no pod matches app=web, so the Service has no endpoints
       fix: set spec.selector to labels of the pod template
-- case: with kinds of its own in the input, an operator may create pods
+- case: with a custom resource in the input, an operator may create pods
   input:
     - {kind: Service, apiVersion: v1, metadata: {name: db}, spec: {selector: {app: db}}}
     - {kind: Cluster, apiVersion: databases.example.com/v1, metadata: {name: db}}
@@ -85,7 +85,7 @@
       field: spec.selector
       message: no pod matches app=db,role=primary, so the Service has no endpoints; StatefulSet db has no label role
       fix: set spec.selector to labels of the pod template
-- case: the pod of a StatefulSet that is not there
+- case: a pod of a StatefulSet that does not exist
   input:
     - kind: Service
       apiVersion: v1

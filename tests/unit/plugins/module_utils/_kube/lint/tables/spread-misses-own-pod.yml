@@ -19,7 +19,7 @@
       field: spec.topologySpreadConstraints[0].labelSelector
       message: app=api matches only pods of other workloads, so the replicas are not spread
       fix: use the pod's labels in labelSelector
-- case: the key of matchLabelKeys that leaves the selector as it is, and misses its own pod all the same
+- case: matchLabelKeys cannot repair a selector that misses the pod
   input:
     - kind: Pod
       apiVersion: v1

@@ -22,7 +22,7 @@
       field: spec.scaleTargetRef
       message: Deployment web is also the target of a and c, so no autoscaler scales it
       fix: merge the metrics into one HorizontalPodAutoscaler
-- case: one that replaces itself, another namespace, and another target
+- case: the input replaces the autoscaler of the cluster, another namespace, and another target
   input:
     - *scaler
     - {<<: *scaler, metadata: {name: a, namespace: shop}}

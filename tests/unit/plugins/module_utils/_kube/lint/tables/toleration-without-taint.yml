@@ -17,7 +17,7 @@
       field: spec.tolerations[0]
       message: the toleration matches no taint of any node; a node has dedicated=batch:NoSchedule
       fix: correct or remove the toleration
-- case: a taint of a node, every taint, and those that come and go
+- case: a taint of a node, every taint, and the taints of node conditions
   input:
     - kind: Pod
       apiVersion: v1
@@ -36,7 +36,7 @@
       metadata: {name: node-1}
       spec: {taints: [{key: dedicated, value: batch, effect: NoSchedule}]}
   expected: []
-- case: without the nodes nothing is known of their taints
+- case: the nodes are unknown
   input:
     - kind: Pod
       apiVersion: v1

@@ -39,7 +39,7 @@
       field: spec.topologySpreadConstraints[0].topologyKey
       message: no node has the label topology.kubernetes.io/zone, so the constraint has no effect
       fix: set topologyKey to a node label
-- case: labels of the nodes, and rules without which the pod is not scheduled at all
+- case: labels of the nodes, and constraints that make the pod unschedulable
   input:
     - kind: Pod
       apiVersion: v1
