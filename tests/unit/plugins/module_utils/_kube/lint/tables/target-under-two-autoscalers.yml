@@ -30,3 +30,14 @@
   cluster:
     - *scaler
   expected: []
+- case: an autoscaler that is defined twice with different targets
+  input:
+    - kind: HorizontalPodAutoscaler
+      apiVersion: autoscaling/v2
+      metadata: {name: a}
+      spec: {scaleTargetRef: {kind: Deployment, name: web}, maxReplicas: 3}
+    - kind: HorizontalPodAutoscaler
+      apiVersion: autoscaling/v2
+      metadata: {name: a}
+      spec: {scaleTargetRef: {kind: Deployment, name: api}, maxReplicas: 3}
+  expected: []
