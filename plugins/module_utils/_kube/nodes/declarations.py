@@ -14,9 +14,10 @@ from ..api.objects import Taint
 from ..api.versions import FeatureGates
 from ..validation.context import ValidationContext
 from ..validation.field import ErrorList, go_json
-from ..validation.metadata import check_annotations, validate_labels
+from ..validation.metadata import validate_annotations, validate_labels
+from ..validation.objects.node import validate_taints
 from ..validation.options import ValidationOptions
-from ..validation.pod.taints import EFFECTS, check_taints
+from ..validation.pod.tolerations import TAINT_EFFECTS
 
 RECORD_PREFIX = "node-labels.quorum.kube/"
 ACCEPTED = "what kube-apiserver accepts"
@@ -80,7 +81,7 @@ class DeclarationParser:
     def annotations(self, value: Any, place: str) -> dict[str, str]:
         """Keys and values of annotations; the records of what is ours are not among them."""
         texts, errors = self._texts(value, place), ErrorList()
-        check_annotations(ValidationContext(self._rules, errors), texts, place)
+        validate_annotations(ValidationContext(self._rules, errors), texts, place)
         self._refuse(errors)
         for key in texts:
             if key.startswith(RECORD_PREFIX):
@@ -91,9 +92,9 @@ class DeclarationParser:
         """Taints, each once by key and effect."""
         found = [self._taint(item, f"{place}[{index}]") for index, item in enumerate(self._items(value, place))]
         # A right one stands where an item is none, so that the paths of the others keep their numbers.
-        judged = [taint or Taint(f"unread-{index}", "", EFFECTS[0]) for index, taint in enumerate(found)]
+        judged = [taint or Taint(f"unread-{index}", "", TAINT_EFFECTS[0]) for index, taint in enumerate(found)]
         errors = ErrorList()
-        check_taints(ValidationContext(self._rules, errors), [taint._asdict() for taint in judged], place)
+        validate_taints(ValidationContext(self._rules, errors), [taint._asdict() for taint in judged], place)
         self._refuse(errors)
         return tuple(taint for taint in found if taint is not None)
 
@@ -108,16 +109,18 @@ class DeclarationParser:
             if fields is None:
                 continue
             errors = ErrorList()
-            errors.invalid_each(f"{here}.key", fields["key"], self._rules.label_key(fields["key"]))
-            if fields["effect"] not in ("", *EFFECTS):
-                errors.unsupported(f"{here}.effect", fields["effect"], EFFECTS)
+            errors.invalid_each(f"{here}.key", fields["key"], self._rules.label_key_errors(fields["key"]))
+            if fields["effect"] not in ("", *TAINT_EFFECTS):
+                errors.unsupported(f"{here}.effect", fields["effect"], TAINT_EFFECTS)
             self._refuse(errors)
             found.append(AbsentTaint(fields["key"], fields["effect"]))
         return tuple(found)
 
     def record_key(self, owner: str, place: str = "owner") -> str:
         """The annotation that holds the owner's record."""
-        reasons = self._rules.label_key(RECORD_PREFIX + owner) if "/" not in owner else ("must not contain slashes",)
+        reasons = (
+            self._rules.label_key_errors(RECORD_PREFIX + owner) if "/" not in owner else ("must not contain slashes",)
+        )
         for reason in reasons:
             self.problems.append(Problem(place, f"{go_json(owner)}: {reason}", "the name part of an annotation's key"))
         return RECORD_PREFIX + owner

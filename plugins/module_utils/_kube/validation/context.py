@@ -1,40 +1,56 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The state of one review: what the validators of a pod specification share."""
+"""The state that the `validate_*` functions share.
+
+Each of them takes the context, a value and its field path, and adds what it finds to `context.errors`. The schema has
+been checked before, so a field has the right type or is null. As in Go, null stands for the zero value.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any, Optional
+from collections.abc import Iterator
+from typing import Any, Callable
 
+from ..api.objects import Object
+from ..resources.defaulting import without_image_volumes
 from .field import ErrorList
 from .options import ValidationOptions
 
-Pair = tuple[str, Mapping[str, Any]]
-
 
 class ValidationContext:
-    """The errors found so far and what several themes need to know of the pod; `name` is None in templates."""
+    """The errors of one object, and the pod or pod template that is being validated, if any."""
 
-    def __init__(self, rules: ValidationOptions, errors: ErrorList, is_pod: bool = False) -> None:
-        self.options = rules
+    def __init__(self, options: ValidationOptions, errors: ErrorList) -> None:
+        self.options = options
+        self.gates = options.gates
+        self.label_key_errors = options.label_key_errors
+        self.label_value_errors = options.label_value_errors
         self.errors = errors
-        self.is_pod = is_pod
-        self.name: Optional[str] = None
-        self.labels: Mapping[str, Any] = {}
-        self.annotations: Mapping[str, Any] = {}
-        self.spec: Mapping[str, Any] = {}
-        self.volumes: dict[str, Mapping[str, Any]] = {}
-        self.claims: list[str] = []
+        self.is_pod = False
+        self.pod_name = ""
+        self.labels: Object = {}
+        self.annotations: Object = {}
+        self.spec: Object = {}
+        self.volumes: dict[str, Object] = {}
+        self.claim_names: set[str] = set()
+
+    def enter_pod(self, pod: Object, *, is_template: bool) -> None:
+        """Set the pod or pod template of the object; no object has more than one."""
+        metadata = pod.get("metadata") or {}
+        self.is_pod = not is_template
+        self.pod_name = "" if is_template else metadata.get("name") or ""
+        self.labels = metadata.get("labels") or {}
+        self.annotations = metadata.get("annotations") or {}
+        self.spec = without_image_volumes(pod.get("spec") or {}, self.gates)
 
     @property
     def os_name(self) -> str:
         return (self.spec.get("os") or {}).get("name") or ""
 
     @property
-    def grace_seconds(self) -> int:
-        """After defaulting: 30 where absent, 1 where negative (pkg/apis/core/v1/defaults.go)."""
+    def grace_period_seconds(self) -> int:
+        """`terminationGracePeriodSeconds` after defaulting (pkg/apis/core/v1/defaults.go)."""
         seconds = self.spec.get("terminationGracePeriodSeconds")
         if seconds is None:
             return 30
@@ -42,10 +58,14 @@ class ValidationContext:
 
     @property
     def host_users(self) -> bool:
-        return not self.options.user_namespaces or self.spec.get("hostUsers") is not False
+        return self.spec.get("hostUsers") is not False or not self.gates.enabled("UserNamespacesSupport")
 
-    def containers(self, path: str) -> Iterator[Pair]:
-        """All containers with their paths, in the order of upstream's VisitContainersWithPath."""
-        for role in ("initContainers", "containers", "ephemeralContainers"):
-            for index, container in enumerate(self.spec.get(role) or ()):
-                yield f"{path}.{role}[{index}]", container or {}
+    def containers(self, path: str) -> Iterator[tuple[Object, str]]:
+        """Yield all containers with their paths, in the order of upstream's VisitContainersWithPath."""
+        for field in ("initContainers", "containers", "ephemeralContainers"):
+            for index, container in enumerate(self.spec.get(field) or ()):
+                yield container or {}, f"{path}.{field}[{index}]"
+
+
+FieldValidator = Callable[[ValidationContext, Any, str], None]
+ObjectValidator = Callable[[ValidationContext, Object], None]

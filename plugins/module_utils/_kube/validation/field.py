@@ -3,42 +3,33 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Field errors as kube-apiserver prints them.
 
-The form is that of k8s.io/apimachinery `pkg/util/validation/field/errors.go` (0.28 - 0.37).
+Upstream: k8s.io/apimachinery `pkg/util/validation/field/errors.go`.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Sequence, Sized
+from typing import Any, Callable, NamedTuple, Optional
 
-INVALID = "Invalid value"
-REQUIRED = "Required value"
-FORBIDDEN = "Forbidden"
-UNSUPPORTED = "Unsupported value"
-DUPLICATE = "Duplicate value"
-NOT_FOUND = "Not found"
-TOO_LONG = "Too long"
-TOO_MANY = "Too many"
-INTERNAL = "Internal error"
+from ..api.names import byte_length
+from ..api.objects import Object
 
-_WITHOUT_VALUE = frozenset([REQUIRED, FORBIDDEN, TOO_LONG, INTERNAL])
-_ESCAPES = {
-    "\a": "\\a",
-    "\b": "\\b",
-    "\f": "\\f",
-    "\n": "\\n",
-    "\r": "\\r",
-    "\t": "\\t",
-    "\v": "\\v",
-    '"': '\\"',
-    "\\": "\\\\",
-}
-_HTML = str.maketrans({"<": "\\u003c", ">": "\\u003e", "&": "\\u0026", "\u2028": "\\u2028", "\u2029": "\\u2029"})
+Messages = tuple[str, ...]
+FormatCheck = Callable[[Any], Messages]
+"""Returns one message for each rule that a value breaks."""
+
+OMITTED = object()
+"""Stands for a value that an error does not print (OmitValueType)."""
+
+_ESCAPES = {character: "\\" + letter for character, letter in zip('\a\b\f\n\r\t\v"\\', 'abfnrtv"\\')}
+_HTML_ESCAPES = str.maketrans(
+    {"<": "\\u003c", ">": "\\u003e", "&": "\\u0026", "\u2028": "\\u2028", "\u2029": "\\u2029"}
+)
 
 
 class FieldError(NamedTuple):
-    """One refusal: where, of which kind, the value found there, what is wrong, and the API server's whole line."""
+    """One validation error; `text` is the complete line that the API server prints."""
 
     field: str
     type: str
@@ -48,7 +39,7 @@ class FieldError(NamedTuple):
 
 
 class FormattedValue(NamedTuple):
-    """A value whose printed form is not that of a plain string, number or mapping."""
+    """A value with the text that errors print for it."""
 
     value: Any
     text: str
@@ -57,117 +48,145 @@ class FormattedValue(NamedTuple):
 class ErrorList(list[FieldError]):
     """The errors of one object in the order in which kube-apiserver finds them.
 
-    Where the object is not `readable`, types are wrong, and nothing has been validated.
+    The methods up to `too_long` always add an error. Those after it check a value first.
     """
 
     readable = True
+    """False if the API server cannot decode the object, so that nothing has been validated."""
     has_unknown_fields = False
 
-    def add(self, type_: str, path: str, value: Any, detail: str) -> None:
-        """Adds an error; a `Printed` value brings its own text."""
-        shown, text = (value.value, value.text) if isinstance(value, FormattedValue) else (value, "")
-        line = f"{path}: {type_}"
-        if type_ not in _WITHOUT_VALUE and shown is not OMITTED:
-            line = f"{line}: {text or format_value(shown)}"
-        found = None if type_ in _WITHOUT_VALUE or shown is OMITTED else shown
-        self.append(FieldError(path, type_, found, detail, f"{line}: {detail}" if detail else line))
-
     def unique(self) -> ErrorList:
-        """The errors without those whose whole line has come before, as the server tells them."""
+        """Return the errors without repeated lines."""
         if len(self) < 2:
             return self
         first: dict[str, FieldError] = {}
         for error in self:
             first.setdefault(error.text, error)
-        if len(first) == len(self):
-            return self
-        kept = ErrorList(first.values())
-        kept.has_unknown_fields = self.has_unknown_fields
-        return kept
+        errors = ErrorList(first.values())
+        errors.has_unknown_fields = self.has_unknown_fields
+        return errors
+
+    def add(self, type_: str, path: str, value: Any, detail: str) -> None:
+        """Add an error; `value` is a plain value, a `FormattedValue` or `OMITTED`."""
+        line = f"{path}: {type_}"
+        if value is OMITTED:
+            value = None
+        else:
+            value, text = value if isinstance(value, FormattedValue) else (value, "")
+            line = f"{line}: {text or format_value(value)}"
+        self.append(FieldError(path, type_, value, detail, f"{line}: {detail}" if detail else line))
 
     def invalid(self, path: str, value: Any, detail: str) -> None:
-        self.add(INVALID, path, value, detail)
-
-    def invalid_each(self, path: str, value: Any, details: Iterable[str]) -> None:
-        """One error for each reason; no reason, no error."""
-        for detail in details:
-            self.add(INVALID, path, value, detail)
+        self.add("Invalid value", path, value, detail)
 
     def required(self, path: str, detail: str = "") -> None:
-        self.add(REQUIRED, path, None, detail)
+        self.add("Required value", path, OMITTED, detail)
 
     def forbidden(self, path: str, detail: str) -> None:
-        self.add(FORBIDDEN, path, None, detail)
+        self.add("Forbidden", path, OMITTED, detail)
 
     def unsupported(self, path: str, value: Any, supported: Sequence[str]) -> None:
-        """An unknown value of an enumeration; `supported` is printed in the order given."""
-        listed = ", ".join(quoted(name) for name in supported)
-        self.add(UNSUPPORTED, path, value, f"supported values: {listed}")
+        self.add("Unsupported value", path, value, f"supported values: {', '.join(map(go_quote, supported))}")
 
     def duplicate(self, path: str, value: Any, detail: str = "") -> None:
-        self.add(DUPLICATE, path, value, detail)
+        self.add("Duplicate value", path, value, detail)
 
     def not_found(self, path: str, value: Any, detail: str = "") -> None:
-        self.add(NOT_FOUND, path, value, detail)
+        self.add("Not found", path, value, detail)
 
     def too_long(self, path: str, limit: int) -> None:
-        self.add(TOO_LONG, path, None, f"may not be more than {limit} bytes")
+        self.add("Too long", path, OMITTED, f"may not be more than {limit} bytes")
 
-    def too_many(self, path: str, found: int, limit: int) -> None:
-        self.add(TOO_MANY, path, found, f"must have at most {limit} items")
+    def invalid_each(self, path: str, value: Any, details: Iterable[str]) -> None:
+        for detail in details:
+            self.invalid(path, value, detail)
 
-    def non_negative(self, path: str, value: int) -> None:
-        if value < 0:
-            self.add(INVALID, path, value, "must be greater than or equal to 0")
+    def check_format(self, path: str, value: Any, check: FormatCheck) -> None:
+        """Add the messages of `check`, unless the value is null."""
+        for detail in () if value is None else check(value):
+            self.invalid(path, value, detail)
 
-    def positive(self, path: str, value: int) -> None:
-        if value <= 0:
-            self.add(INVALID, path, value, "must be greater than zero")
+    def optional_format(self, path: str, value: Any, check: FormatCheck) -> None:
+        if value:
+            self.check_format(path, value, check)
+
+    def required_format(self, path: str, value: Any, check: FormatCheck) -> None:
+        if value:
+            self.check_format(path, value, check)
+        else:
+            self.required(path)
+
+    def required_fields(self, path: str, parent: Object, *names: str) -> None:
+        for name in names:
+            if not parent.get(name):
+                self.required(f"{path}.{name}")
+
+    def enum(self, path: str, value: Optional[str], supported: Sequence[str]) -> None:
+        if value is not None and value not in supported:
+            self.unsupported(path, json_value(value), supported)
+
+    def required_enum(self, path: str, value: Optional[str], supported: Sequence[str], detail: str = "") -> None:
+        if value:
+            self.enum(path, value, supported)
+        else:
+            self.required(path, detail)
+
+    def distinct(self, path: str, value: Any, seen: set[Any]) -> None:
+        """Reject a value that is in `seen`, and add it to that set."""
+        if value in seen:
+            self.duplicate(path, value)
+        seen.add(value)
+
+    def max_bytes(self, path: str, value: str, limit: int) -> None:
+        if byte_length(value) > limit:
+            self.too_long(path, limit)
+
+    def max_items(self, path: str, items: Sized, limit: int) -> None:
+        if len(items) > limit:
+            self.add("Too many", path, len(items), f"must have at most {limit} items")
+
+    def non_negative(self, path: str, value: Optional[int]) -> None:
+        if value is not None and value < 0:
+            self.invalid(path, value, "must be greater than or equal to 0")
+
+    def positive(self, path: str, value: Optional[int]) -> None:
+        if value is not None and value <= 0:
+            self.invalid(path, value, "must be greater than zero")
 
 
-class _Omitted:
-    """Stands for a value that is not printed."""
-
-
-OMITTED = _Omitted()
-
-
-def quoted(text: str) -> str:
-    """The string as Go's `%q` prints it."""
-    if text.isprintable() and '"' not in text and "\\" not in text:
-        return f'"{text}"'
-    return '"' + "".join(map(_escaped, text)) + '"'
+def indexed(items: Optional[Sequence[Any]], path: str) -> Sequence[tuple[Object, str]]:
+    """Return the structs of a list with their paths; a null item is an empty struct."""
+    return [(item or {}, f"{path}[{index}]") for index, item in enumerate(items)] if items else ()
 
 
 def format_value(value: Any) -> str:
-    """A value as field errors print it: strings quoted, numbers and booleans bare, all else as Go's JSON."""
-    if isinstance(value, str):
-        return quoted(value)
-    return go_json(value)
+    """Return a value as field errors print it."""
+    return go_quote(value) if isinstance(value, str) else go_json(value)
+
+
+def json_value(value: Any) -> FormattedValue:
+    """Format a value of a named Go type, such as TaintEffect: errors print it as JSON, even if it is a string."""
+    return FormattedValue(value, go_json(value))
+
+
+def struct_value(value: Any, struct: Any) -> FormattedValue:
+    """Format a value as `struct`, its form inside the API server, where most fields have their Go names."""
+    return FormattedValue(value, go_json(struct))
 
 
 def go_json(value: Any) -> str:
-    """JSON as Go's encoding/json writes it: keys of mappings sorted, angle brackets and ampersands escaped."""
-    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"), default=str)
-    return text.translate(_HTML)
+    """Return JSON as Go's encoding/json writes it, with angle brackets and ampersands escaped."""
+    return json.dumps(value, ensure_ascii=False, separators=(",", ":"), default=str).translate(_HTML_ESCAPES)
 
 
-def named(text: str) -> FormattedValue:
-    """A value of a named string type of the API (an operator, an effect): printed as JSON."""
-    return FormattedValue(text, go_json(text))
+def go_quote(text: str) -> str:
+    """Return a string as Go's `%q` prints it."""
+    if text.isprintable() and '"' not in text and "\\" not in text:
+        return f'"{text}"'
+    return '"' + "".join(map(_escape, text)) + '"'
 
 
-def mapping(value: Any, as_json: bool) -> FormattedValue:
-    """A map of texts: keys sorted, an absent one `null`; in Go's own syntax up to 1.33."""
-    if as_json:
-        return FormattedValue(value, go_json(dict(sorted(value.items())) if value is not None else None))
-    if value is None:
-        return FormattedValue(value, "map[string]string(nil)")
-    entries = ", ".join(f"{quoted(key)}:{quoted(text or '')}" for key, text in sorted(value.items()))
-    return FormattedValue(value, f"map[string]string{{{entries}}}")
-
-
-def _escaped(character: str) -> str:
+def _escape(character: str) -> str:
     if character in _ESCAPES:
         return _ESCAPES[character]
     if character.isprintable():

@@ -1,148 +1,119 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names, labels, annotations, owners and finalizers of objects.
+"""Validate the name, labels, annotations, owner references and finalizers of an object.
 
-Rules: k8s.io/apimachinery `pkg/api/validation/objectmeta.go`, kubernetes `pkg/apis/core/validation/validation.go`
-ValidateObjectMeta (1.28 - 1.37).
+Upstream: k8s.io/apimachinery `pkg/api/validation/objectmeta.go`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Sequence
 from typing import Any, Optional
 
-from ..api.names import byte_length, mask_trailing_dash
+from ..api.names import byte_length, dns1123_label_errors, dns1123_subdomain_errors, mask_trailing_dash
+from ..api.objects import Object
 from .context import ValidationContext
-from .field import ErrorList, FormattedValue, go_json
-from .options import Reasons
+from .field import FormatCheck, indexed, struct_value
 
-ANNOTATION_BYTES = 256 * 1024
-_GENERATED_BYTES = 58
-_GENERATED = "xxxxx"
-_FINALIZERS = frozenset(["kubernetes", "orphan", "foregroundDeletion"])
+NAME_REQUIRED = "name or generateName is required"
+_MAX_ANNOTATION_BYTES = 256 * 1024
+_MAX_GENERATED_PREFIX = 58
+_STANDARD_FINALIZERS = frozenset(["kubernetes", "orphan", "foregroundDeletion"])
 
 
-def check_object_meta(
-    review: ValidationContext,
-    meta: Mapping[str, Any],
-    name_reasons: Callable[[str], Reasons],
-    scoped: bool,
-    default_labels: Optional[Mapping[str, Any]] = None,
+def validate_object_meta(
+    context: ValidationContext,
+    manifest: Object,
+    check_name: FormatCheck = dns1123_subdomain_errors,
+    default_labels: Optional[Object] = None,
 ) -> None:
-    """Of an object that is created; the namespace of one whose kind is not `scoped` is dropped without a word."""
-    errors = review.errors
-    name, base = meta.get("name") or "", meta.get("generateName") or ""
-    if base:
-        errors.invalid_each("metadata.generateName", base, name_reasons(mask_trailing_dash(base)))
-        name = name or generated_name(meta)
+    """Validate `metadata`; `default_labels` are those that an object without labels gets from its pod template."""
+    errors, metadata = context.errors, manifest.get("metadata") or {}
+    name, prefix = object_name(manifest), metadata.get("generateName")
+    if prefix:
+        errors.invalid_each("metadata.generateName", prefix, check_name(mask_trailing_dash(prefix)))
     if not name:
-        name_required(errors)
-    else:
-        errors.invalid_each("metadata.name", name, name_reasons(name))
-    namespace = meta.get("namespace") or ""
-    if namespace and scoped:
-        errors.invalid_each("metadata.namespace", namespace, review.options.dns_label(namespace))
-    validate_labels(review, meta.get("labels") or default_labels or {}, "metadata.labels")
-    check_annotations(review, meta.get("annotations") or {}, "metadata.annotations")
-    _owners(review, meta.get("ownerReferences") or (), "metadata.ownerReferences")
-    _finalizers(review, meta.get("finalizers") or (), "metadata.finalizers")
+        errors.required("metadata.name", NAME_REQUIRED)
+    errors.optional_format("metadata.name", name, check_name)
+    if manifest["kind"] != "Node":  # the API server drops the namespace of a cluster-scoped object
+        errors.optional_format("metadata.namespace", metadata.get("namespace"), dns1123_label_errors)
+    validate_labels(context, metadata.get("labels") or default_labels, "metadata.labels")
+    validate_annotations(context, metadata.get("annotations"), "metadata.annotations")
+    if metadata.get("ownerReferences"):
+        _validate_owner_references(context, metadata["ownerReferences"], "metadata.ownerReferences")
+    if metadata.get("finalizers"):
+        _validate_finalizers(context, metadata["finalizers"], "metadata.finalizers")
 
 
-def has_name(meta: Mapping[str, Any]) -> bool:
-    """Whether the object has a name, or gets one."""
-    return bool(meta.get("name") or meta.get("generateName"))
+def object_name(manifest: Object) -> str:
+    """Return the name, or else the generated one with `xxxxx` as its random part (apiserver `pkg/storage/names`)."""
+    metadata = manifest.get("metadata") or {}
+    prefix = metadata.get("generateName")
+    return metadata.get("name") or (f"{prefix[:_MAX_GENERATED_PREFIX]}xxxxx" if prefix else "")
 
 
-def name_required(errors: ErrorList) -> None:
-    """Adds that it has none."""
-    errors.required("metadata.name", "name or generateName is required")
+def validate_labels(context: ValidationContext, labels: Optional[Object], path: str) -> None:
+    for key, value in labels.items() if labels else ():
+        for message in context.label_key_errors(key):
+            context.errors.invalid(path, key, message)
+        for message in context.label_value_errors(value or ""):
+            context.errors.invalid(path, value, message)
 
 
-def generated_name(meta: Mapping[str, Any]) -> str:
-    """What becomes of `generateName`; the random part is shown as `xxxxx` (apiserver `pkg/storage/names`)."""
-    base = meta.get("generateName") or ""
-    return base[:_GENERATED_BYTES] + _GENERATED if base else ""
-
-
-def validate_labels(review: ValidationContext, labels: Mapping[str, Any], path: str) -> None:
-    """Bad keys and bad values alike are told at the path of the map."""
-    key_reasons, value_reasons = review.options.label_key, review.options.label_value
-    for key, value in labels.items():
-        for reason in key_reasons(key):
-            review.errors.invalid(path, key, reason)
-        for reason in value_reasons(value or ""):
-            review.errors.invalid(path, value or "", reason)
-
-
-def check_annotations(review: ValidationContext, annotations: Mapping[str, Any], path: str) -> None:
-    """Keys are label keys in which case does not matter; all together hold at most 256 KiB."""
+def validate_annotations(context: ValidationContext, annotations: Optional[Object], path: str) -> None:
     size = 0
-    for key, value in annotations.items():
-        for reason in review.options.label_key(key.lower()):
-            review.errors.invalid(path, key, reason)
+    for key, value in annotations.items() if annotations else ():
+        for message in context.label_key_errors(key.lower()):
+            context.errors.invalid(path, key, message)
         size += byte_length(key) + byte_length(value or "")
-    if size > ANNOTATION_BYTES:
-        review.errors.too_long(path, ANNOTATION_BYTES)
+    if size > _MAX_ANNOTATION_BYTES:
+        context.errors.too_long(path, _MAX_ANNOTATION_BYTES)
 
 
-def _owners(review: ValidationContext, owners: Any, path: str) -> None:
-    errors = review.errors
-    controller = ""
-    for index, item in enumerate(owners):
-        owner = item or {}
-        _owner(review, owner, f"{path}[{index}]" if review.options.owners_are_indexed else path)
+def _validate_owner_references(context: ValidationContext, owners: Sequence[Any], path: str) -> None:
+    controllers = []
+    for owner, item_path in indexed(owners, path):
+        owner_path = item_path if context.gates.has("owner references are indexed") else path
+        _validate_owner_reference(context, owner, owner_path)
         if not owner.get("controller"):
             continue
-        current = f"{owner.get('kind') or ''}/{owner.get('name') or ''}"
-        if controller:
-            errors.invalid(
-                path,
-                FormattedValue(owners, go_json([_owner_json(each or {}) for each in owners])),
-                'Only one reference can have Controller set to true. Found "true" in references for '
-                f"{controller} and {current}",
-            )
-        else:
-            controller = current
+        controllers.append(f"{owner.get('kind') or ''}/{owner.get('name') or ''}")
+        if len(controllers) > 1:
+            names = f"{controllers[0]} and {controllers[-1]}"
+            detail = f'Only one reference can have Controller set to true. Found "true" in references for {names}'
+            context.errors.invalid(path, struct_value(owners, [_owner_struct(item or {}) for item in owners]), detail)
 
 
-def _owner(review: ValidationContext, owner: Mapping[str, Any], path: str) -> None:
-    errors, indexed = review.errors, review.options.owners_are_indexed
-    version, kind = owner.get("apiVersion") or "", owner.get("kind") or ""
-    if not version:
-        if indexed:
-            errors.required(f"{path}.apiVersion", "must not be empty")
-        else:
-            errors.invalid(f"{path}.apiVersion", version, "version must not be empty")
-    elif version.count("/") > 1 or version.endswith("/"):
+def _validate_owner_reference(context: ValidationContext, owner: Object, path: str) -> None:
+    errors, version = context.errors, owner.get("apiVersion") or ""
+    if version.count("/") > 1 or version.endswith("/"):
         errors.invalid(f"{path}.apiVersion", version, "must be <group>/<version> or <version>")
-    for name in ("kind", "name", "uid"):
+    for name in ("apiVersion", "kind", "name", "uid"):
         if owner.get(name):
             continue
-        if indexed:
+        if context.gates.has("owner references are indexed"):
             errors.required(f"{path}.{name}", "must not be empty")
         else:
-            errors.invalid(f"{path}.{name}", "", "must not be empty")
-    if (version, kind) == ("v1", "Event"):
-        shown = FormattedValue(owner, go_json(_owner_json(owner)))
-        errors.invalid(path, shown, "/v1, Kind=Event is disallowed from being an owner")
+            detail = "version must not be empty" if name == "apiVersion" else "must not be empty"
+            errors.invalid(f"{path}.{name}", "", detail)
+    if (version, owner.get("kind")) == ("v1", "Event"):
+        bad_value = struct_value(owner, _owner_struct(owner))
+        errors.invalid(path, bad_value, "/v1, Kind=Event is disallowed from being an owner")
 
 
-def _owner_json(owner: Mapping[str, Any]) -> Mapping[str, Any]:
-    """An owner reference in the order of its Go struct, without the optional fields that are absent."""
-    shown = {name: owner.get(name) or "" for name in ("apiVersion", "kind", "name", "uid")}
-    shown.update((name, owner[name]) for name in ("controller", "blockOwnerDeletion") if owner.get(name) is not None)
-    return shown
+def _owner_struct(owner: Object) -> Object:
+    struct = {name: owner.get(name) or "" for name in ("apiVersion", "kind", "name", "uid")}
+    struct.update((name, owner[name]) for name in ("controller", "blockOwnerDeletion") if owner.get(name) is not None)
+    return struct
 
 
-def _finalizers(review: ValidationContext, finalizers: Any, path: str) -> None:
-    errors = review.errors
+def _validate_finalizers(context: ValidationContext, finalizers: Any, path: str) -> None:
     for name in finalizers:
-        errors.invalid_each(path, name or "", review.options.label_key(name or ""))
+        context.errors.check_format(path, name or "", context.label_key_errors)
     if "orphan" in finalizers and "foregroundDeletion" in finalizers:
-        errors.invalid(path, finalizers, "finalizer orphan and foregroundDeletion cannot be both set")
+        context.errors.invalid(path, finalizers, "finalizer orphan and foregroundDeletion cannot be both set")
     for index, name in enumerate(finalizers):
-        if "/" not in (name or "") and name not in _FINALIZERS:
-            errors.invalid(
-                f"{path}[{index}]", name or "", "name is neither a standard finalizer name nor is it fully qualified"
-            )
+        if "/" not in (name or "") and name not in _STANDARD_FINALIZERS:
+            detail = "name is neither a standard finalizer name nor is it fully qualified"
+            context.errors.invalid(f"{path}[{index}]", name or "", detail)

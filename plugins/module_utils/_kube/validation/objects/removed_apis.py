@@ -1,18 +1,17 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Versions of the API that are served no longer, the release without them, and what took their place.
+"""API versions that Kubernetes no longer serves.
 
-Kubernetes staging/src/k8s.io/api, `zz_generated.prerelease-lifecycle.go` of each group and version (0.37.2), those of
-apiextensions and apiregistration, and the guide to deprecated APIs for what is gone from there as well.
+Upstream: `zz_generated.prerelease-lifecycle.go` of each group and version in k8s.io/api, apiextensions and
+apiregistration (0.37.2); for older ones, the Deprecated API Migration Guide.
 """
 
 from __future__ import annotations
 
-from typing import NamedTuple, Optional
-
 from ...api.versions import FeatureGates
 
+# Columns: API version, first minor version without it, replacement (`-` for none), kinds.
 _TABLE = """
 extensions/v1beta1 16 apps/v1 DaemonSet Deployment ReplicaSet
 extensions/v1beta1 16 networking.k8s.io/v1 NetworkPolicy
@@ -60,37 +59,18 @@ storage.k8s.io/v1beta1 27 storage.k8s.io/v1 CSIStorageCapacity
 storage.k8s.io/v1alpha1 35 storage.k8s.io/v1 VolumeAttributesClass
 storage.k8s.io/v1beta1 37 storage.k8s.io/v1 VolumeAttributesClass
 """
-"""Version, the first minor release of Kubernetes 1 without it, the version to use, and the kinds; `-` is none."""
+_ALTERNATIVES = {"PodSecurityPolicy": "the labels of Pod Security admission on namespaces"}
 
-_NO_SUCCESSOR = "-"
-_INSTEAD = {"PodSecurityPolicy": "the labels of Pod Security admission on namespaces"}
-
-
-class Retirement(NamedTuple):
-    """Since which minor release a version of a kind is gone, and what to use."""
-
-    minor: int
-    instead: str
-
-    def __str__(self) -> str:
-        return f"gone since 1.{self.minor}: use {self.instead}"
+REMOVED_APIS = {
+    (version, kind): (int(minor), _ALTERNATIVES.get(kind, replacement))
+    for version, minor, replacement, *kinds in map(str.split, _TABLE.strip().splitlines())
+    for kind in kinds
+}
 
 
-def _parsed() -> dict[tuple[str, str], Retirement]:
-    found = {}
-    for line in _TABLE.split("\n"):
-        if line:
-            version, minor, successor, *kinds = line.split()
-            for kind in kinds:
-                instead = _INSTEAD[kind] if successor == _NO_SUCCESSOR else successor
-                found[version, kind] = Retirement(int(minor), instead)
-    return found
-
-
-RETIREMENTS = _parsed()
-
-
-def retirement(version: str, kind: str, gates: FeatureGates) -> Optional[Retirement]:
-    """Since when the release has not had this version of the kind; None where it has it, or never had."""
-    found = RETIREMENTS.get((version, kind))
-    return None if found is None or gates.version.minor < found.minor else found
+def removal_hint(version: str, kind: str, gates: FeatureGates) -> str:
+    """Return when Kubernetes removed this API version and what replaces it, or an empty string if it has not."""
+    if (version, kind) not in REMOVED_APIS:
+        return ""
+    minor, replacement = REMOVED_APIS[version, kind]
+    return f"gone since 1.{minor}: use {replacement}" if gates.version.minor >= minor else ""

@@ -1,112 +1,96 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Annotations that speak of the pod itself, as kube-apiserver refuses them.
+"""Validate the annotations that have a meaning on pods.
 
-Rules: kubernetes `pkg/apis/core/validation/validation.go` ValidatePodSpecificAnnotations,
-validateSeccompAnnotationsAndFields, validateAppArmorAnnotationsAndFieldsMatchOnCreate (1.28 - 1.37).
+Upstream: kubernetes `pkg/apis/core/validation/validation.go` ValidatePodSpecificAnnotations,
+validateSeccompAnnotationsAndFields, validateAppArmorAnnotationsAndFieldsMatchOnCreate.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
+from typing import Optional
 
+from ...api.objects import Object
 from ..context import ValidationContext
-from ..formats import relative_path
+from ..formats import descending_path_errors
 
-MIRROR = "kubernetes.io/config.mirror"
-DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
-SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod"
-SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/"
-APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/"
-_COST = re.compile(r"0|-?[1-9][0-9]*|-?[1-9]")
+_MIRROR = "kubernetes.io/config.mirror"
+_DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
+_SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod"
+_SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/"
+_APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
+_COST = re.compile(r"0|-?[1-9][0-9]*")
 
 
-def check_pod_annotations(review: ValidationContext, path: str) -> None:
-    annotations, errors = review.annotations, review.errors
+def validate_pod_annotations(context: ValidationContext, path: str) -> None:
+    annotations, errors = context.annotations, context.errors
     if not annotations:
         return
-    if MIRROR in annotations and not review.spec.get("nodeName"):
-        errors.invalid(
-            f"{path}[{MIRROR}]",
-            annotations[MIRROR] or "",
-            "must set spec.nodeName if mirror pod annotation is set",
-        )
-    cost = annotations.get(DELETION_COST)
-    if DELETION_COST in annotations and review.options.deletion_cost and not _is_cost(cost or ""):
-        errors.invalid(f"{path}[{DELETION_COST}]", cost or "", "must be a 32bit integer")
+    if _MIRROR in annotations and not context.spec.get("nodeName"):
+        detail = "must set spec.nodeName if mirror pod annotation is set"
+        errors.invalid(f"{path}[{_MIRROR}]", annotations[_MIRROR] or "", detail)
+    cost = annotations.get(_DELETION_COST)
+    if _DELETION_COST in annotations and context.gates.enabled("PodDeletionCost") and not _is_cost(cost or ""):
+        errors.invalid(f"{path}[{_DELETION_COST}]", cost or "", "must be a 32bit integer")
     for key, value in annotations.items():
-        if key == SECCOMP_POD or key.startswith(SECCOMP_CONTAINER):
-            _seccomp(review, value or "", f"{path}.{key}")
+        if key == _SECCOMP_POD or key.startswith(_SECCOMP_CONTAINER):
+            _validate_seccomp(context, value or "", f"{path}.{key}")
     for key, value in annotations.items():
-        if key.startswith(APP_ARMOR):
-            _app_armor(review, key, value or "", f"{path}[{key}]")
+        if key.startswith(_APPARMOR):
+            _validate_apparmor(context, key, value or "", f"{path}[{key}]")
 
 
 def _is_cost(text: str) -> bool:
-    """A canonical 32-bit number: no plus and no leading zero (helper.GetDeletionCostFromPodAnnotations)."""
+    """Accept an int32 without a plus sign or leading zeros (helper.GetDeletionCostFromPodAnnotations)."""
     return _COST.fullmatch(text) is not None and len(text) < 12 and -(1 << 31) <= int(text) < 1 << 31
 
 
-def _seccomp(review: ValidationContext, profile: str, path: str) -> None:
-    if profile in ("runtime/default", "docker/default", "unconfined"):
-        return
+def _validate_seccomp(context: ValidationContext, profile: str, path: str) -> None:
     if profile.startswith("localhost/"):
-        name = profile[len("localhost/") :]
-        review.errors.invalid_each(path, name, relative_path(name))
-    else:
-        review.errors.invalid(path, profile, "must be a valid seccomp profile")
+        context.errors.check_format(path, profile.removeprefix("localhost/"), descending_path_errors)
+    elif profile not in ("runtime/default", "docker/default", "unconfined"):
+        context.errors.invalid(path, profile, "must be a valid seccomp profile")
 
 
-def _app_armor(review: ValidationContext, key: str, profile: str, path: str) -> None:
-    container = key[len(APP_ARMOR) :]
-    if all((other.get("name") or "") != container for _place, other in review.containers("")):
-        review.errors.invalid(path, container, "container not found")
+def _validate_apparmor(context: ValidationContext, key: str, profile: str, path: str) -> None:
+    container = key[len(_APPARMOR) :]
+    if all((other.get("name") or "") != container for other, _path in context.containers("")):
+        context.errors.invalid(path, container, "container not found")
     if profile not in ("", "runtime/default", "unconfined") and not profile.startswith("localhost/"):
-        review.errors.invalid(path, profile, f'invalid AppArmor profile name: "{profile}"')
+        context.errors.invalid(path, profile, f'invalid AppArmor profile name: "{profile}"')
 
 
-def check_profiles_agree(review: ValidationContext, path: str) -> None:
-    """Where a profile stands in an old annotation and in its field, both must say the same."""
-    annotations = review.annotations
-    if not annotations:
+def validate_annotations_match_fields(context: ValidationContext, path: str) -> None:
+    """Validate that the legacy seccomp and AppArmor annotations agree with the security contexts."""
+    if not context.annotations:
         return
-    own = (review.spec.get("securityContext") or {}).get("seccompProfile")
-    if own is not None and SECCOMP_POD in annotations:
-        _agree(review, annotations[SECCOMP_POD] or "", own, f"{path}.securityContext.seccompProfile", "seccomp")
-    for place, container in review.containers(path):
-        field = (container.get("securityContext") or {}).get("seccompProfile")
-        key = SECCOMP_CONTAINER + (container.get("name") or "")
-        if field is not None and key in annotations:
-            _agree(review, annotations[key] or "", field, f"{place}.securityContext.seccompProfile", "seccomp")
-    if review.os_name == "windows" or not review.options.app_armor_fields:
+    pod_security = context.spec.get("securityContext") or {}
+    _validate_match(context, _SECCOMP_POD, pod_security.get("seccompProfile"), path, "seccomp")
+    for container, item_path in context.containers(path):
+        profile = (container.get("securityContext") or {}).get("seccompProfile")
+        _validate_match(context, _SECCOMP_CONTAINER + (container.get("name") or ""), profile, item_path, "seccomp")
+    if context.os_name == "windows" or not context.gates.has("apparmor has fields"):
         return
-    of_pod = (review.spec.get("securityContext") or {}).get("appArmorProfile")
-    for place, container in review.containers(path):
-        field = (container.get("securityContext") or {}).get("appArmorProfile")
-        key = APP_ARMOR + (container.get("name") or "")
-        if key not in annotations:
-            continue
-        if field is None and review.is_pod:
-            continue
-        field = of_pod if field is None else field
-        if field is not None:
-            _agree(review, annotations[key] or "", field, f"{place}.securityContext.appArmorProfile", "apparmor")
+    for container, item_path in context.containers(path):
+        profile = (container.get("securityContext") or {}).get("appArmorProfile")
+        if profile is None and not context.is_pod:
+            profile = pod_security.get("appArmorProfile")
+        _validate_match(context, _APPARMOR + (container.get("name") or ""), profile, item_path, "appArmor")
 
 
-def _agree(review: ValidationContext, annotation: str, field: Mapping[str, Any], path: str, what: str) -> None:
-    kind, file = field.get("type") or "", field.get("localhostProfile")
-    known = {"Unconfined": ["unconfined"], "RuntimeDefault": ["runtime/default"]}
-    if what == "seccomp":
-        known["RuntimeDefault"].append("docker/default")
-    expected = known.get(kind)
-    if expected is not None:
-        if annotation not in expected:
-            review.errors.forbidden(f"{path}.type", f"{what} type in annotation and field must match")
-    elif kind == "Localhost":
-        if not annotation.startswith("localhost/"):
-            review.errors.forbidden(f"{path}.type", f"{what} type in annotation and field must match")
-        elif annotation[len("localhost/") :] != file:
-            review.errors.forbidden(f"{path}.localhostProfile", f"{what} profile in annotation and field must match")
+def _validate_match(context: ValidationContext, key: str, profile: Optional[Object], path: str, mechanism: str) -> None:
+    if profile is None or key not in context.annotations:
+        return
+    annotation, profile_type = context.annotations[key] or "", profile.get("type") or ""
+    path, name = f"{path}.securityContext.{mechanism}Profile", mechanism.lower()
+    matches = {
+        "Localhost": annotation.startswith("localhost/"),
+        "RuntimeDefault": annotation == "runtime/default" or (name == "seccomp" and annotation == "docker/default"),
+        "Unconfined": annotation == "unconfined",
+    }
+    if not matches.get(profile_type, True):
+        context.errors.forbidden(f"{path}.type", f"{name} type in annotation and field must match")
+    elif profile_type == "Localhost" and annotation.removeprefix("localhost/") != profile.get("localhostProfile"):
+        context.errors.forbidden(f"{path}.localhostProfile", f"{name} profile in annotation and field must match")

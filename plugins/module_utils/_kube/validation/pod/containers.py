@@ -1,219 +1,159 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Containers of every role, as kube-apiserver refuses them.
+"""Validate regular, init and ephemeral containers.
 
-Rules: kubernetes `pkg/apis/core/validation/validation.go` validateContainerCommon, validateContainers,
-validateInitContainers, validateEphemeralContainers (1.28 - 1.37).
+Upstream: kubernetes `pkg/apis/core/validation/validation.go` validateContainers, validateInitContainers,
+validateEphemeralContainers, validateContainerCommon.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
+from ...api.names import dns1123_label_errors
+from ...api.objects import Object
 from ..context import ValidationContext
-from ..field import named
-from .environment import check_environment, check_environment_sources
-from .mounts import check_devices, check_mounts
-from .ports import check_host_ports_once, check_ports
-from .probes import check_lifecycle, check_probes
-from .resources import check_container_resources, name_shown
-from .restarts import check_init_restart_policy, check_restart_policy
-from .security import check_container_security
+from ..field import FormattedValue, indexed, json_value
+from .env import validate_env, validate_env_from
+from .ports import validate_ports, validate_unique_host_ports
+from .probes import PROBES, validate_lifecycle_and_probes
+from .resources import format_resource_name, validate_container_resources
+from .restart_policy import validate_init_restart_policy, validate_restart_policy
+from .security_context import validate_security_context
+from .volume_mounts import validate_volume_devices, validate_volume_mounts
 
 PULL_POLICIES = ("Always", "IfNotPresent", "Never")
-MESSAGE_POLICIES = ("File", "FallbackToLogsOnError")
 _ONLY_SIDECARS = "may not be set for init containers without restartPolicy=Always"
-_SIDECAR_FIELDS = ("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")
-# What an ephemeral container may not have, in the order of the API's struct.
-_NOT_EPHEMERAL = (
-    "ports",
-    "resources",
-    "resizePolicy",
-    "restartPolicy",
-    "restartPolicyRules",
-    "livenessProbe",
-    "readinessProbe",
-    "startupProbe",
-    "lifecycle",
-)
-_RESTARTS = ("restartPolicy", "restartPolicyRules")
-_NOT_EPHEMERAL_TEXT = "cannot be set for an Ephemeral Container"
+_RESTART_FIELDS = ("restartPolicy", "restartPolicyRules")
+# The fields that an ephemeral container must not have, in the order of the Go struct.
+_NOT_EPHEMERAL = ("ports", "resources", "resizePolicy", *_RESTART_FIELDS, *PROBES, "lifecycle")
+_NOT_EPHEMERAL_DETAIL = "cannot be set for an Ephemeral Container"
 
 
-def check_containers(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
-    """Regular containers."""
-    errors = review.errors
+def container_names(spec: Object, *fields: str) -> set[str]:
+    """Return the names of the containers in these fields of a pod spec."""
+    return {(container or {}).get("name") or "" for field in fields for container in spec.get(field) or ()}
+
+
+def validate_containers(context: ValidationContext, containers: Sequence[Any], path: str) -> None:
     if not containers:
-        errors.required(path)
-        return
+        context.errors.required(path)
     names: set[str] = set()
-    for index, item in enumerate(containers):
-        container, place = item or {}, f"{path}[{index}]"
-        _common(review, container, place)
-        name = container.get("name") or ""
-        if name in names:
-            errors.duplicate(f"{place}.name", name)
-        names.add(name)
-        if container.get("lifecycle") is not None:
-            check_lifecycle(review, container["lifecycle"], f"{place}.lifecycle")
-        check_probes(review, container, place)
-        check_restart_policy(review, container, place)
-    check_host_ports_once(review, containers, path)
+    for container, item_path in indexed(containers, path):
+        _validate_common(context, container, item_path)
+        context.errors.distinct(f"{item_path}.name", container.get("name") or "", names)
+        validate_lifecycle_and_probes(context, container, item_path)
+        validate_restart_policy(context, container, item_path)
+    validate_unique_host_ports(context, containers, path)
 
 
-def check_init_containers(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
-    """Init containers, sidecars among them."""
-    names = {(other or {}).get("name") or "" for other in review.spec.get("containers") or ()}
-    for index, item in enumerate(containers):
-        container, place = item or {}, f"{path}[{index}]"
-        _common(review, container, place)
-        check_init_restart_policy(review, container, place)
+def validate_init_containers(context: ValidationContext, containers: Sequence[Any], path: str) -> None:
+    names = container_names(context.spec, "containers")
+    for container, item_path in indexed(containers, path):
+        _validate_common(context, container, item_path)
+        validate_init_restart_policy(context, container, item_path)
         name = container.get("name") or ""
         if name in names:
-            review.errors.duplicate(f"{place}.name", name)
+            context.errors.duplicate(f"{item_path}.name", name)
         elif name:
             names.add(name)
-        check_host_ports_once(review, [container], path)
-        _role_of_init_container(review, container, place)
+        validate_unique_host_ports(context, [container], path)
+        if container.get("restartPolicy") == "Always" and context.gates.enabled("SidecarContainers"):
+            validate_lifecycle_and_probes(context, container, item_path)
+        else:
+            _validate_non_sidecar(context, container, item_path)
 
 
-def _role_of_init_container(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
-    sidecar = container.get("restartPolicy") == "Always" and review.options.sidecars
-    if sidecar:
-        if container.get("lifecycle") is not None:
-            check_lifecycle(review, container["lifecycle"], f"{path}.lifecycle")
-        check_probes(review, container, path)
-        return
-    for name in _SIDECAR_FIELDS:
-        if _is_present(review, container, name):
-            review.errors.forbidden(f"{path}.{name}", _ONLY_SIDECARS)
-    if not review.options.resize or not review.options.resize_restarts_checked:
-        return
-    for index, policy in enumerate(container.get("resizePolicy") or ()):
-        if (policy or {}).get("restartPolicy") == "RestartContainer":
-            review.errors.invalid(
-                f"{path}.resizePolicy[{index}].restartPolicy",
-                named("RestartContainer"),
-                "must not be set to 'RestartContainer' for non-sidecar initContainers",
-            )
+def _validate_non_sidecar(context: ValidationContext, container: Object, path: str) -> None:
+    for field in ("lifecycle", *PROBES):
+        if _is_set(context, container, field):
+            context.errors.forbidden(f"{path}.{field}", _ONLY_SIDECARS)
+    gates = context.gates
+    if gates.enabled("InPlacePodVerticalScaling") and gates.has("resizes may not restart init containers"):
+        for policy, item_path in indexed(container.get("resizePolicy"), f"{path}.resizePolicy"):
+            if policy.get("restartPolicy") == "RestartContainer":
+                detail = "must not be set to 'RestartContainer' for non-sidecar initContainers"
+                context.errors.invalid(f"{item_path}.restartPolicy", "RestartContainer", detail)
 
 
-def _is_present(review: ValidationContext, container: Mapping[str, Any], name: str) -> bool:
-    """A lifecycle of a stop signal alone is dropped with its gate (pkg/api/pod/util.go dropContainerStopSignals)."""
-    value = container.get(name)
-    if name != "lifecycle" or value is None or review.options.stop_signals or value.get("stopSignal") is None:
-        return value is not None
-    return value.get("postStart") is not None or value.get("preStop") is not None
-
-
-def check_ephemeral_containers(review: ValidationContext, containers: Sequence[Any], path: str) -> None:
-    """They are refused on creation anyway; their own errors come before that."""
-    errors = review.errors
-    others = {
-        (other or {}).get("name") or ""
-        for role in ("containers", "initContainers")
-        for other in review.spec.get(role) or ()
-    }
-    names = set(others)
-    for index, item in enumerate(containers):
-        container, place = item or {}, f"{path}[{index}]"
-        _common(review, container, place, ephemeral=True)
-        check_image_spaces(review, container, place)
+def validate_ephemeral_containers(context: ValidationContext, containers: Sequence[Any], path: str) -> None:
+    targets = container_names(context.spec, "containers", "initContainers")
+    names = set(targets)
+    for container, item_path in indexed(containers, path):
+        _validate_common(context, container, item_path, ephemeral=True)
+        validate_image_whitespace(context, container, item_path)
         name, target = container.get("name") or "", container.get("targetContainerName") or ""
-        if name in names:
-            errors.duplicate(f"{place}.name", name)
-        names.add(name)
-        if target and target not in others:
-            errors.not_found(f"{place}.targetContainerName", target)
+        context.errors.distinct(f"{item_path}.name", name, names)
+        if target and target not in targets:
+            context.errors.not_found(f"{item_path}.targetContainerName", target)
         for field in _NOT_EPHEMERAL:
-            if _is_set(review, container, field):
-                errors.forbidden(f"{place}.{field}", _NOT_EPHEMERAL_TEXT)
+            if _is_set(context, container, field):
+                context.errors.forbidden(f"{item_path}.{field}", _NOT_EPHEMERAL_DETAIL)
         for position, mount in enumerate(container.get("volumeMounts") or ()):
             for field in ("subPath", "subPathExpr"):
                 if (mount or {}).get(field):
-                    errors.forbidden(f"{place}.volumeMounts[{position}].{field}", _NOT_EPHEMERAL_TEXT)
+                    context.errors.forbidden(f"{item_path}.volumeMounts[{position}].{field}", _NOT_EPHEMERAL_DETAIL)
 
 
-def _is_set(review: ValidationContext, container: Mapping[str, Any], field: str) -> bool:
-    """Whether a field is anything but what Go has for nothing: an empty list is something, empty resources are not."""
-    value = container.get(field)
-    if field == "resources" and value is not None:
+def _is_set(context: ValidationContext, container: Object, field: str) -> bool:
+    """Return whether a field differs from Go's zero value after disabled fields are dropped (pkg/api/pod/util.go)."""
+    value, gates = container.get(field), context.gates
+    if value is None:
+        return False
+    if field == "resources":
         return any(part is not None for part in value.values())
-    if field in _RESTARTS and review.options.restart_policies_listed and not review.options.restart_rules:
-        return False  # pkg/api/pod/util.go dropContainerRestartRules
-    return _is_present(review, container, field)
+    if field in _RESTART_FIELDS:  # dropContainerRestartRules
+        return gates.enabled("ContainerRestartRules") or not gates.has("restart policies of containers are listed")
+    if field == "lifecycle" and value.get("stopSignal") is not None and not gates.enabled("ContainerStopSignals"):
+        return value.get("postStart") is not None or value.get("preStop") is not None  # dropContainerStopSignals
+    return True
 
 
-def check_image_spaces(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
-    """Refused on pods only: templates with such images were accepted once and still are."""
+def validate_image_whitespace(context: ValidationContext, container: Object, path: str) -> None:
+    """Validate the image of a pod; templates are exempt for backward compatibility."""
     image = container.get("image") or ""
     if image != image.strip():
-        review.errors.invalid(f"{path}.image", image, "must not have leading or trailing whitespace")
+        context.errors.invalid(f"{path}.image", image, "must not have leading or trailing whitespace")
 
 
-def _common(review: ValidationContext, container: Mapping[str, Any], path: str, ephemeral: bool = False) -> None:
+def _validate_common(context: ValidationContext, container: Object, path: str, ephemeral: bool = False) -> None:
     get = container.get
-    _name_and_image(review, container, path)
+    context.errors.required_format(f"{path}.name", get("name"), dns1123_label_errors)
+    context.errors.required_fields(path, container, "image")
+    if policy := get("terminationMessagePolicy"):
+        context.errors.enum(f"{path}.terminationMessagePolicy", policy, ("File", "FallbackToLogsOnError"))
     if get("ports"):
-        check_ports(review, container["ports"], f"{path}.ports", ephemeral)
+        validate_ports(context, container["ports"], f"{path}.ports", ephemeral)
     if get("env"):
-        check_environment(review, container["env"], f"{path}.env")
+        validate_env(context, container["env"], f"{path}.env")
     if get("envFrom"):
-        check_environment_sources(review, container["envFrom"], f"{path}.envFrom")
+        validate_env_from(context, container["envFrom"], f"{path}.envFrom")
     if get("volumeMounts"):
-        check_mounts(review, container, f"{path}.volumeMounts")
+        validate_volume_mounts(context, container, f"{path}.volumeMounts")
     if get("volumeDevices"):
-        check_devices(review, container, f"{path}.volumeDevices")
-    check_pull_policy(review, get("imagePullPolicy"), f"{path}.imagePullPolicy")
+        validate_volume_devices(context, container, f"{path}.volumeDevices")
+    context.errors.enum(f"{path}.imagePullPolicy", get("imagePullPolicy") or None, PULL_POLICIES)
     if get("resources"):
-        check_container_resources(review, container["resources"], f"{path}.resources", ephemeral)
-    if get("resizePolicy") and review.options.resize:
-        _resize_policy(review, container["resizePolicy"], f"{path}.resizePolicy")
+        validate_container_resources(context, container["resources"], f"{path}.resources", ephemeral)
+    if get("resizePolicy") and context.gates.enabled("InPlacePodVerticalScaling"):
+        _validate_resize_policy(context, container["resizePolicy"], f"{path}.resizePolicy")
     if get("securityContext"):
-        check_container_security(review, container["securityContext"], f"{path}.securityContext")
+        validate_security_context(context, container["securityContext"], f"{path}.securityContext")
 
 
-def _name_and_image(review: ValidationContext, container: Mapping[str, Any], path: str) -> None:
-    errors = review.errors
-    name = container.get("name") or ""
-    if not name:
-        errors.required(f"{path}.name")
-    else:
-        for reason in review.options.dns_label(name):
-            errors.invalid(f"{path}.name", name, reason)
-    if not container.get("image"):
-        errors.required(f"{path}.image")
-    policy = container.get("terminationMessagePolicy") or "File"
-    if policy not in MESSAGE_POLICIES:
-        errors.unsupported(f"{path}.terminationMessagePolicy", named(policy), MESSAGE_POLICIES)
-
-
-def check_pull_policy(review: ValidationContext, policy: Any, path: str) -> None:
-    """An absent policy has been defaulted from the image's tag."""
-    if policy and policy not in PULL_POLICIES:
-        review.errors.unsupported(path, named(policy), PULL_POLICIES)
-
-
-def _resize_policy(review: ValidationContext, policies: Sequence[Any], path: str) -> None:
-    """All but the duplicate are told at the list, as upstream has them."""
-    errors = review.errors
-    never = (review.spec.get("restartPolicy") or "Always") == "Never"
-    seen: set[str] = set()
-    for index, item in enumerate(policies):
-        resource, policy = (item or {}).get("resourceName") or "", (item or {}).get("restartPolicy") or ""
-        if resource in seen:
-            errors.duplicate(f"{path}[{index}]", name_shown(review, resource))
-        seen.add(resource)
+def _validate_resize_policy(context: ValidationContext, policies: Sequence[Any], path: str) -> None:
+    """As upstream, report an index only for duplicates."""
+    seen: set[FormattedValue] = set()
+    for item, item_path in indexed(policies, path):
+        resource, policy = item.get("resourceName") or "", item.get("restartPolicy") or ""
+        context.errors.distinct(item_path, format_resource_name(context, resource), seen)
         if not resource:
-            errors.required(path)
+            context.errors.required(path)
         elif resource not in ("cpu", "memory"):
-            errors.unsupported(path, name_shown(review, resource), ("cpu", "memory"))
-        if not policy:
-            errors.required(path)
-        elif policy not in ("NotRequired", "RestartContainer"):
-            errors.unsupported(path, named(policy), ("NotRequired", "RestartContainer"))
-        if never and policy != "NotRequired":
-            what = "pod `restartPolicy`" if review.options.resize_names_pod else "`restartPolicy`"
-            errors.invalid(path, named(policy), f"must be 'NotRequired' when {what} is 'Never'")
+            context.errors.unsupported(path, format_resource_name(context, resource), ("cpu", "memory"))
+        context.errors.required_enum(path, policy, ("NotRequired", "RestartContainer"))
+        if context.spec.get("restartPolicy") == "Never" and policy != "NotRequired":
+            field = "pod `restartPolicy`" if context.gates.has("resize policies name the pod") else "`restartPolicy`"
+            context.errors.invalid(path, json_value(policy), f"must be 'NotRequired' when {field} is 'Never'")

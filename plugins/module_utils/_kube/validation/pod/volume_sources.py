@@ -1,145 +1,132 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Sources of volumes that only few clusters use, as kube-apiserver refuses them.
-
-Rules: kubernetes `pkg/apis/core/validation/validation.go` validate...VolumeSource (1.28 - 1.37).
-"""
+"""Validate each type of volume (kubernetes `pkg/apis/core/validation/validation.go` validate*VolumeSource)."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
+from functools import partial
 
-from ..context import ValidationContext
-from ..field import named
-from ..formats import relative_path
+from ...api.names import dns1123_label_errors, dns1123_subdomain_errors
+from ...api.objects import Object
+from ...api.quantity import parse_quantity
+from ..context import FieldValidator, ValidationContext
+from ..formats import backstep_errors, descending_path_errors
+from .containers import PULL_POLICIES
+from .projected_volumes import validate_downward_api, validate_key_volume, validate_projected
+from .volume_claims import validate_claim_template
 
-_PARTITIONS = "must be between 1 and 255, inclusive"
-_LUNS = "must be between 0 and 255, inclusive"
+_HOST_PATH_TYPES = ("", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket")
+_LUN_RANGE = "must be between 0 and 255, inclusive"
 _IQN = re.compile(r"iqn\.[0-9]{4}-[0-9]{2}\.[A-Za-z0-9.-]+:[^,;*&$|\s]+\Z")
 _EUI = re.compile(r"\Aeui.[a-zA-Z0-9]{16}\Z")
 _NAA = re.compile(r"\Anaa.[a-zA-Z0-9]{32}\Z")
-_REGISTRY = "must be a host:port pair or multiple pairs separated by commas"
-_CACHING = ("None", "ReadOnly", "ReadWrite")
-_DISKS = ("Dedicated", "Managed", "Shared")
+_REGISTRY_RULE = "must be a host:port pair or multiple pairs separated by commas"
 
 
-def _required(review: ValidationContext, source: Mapping[str, Any], path: str, *names: str) -> None:
-    for name in names:
-        if not source.get(name):
-            review.errors.required(f"{path}.{name}")
+def _requires(*fields: str) -> FieldValidator:
+    """Return the validator for a source that has no rules except required fields."""
+    return lambda context, source, path: context.errors.required_fields(path, source, *fields)
 
 
-def check_git_repo(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "repository")
-    folder = source.get("directory") or ""
-    review.errors.invalid_each(f"{path}.directory", folder, relative_path(folder))
+def _validate_empty_dir(context: ValidationContext, source: Object, path: str) -> None:
+    if source.get("sizeLimit") is not None and parse_quantity(source["sizeLimit"]).sign() < 0:
+        context.errors.forbidden(f"{path}.sizeLimit", "SizeLimit field must be a valid resource quantity")
+    mode = source.get("mode")
+    if mode is not None and context.gates.enabled("EmptyDirVolumeMode") and not 0 <= mode <= 0o1777:
+        context.errors.invalid(f"{path}.mode", mode, "must be a number between 0 and 01777 (octal), both inclusive")
 
 
-def check_gce_disk(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _disk(review, source, path, "pdName")
+def _validate_host_path(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_format(f"{path}.path", source.get("path"), backstep_errors)
+    if source.get("path"):
+        context.errors.enum(f"{path}.type", source.get("type"), _HOST_PATH_TYPES)
 
 
-def check_aws_disk(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _disk(review, source, path, "volumeID")
+def _validate_git_repo(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_fields(path, source, "repository")
+    context.errors.check_format(f"{path}.directory", source.get("directory") or "", descending_path_errors)
 
 
-def _disk(review: ValidationContext, source: Mapping[str, Any], path: str, name: str) -> None:
-    _required(review, source, path, name)
+def _validate_disk(context: ValidationContext, source: Object, path: str, id_field: str) -> None:
+    context.errors.required_fields(path, source, id_field)
     partition = source.get("partition") or 0
     if not 0 <= partition <= 255:
-        review.errors.invalid(f"{path}.partition", partition, _PARTITIONS)
+        context.errors.invalid(f"{path}.partition", partition, "must be between 1 and 255, inclusive")
 
 
-def check_nfs(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "server", "path")
-    place = source.get("path") or ""
-    if not place.startswith("/"):
-        review.errors.invalid(f"{path}.path", place, "must be an absolute path")
+def _validate_nfs(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_fields(path, source, "server", "path")
+    export = source.get("path") or ""
+    if not export.startswith("/"):
+        context.errors.invalid(f"{path}.path", export, "must be an absolute path")
 
 
-def check_iscsi(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    errors = review.errors
-    _required(review, source, path, "targetPortal", "iqn")
+def _validate_iscsi(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_fields(path, source, "targetPortal", "iqn")
     if source.get("iqn"):
-        _initiator(review, source["iqn"], f"{path}.iqn")
+        _validate_iscsi_name(context, source["iqn"], f"{path}.iqn")
     lun = source.get("lun") or 0
     if not 0 <= lun <= 255:
-        errors.invalid(f"{path}.lun", lun, _LUNS)
+        context.errors.invalid(f"{path}.lun", lun, _LUN_RANGE)
     if (source.get("chapAuthDiscovery") or source.get("chapAuthSession")) and source.get("secretRef") is None:
-        errors.required(f"{path}.secretRef")
+        context.errors.required(f"{path}.secretRef")
     if source.get("initiatorName") is not None:
-        _initiator(review, source["initiatorName"], f"{path}.initiatorname")
+        _validate_iscsi_name(context, source["initiatorName"], f"{path}.initiatorname")
 
 
-def _initiator(review: ValidationContext, name: str, path: str) -> None:
-    for prefix, form in (("iqn", _IQN), ("eui", _EUI), ("naa", _NAA)):
+def _validate_iscsi_name(context: ValidationContext, name: str, path: str) -> None:
+    for prefix, pattern in (("iqn", _IQN), ("eui", _EUI), ("naa", _NAA)):
         if name.startswith(prefix):
-            if not form.search(name):
-                review.errors.invalid(path, name, "must be valid format")
+            if not pattern.search(name):
+                context.errors.invalid(path, name, "must be valid format")
             return
-    review.errors.invalid(path, name, "must be valid format starting with iqn, eui, or naa")
+    context.errors.invalid(path, name, "must be valid format starting with iqn, eui, or naa")
 
 
-def check_glusterfs(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "endpoints", "path")
-
-
-def check_flocker(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    errors = review.errors
+def _validate_flocker(context: ValidationContext, source: Object, path: str) -> None:
     name, uuid = source.get("datasetName") or "", source.get("datasetUUID") or ""
     if not name and not uuid:
-        errors.required(path, "one of datasetName and datasetUUID is required")
+        context.errors.required(path, "one of datasetName and datasetUUID is required")
     if name and uuid:
-        errors.invalid(path, "resource", "datasetName and datasetUUID can not be specified simultaneously")
+        context.errors.invalid(path, "resource", "datasetName and datasetUUID can not be specified simultaneously")
     if "/" in name:
-        errors.invalid(f"{path}.datasetName", name, "must not contain '/'")
+        context.errors.invalid(f"{path}.datasetName", name, "must not contain '/'")
 
 
-def check_rbd(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "monitors", "image")
+def _validate_cinder(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_fields(path, source, "volumeID")
+    _validate_secret_ref(context, source, path)
 
 
-def check_cinder(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "volumeID")
-    _secret(review, source, path)
+def _validate_secret_ref(context: ValidationContext, source: Object, path: str) -> None:
+    if source.get("secretRef") is not None:
+        context.errors.required_fields(f"{path}.secretRef", source["secretRef"], "name")
 
 
-def _secret(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    secret = source.get("secretRef")
-    if secret is not None and not secret.get("name"):
-        review.errors.required(f"{path}.secretRef.name")
-
-
-def check_ceph_fs(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "monitors")
-
-
-def check_quobyte(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    errors = review.errors
+def _validate_quobyte(context: ValidationContext, source: Object, path: str) -> None:
     registry = source.get("registry") or ""
     if not registry:
-        errors.required(f"{path}.registry", _REGISTRY)
+        context.errors.required(f"{path}.registry", _REGISTRY_RULE)
     elif len(source.get("tenant") or "") >= 65:
-        errors.required(f"{path}.tenant", "must be a UUID and may not exceed a length of 64 characters")
+        context.errors.required(f"{path}.tenant", "must be a UUID and may not exceed a length of 64 characters")
     else:
         for pair in registry.split(","):
             if not _is_host_and_port(pair):
-                errors.invalid(f"{path}.registry", registry, _REGISTRY)
-    _required(review, source, path, "volume")
+                context.errors.invalid(f"{path}.registry", registry, _REGISTRY_RULE)
+    context.errors.required_fields(path, source, "volume")
 
 
 def _is_host_and_port(pair: str) -> bool:
-    """As Go's net.SplitHostPort takes it: the port may be anything, even nothing."""
+    """Follow Go's net.SplitHostPort, which accepts any port, even an empty one."""
     if pair.startswith("["):
         return re.fullmatch(r"\[[^\[\]]*\]:[^:\[\]]*", pair) is not None
     return pair.count(":") == 1 and not set("[]") & set(pair)
 
 
-def check_fibre_channel(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    errors = review.errors
+def _validate_fibre_channel(context: ValidationContext, source: Object, path: str) -> None:
+    errors = context.errors
     names, ids = source.get("targetWWNs") or [], source.get("wwids") or []
     if not names and not ids:
         errors.required(f"{path}.targetWWNs", "must specify either targetWWNs or wwids, but not both")
@@ -149,78 +136,92 @@ def check_fibre_channel(review: ValidationContext, source: Mapping[str, Any], pa
     if names and lun is None:
         errors.required(f"{path}.lun", "lun is required if targetWWNs is specified")
     elif names and lun is not None and not 0 <= lun <= 255:
-        errors.invalid(f"{path}.lun", lun, _LUNS)
+        errors.invalid(f"{path}.lun", lun, _LUN_RANGE)
 
 
-def check_flex(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "driver")
+def _validate_flex_volume(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_fields(path, source, "driver")
     for key in source.get("options") or {}:
         domain = "." + key.split("/", 1)[0].lower()
         if domain.endswith((".kubernetes.io", ".k8s.io")):
-            review.errors.invalid(f"{path}.options[{key}]", key, "kubernetes.io and k8s.io namespaces are reserved")
+            context.errors.invalid(f"{path}.options[{key}]", key, "kubernetes.io and k8s.io namespaces are reserved")
 
 
-def check_azure_file(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "secretName", "shareName")
-
-
-def check_azure_disk(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    errors = review.errors
-    _required(review, source, path, "diskName", "diskURI")
-    address = source.get("diskURI") or ""
+def _validate_azure_disk(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_fields(path, source, "diskName", "diskURI")
+    uri = source.get("diskURI") or ""
     caching, kind = source.get("cachingMode"), source.get("kind")
-    if caching is not None and caching not in _CACHING:
-        errors.unsupported(f"{path}.cachingMode", named(caching), _CACHING)
-    kind = "Shared" if kind is None else kind
-    if kind not in _DISKS:
-        errors.unsupported(f"{path}.kind", named(kind), _DISKS)
-    if kind == "Managed" and not address.startswith("/subscriptions/"):
-        form = "/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"
-        errors.unsupported(f"{path}.diskURI", address, (form,))
-    if kind != "Managed" and not address.startswith("https://"):
-        form = "https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"
-        errors.unsupported(f"{path}.diskURI", address, (form,))
+    context.errors.enum(f"{path}.cachingMode", caching, ("None", "ReadOnly", "ReadWrite"))
+    context.errors.enum(f"{path}.kind", kind, ("Dedicated", "Managed", "Shared"))
+    if kind == "Managed" and not uri.startswith("/subscriptions/"):
+        pattern = "/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}"
+        context.errors.unsupported(f"{path}.diskURI", uri, (pattern,))
+    if kind != "Managed" and not uri.startswith("https://"):
+        pattern = "https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd"
+        context.errors.unsupported(f"{path}.diskURI", uri, (pattern,))
 
 
-def check_vsphere(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "volumePath")
+def _validate_storage_os(context: ValidationContext, source: Object, path: str) -> None:
+    context.errors.required_format(f"{path}.volumeName", source.get("volumeName"), dns1123_label_errors)
+    context.errors.optional_format(f"{path}.volumeNamespace", source.get("volumeNamespace"), dns1123_label_errors)
+    _validate_secret_ref(context, source, path)
 
 
-def check_photon(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "pdID")
+def _validate_csi(context: ValidationContext, source: Object, path: str) -> None:
+    driver, secret = source.get("driver") or "", source.get("nodePublishSecretRef")
+    context.errors.required_fields(path, source, "driver")
+    if driver or not context.gates.has("unnamed drivers are reported once"):
+        context.errors.max_bytes(f"{path}.driver", driver, 63)
+        context.errors.invalid_each(f"{path}.driver", driver, dns1123_subdomain_errors(driver.lower()))
+    if secret is not None:
+        context.errors.required_fields(f"{path}.nodePublishSecretRef", secret, "name")
+        context.errors.optional_format(f"{path}.name", secret.get("name"), dns1123_subdomain_errors)
 
 
-def check_portworx(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "volumeID")
-
-
-def check_storage_os(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "volumeName")
-    for name in ("volumeName", "volumeNamespace"):
-        text = source.get(name) or ""
-        if text:
-            review.errors.invalid_each(f"{path}.{name}", text, review.options.dns_label(text))
-    _secret(review, source, path)
-
-
-def check_scale_io(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    _required(review, source, path, "gateway", "system", "volumeName")
-
-
-def check_csi(review: ValidationContext, source: Mapping[str, Any], path: str) -> None:
-    errors = review.errors
-    driver = source.get("driver") or ""
-    if not driver:
-        errors.required(f"{path}.driver")
-    if driver or not review.options.drivers_named_once:
-        if len(driver.encode("utf-8", "surrogatepass")) > 63:
-            errors.too_long(f"{path}.driver", 63)
-        errors.invalid_each(f"{path}.driver", driver, review.options.dns_subdomain(driver.lower()))
-    secret = source.get("nodePublishSecretRef")
-    if secret is None:
-        return
-    name = secret.get("name") or ""
-    if not name:
-        errors.required(f"{path}.nodePublishSecretRef.name")
+def _validate_ephemeral(context: ValidationContext, source: Object, path: str) -> None:
+    template = source.get("volumeClaimTemplate")
+    if template is None:
+        context.errors.required(f"{path}.volumeClaimTemplate")
     else:
-        errors.invalid_each(f"{path}.name", name, review.options.dns_subdomain(name))
+        validate_claim_template(context, template, f"{path}.volumeClaimTemplate")
+
+
+def _validate_image(context: ValidationContext, source: Object, path: str) -> None:
+    if context.is_pod or context.gates.has("image volumes of templates need a reference"):
+        context.errors.required_fields(path, source, "reference")
+    context.errors.enum(f"{path}.pullPolicy", source.get("pullPolicy") or None, PULL_POLICIES)
+
+
+# In upstream's order, which decides the source that counts if a volume has several.
+VOLUME_SOURCES: dict[str, FieldValidator] = {
+    "emptyDir": _validate_empty_dir,
+    "hostPath": _validate_host_path,
+    "gitRepo": _validate_git_repo,
+    "gcePersistentDisk": partial(_validate_disk, id_field="pdName"),
+    "awsElasticBlockStore": partial(_validate_disk, id_field="volumeID"),
+    "secret": partial(validate_key_volume, name_field="secretName"),
+    "nfs": _validate_nfs,
+    "iscsi": _validate_iscsi,
+    "glusterfs": _requires("endpoints", "path"),
+    "flocker": _validate_flocker,
+    "persistentVolumeClaim": _requires("claimName"),
+    "rbd": _requires("monitors", "image"),
+    "cinder": _validate_cinder,
+    "cephfs": _requires("monitors"),
+    "quobyte": _validate_quobyte,
+    "downwardAPI": validate_downward_api,
+    "fc": _validate_fibre_channel,
+    "flexVolume": _validate_flex_volume,
+    "configMap": partial(validate_key_volume, name_field="name"),
+    "azureFile": _requires("secretName", "shareName"),
+    "vsphereVolume": _requires("volumePath"),
+    "photonPersistentDisk": _requires("pdID"),
+    "portworxVolume": _requires("volumeID"),
+    "azureDisk": _validate_azure_disk,
+    "storageos": _validate_storage_os,
+    "projected": validate_projected,
+    "scaleIO": _requires("gateway", "system", "volumeName"),
+    "csi": _validate_csi,
+    "ephemeral": _validate_ephemeral,
+    "image": _validate_image,
+}

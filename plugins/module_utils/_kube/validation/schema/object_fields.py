@@ -1,12 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fields of the judged kinds, their metadata and status (core/v1, apps/v1, batch/v1, Kubernetes 1.37).
-
-Of kinds that others go by, such as budgets and classes, what is written in manifests.
-
-One line a type, `field:kind` each; the kinds are explained in schema.py.
-"""
+"""The fields of each kind, with its metadata and status (k8s.io/api 0.37); check.py explains the type codes."""
 
 from __future__ import annotations
 

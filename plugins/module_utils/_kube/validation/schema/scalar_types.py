@@ -1,15 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether a value is of one of the API's plain types.
-
-The letters are those of the tables of fields, as schema.py explains them.
-"""
+"""Check values against the scalar types of the Kubernetes API; check.py explains the type codes."""
 
 from __future__ import annotations
 
 import base64
-import binascii
 import re
 from collections.abc import Mapping
 from typing import Any, Callable
@@ -17,8 +13,8 @@ from typing import Any, Callable
 from ...api.objects import integer
 from ...api.quantity import QuantityError, parse_quantity
 
-Check = Callable[[Any, "list[bool]"], bool]
-"""Whether a value fits; names that the API does not know are noted in the list."""
+TypeCheck = Callable[[Any, "list[bool]"], bool]
+"""Returns whether a value has the type, and appends to the list for each unknown field."""
 
 _TIME = re.compile(
     r"\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])T([01]?\d|2[0-3])[:][0-5]\d[:][0-5]\d([.,]\d+)?(Z|[+-]\d\d:\d\d)"
@@ -29,16 +25,12 @@ def is_string(value: Any, _unknown: Any = None) -> bool:
     return isinstance(value, str)
 
 
-def _is_boolean(value: Any, _unknown: Any = None) -> bool:
-    return isinstance(value, bool)
-
-
-def _integer(limit: int) -> Check:
-    def fits(value: Any, _unknown: Any = None) -> bool:
+def _integer_check(limit: int) -> TypeCheck:
+    def matches(value: Any, _unknown: Any = None) -> bool:
         number = integer(value)
         return number is not None and -limit <= number < limit
 
-    return fits
+    return matches
 
 
 def _is_quantity(value: Any, _unknown: Any = None) -> bool:
@@ -47,13 +39,6 @@ def _is_quantity(value: Any, _unknown: Any = None) -> bool:
     except QuantityError:
         return False
     return True
-
-
-_is_short = _integer(1 << 31)
-
-
-def _is_integer_or_string(value: Any, _unknown: Any = None) -> bool:
-    return isinstance(value, str) or _is_short(value, [])
 
 
 def _is_time(value: Any, _unknown: Any = None) -> bool:
@@ -65,24 +50,22 @@ def _is_base64(value: Any, _unknown: Any = None) -> bool:
         return False
     try:
         base64.b64decode(value, validate=True)
-    except (binascii.Error, ValueError):
+    except ValueError:
         return False
     return True
 
 
-def _is_anything(value: Any, _unknown: Any = None) -> bool:
-    return True
+_is_int32 = _integer_check(1 << 31)
 
-
-CHECKS: Mapping[str, Check] = {
-    "b": _is_boolean,
-    "i": _is_short,
-    "j": _is_anything,
-    "l": _integer(1 << 63),
+CHECKS: Mapping[str, TypeCheck] = {
+    "b": lambda value, _unknown: isinstance(value, bool),
+    "i": _is_int32,
+    "j": lambda _value, _unknown: True,
+    "l": _integer_check(1 << 63),
     "q": _is_quantity,
     "s": is_string,
     "t": _is_time,
-    "x": _is_integer_or_string,
+    "x": lambda value, unknown: isinstance(value, str) or _is_int32(value, unknown),
     "y": _is_base64,
 }
 EXPECTED: Mapping[str, str] = {

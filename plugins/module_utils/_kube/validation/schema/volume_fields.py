@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The fields of volumes, mounts and claims (core/v1, Kubernetes 1.37).
-
-One line a type, `field:kind` each; the kinds are explained in schema.py.
-"""
+"""The fields of volumes, mounts and claims (k8s.io/api 0.37); check.py explains the type codes."""
 
 from __future__ import annotations
 

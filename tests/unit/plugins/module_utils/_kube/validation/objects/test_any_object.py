@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
     parse_feature_gates,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import validate_any_object
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.removed_apis import RETIREMENTS
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.options import ValidationOptions
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 
@@ -159,6 +159,6 @@ def test_a_version_that_the_release_does_not_serve(version: str, kind: str, rele
 
 
 def test_nobody_is_sent_to_a_version_that_is_gone_as_well() -> None:
-    retired = {(each.instead, kind) for (_version, kind), each in RETIREMENTS.items()}
+    replacements = {(replacement, kind) for (_version, kind), (_minor, replacement) in REMOVED_APIS.items()}
 
-    assert set() == retired & set(RETIREMENTS)
+    assert set() == replacements & set(REMOVED_APIS)
