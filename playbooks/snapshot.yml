@@ -1,26 +1,26 @@
 ---
-# Saves what the gate has to know of a cluster, to judge without it: ansible-playbook quorum.kube.snapshot -e kube_snapshot_path=cluster.json
-#   kube_snapshot_kubeconfig  the cluster; without it the environment's own (K8S_AUTH_KUBECONFIG, ~/.kube/config)
-#   kube_snapshot_context     one of its contexts
-- name: Save the cluster
+# Saves a cluster snapshot for the gate: ansible-playbook quorum.kube.snapshot -e kube_snapshot_path=cluster.json
+#   kube_snapshot_kubeconfig  defaults to K8S_AUTH_KUBECONFIG, then to ~/.kube/config
+#   kube_snapshot_context     a context in the kubeconfig
+- name: Save a cluster snapshot
   hosts: localhost
   connection: local
   gather_facts: false
   tags: [always, snapshot]
   tasks:
-    - name: Refuse to save nowhere
+    - name: Fail if kube_snapshot_path is not set
       ansible.builtin.assert:
         that: kube_snapshot_path is defined
         fail_msg: "kube_snapshot_path: not set (expected the path of a file: -e kube_snapshot_path=cluster.json)"
         quiet: true
 
-    - name: Save what the gate looks at
+    - name: Write the snapshot
       quorum.kube.snapshot:
         path: "{{ kube_snapshot_path }}"
         kubeconfig: "{{ kube_snapshot_kubeconfig | default(omit) }}"
         context: "{{ kube_snapshot_context | default(omit) }}"
       register: __snapshot
 
-    - name: Say what was saved
+    - name: Show a summary of the snapshot
       ansible.builtin.debug:
-        msg: "{{ __snapshot.path }}: {{ __snapshot.counts.Node }} nodes and {{ __snapshot.counts.Pod }} pods of Kubernetes {{ __snapshot.release }}"
+        msg: "{{ __snapshot.path }}: {{ __snapshot.counts.Node }} nodes and {{ __snapshot.counts.Pod }} pods of Kubernetes {{ __snapshot.version }}"

@@ -1,12 +1,12 @@
 ---
-- name: Take the labels back
+- name: Uninstall node_labels
   hosts: localhost
   connection: local
   gather_facts: false
   vars:
     kubeconfig: "{{ hostvars['master-1'].kube_admin_kubeconfig }}"
   tasks:
-    - name: Uninstall
+    - name: Run the uninstall tasks
       ansible.builtin.include_role:
         name: quorum.kube.node_labels
         tasks_from: uninstall
@@ -14,19 +14,19 @@
         node_labels_kubeconfig: "{{ kubeconfig }}"
       when: kubeconfig is exists
 
-    - name: Ask for the nodes
+    - name: Get the nodes
       kubernetes.core.k8s_info:
         kubeconfig: "{{ kubeconfig }}"
         kind: Node
-      register: left
+      register: nodes
       when: kubeconfig is exists
 
-    - name: What others have set is left, and nothing else
+    - name: Verify that only unmanaged keys remain
       ansible.builtin.assert:
         that:
-          - left.resources | map(attribute='metadata.labels') | map('dict2items') | flatten | map(attribute='key') | unique | sort == keys
-          - left.resources | map(attribute='metadata.annotations', default={}) | select | list == []
-          - left.resources | map(attribute='spec.taints') | map('length') | list == [3, 2, 2, 2]
+          - nodes.resources | map(attribute='metadata.labels') | map('dict2items') | flatten | map(attribute='key') | unique | sort == keys
+          - nodes.resources | map(attribute='metadata.annotations', default={}) | select | list == []
+          - nodes.resources | map(attribute='spec.taints') | map('length') | list == [3, 2, 2, 2]
       vars:
         keys: [example.com/disks, example.com/zone, kubernetes.io/hostname]
       when: kubeconfig is exists

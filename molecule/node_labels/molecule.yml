@@ -1,5 +1,5 @@
 ---
-# Real API servers, and nodes without kubelets: what is declared, what others set, and a worker that has not joined.
+# Real API servers, and nodes without kubelets: declared keys, unmanaged keys, and a worker that has not joined.
 # The first check runs before there is any cluster.
 ansible:
   executor:

@@ -10,24 +10,24 @@
     run: "{{ ['ansible-playbook', '--diff'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') + ['quorum.kube.node_labels'] }}"
     control_plane: {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}
     record: node-labels.quorum.kube/inventory
-    # The second of these comes from the API server itself, since no kubelet has said that the nodes are ready.
+    # The API server adds this taint, because no kubelet reports the nodes as ready.
     not_ready: {key: node.kubernetes.io/not-ready, effect: NoSchedule}
-    theirs: ["{{ broken_disk }}", "{{ not_ready }}"]
+    unmanaged: ["{{ broken_disk }}", "{{ not_ready }}"]
     broken_disk: {key: example.com/broken-disk, effect: NoSchedule}
-    ours: [{key: dedicated, value: storage, effect: NoSchedule}, {key: dedicated, value: storage, effect: NoExecute}]
+    managed: [{key: dedicated, value: storage, effect: NoSchedule}, {key: dedicated, value: storage, effect: NoExecute}]
   environment:
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
   tasks:
-    - name: See what the nodes have
+    - name: Get the nodes
       ansible.builtin.include_tasks: steps/nodes.yml
 
-    - name: "B3 B5: every node has what is declared, restricted and role keys included, beside what others set"
+    - name: "B3 B5: Verify declared, restricted and unmanaged keys"
       ansible.builtin.assert:
         that:
           - actual | dict2items | map(attribute='value.metadata.labels') | list == labels
           - actual['worker-1'].metadata.annotations['example.com/owner'] == 'the storage team'
-          - actual['worker-1'].spec.taints == theirs + ours
+          - actual['worker-1'].spec.taints == unmanaged + managed
           - actual['master-2'].spec.taints == [control_plane, not_ready]
           - record not in actual['master-3'].metadata.annotations | default({})
       vars:
@@ -41,14 +41,14 @@
             node-role.kubernetes.io/infra: ""
             node-restriction.kubernetes.io/team: storage
 
-    - name: Run the role again with what the inventory declares
+    - name: Run the role again
       ansible.builtin.include_role:
         name: quorum.kube.node_labels
       vars:
         node_labels_nodes: "{{ hostvars | quorum.kube.declared_nodes(groups) }}"
         node_labels_kubeconfig: "{{ kubeconfig }}"
 
-    - name: "B7: nothing changes; the equal key of someone else is a conflict, and the worker that has not joined is named"
+    - name: "B7: Verify no change, one conflict and one unjoined node"
       ansible.builtin.assert:
         that:
           - node_labels_state is not changed
@@ -57,69 +57,69 @@
       vars:
         conflict: {node: master-2, kind: label, key: example.com/zone, wanted: a, found: a, owner: ""}
 
-    - name: "B7: ask in check mode what fewer labels would change"
+    - name: "B7: Verify the diff for fewer labels in check mode"
       ansible.builtin.command:
         argv: "{{ run + ['--check', '--limit', 'node-1', '--extra-vars', fewer | to_json] }}"
       vars:
         fewer: {kube_node_labels: {example.com/rack: r9}}
       changed_when: false
-      register: foretold
+      register: dry_run
       failed_when: >-
-        foretold.rc != 0
-        or foretold.stdout is not search('(?m)^-label example.com/rack=r7$') or foretold.stdout is not search('(?m)^.label example.com/rack=r9$')
-        or foretold.stdout is not search('(?m)^-label node-role.kubernetes.io/infra=$') or foretold.stdout is search('(?m)^.label example.com/disks')
+        dry_run.rc != 0
+        or dry_run.stdout is not search('(?m)^-label example.com/rack=r7$') or dry_run.stdout is not search('(?m)^.label example.com/rack=r9$')
+        or dry_run.stdout is not search('(?m)^-label node-role.kubernetes.io/infra=$') or dry_run.stdout is search('(?m)^.label example.com/disks')
 
-    - name: "B1: declare fewer labels, on one node"
+    - name: "B1: Run with fewer labels on one node"
       ansible.builtin.command:
         argv: "{{ run + ['--limit', 'node-1', '--extra-vars', fewer | to_json] }}"
       vars:
         fewer: {kube_node_labels: {example.com/rack: r9}}
       changed_when: true
 
-    - name: See what the nodes have now
+    - name: Get the nodes
       ansible.builtin.include_tasks: steps/nodes.yml
 
-    - name: "B1: what is no longer declared is gone, what others set has stayed, and no other node was touched"
+    - name: "B1: Verify that only the undeclared labels are removed"
       ansible.builtin.assert:
         that:
           - actual['worker-1'].metadata.labels == {'kubernetes.io/hostname':'worker-1', 'example.com/disks':'4', 'example.com/rack':'r9'}
-          - actual['worker-1'].spec.taints == theirs + ours
+          - actual['worker-1'].spec.taints == unmanaged + managed
           - actual['master-1'].metadata.labels['example.com/rack'] == 'r1'
 
-    - name: "B6: let workloads run on the control plane"
+    - name: "B6: Enable workloads on the control plane"
       ansible.builtin.command:
         argv: "{{ run + ['--extra-vars', '{\"kube_control_plane_schedulable\": true}'] }}"
       changed_when: true
 
-    - name: See what the nodes have now
+    - name: Get the nodes
       ansible.builtin.include_tasks: steps/nodes.yml
 
-    - name: "B6: the taint is gone under both its keys, and nothing else"
+    - name: "B6: Verify that only the control plane taints are removed"
       ansible.builtin.assert:
         that:
           - actual['master-1'].spec.taints == [not_ready]
           - actual['master-2'].spec.taints == [not_ready]
-          - actual['worker-1'].spec.taints == theirs + ours
+          - actual['worker-1'].spec.taints == unmanaged + managed
 
-    - name: "B6: keep workloads away again"
+    - name: "B6: Run with the default setting again"
       ansible.builtin.command:
         argv: "{{ run }}"
       changed_when: true
 
-    - name: See what the nodes have now
+    - name: Get the nodes
       ansible.builtin.include_tasks: steps/nodes.yml
 
-    - name: "B6: the taints are back as they were"
+    - name: "B6: Verify that the taints are restored"
       ansible.builtin.assert:
         that:
-          - actual['master-1'].spec.taints == [not_ready, control_plane, old_master]
+          - actual['master-1'].spec.taints == [not_ready, control_plane, legacy_taint]
           - actual['master-3'].spec.taints == [not_ready, control_plane]
       vars:
-        old_master: {key: node-role.kubernetes.io/master, effect: NoSchedule}
+        legacy_taint: {key: node-role.kubernetes.io/master, effect: NoSchedule}
 
-    - name: A wrong name is told from a worker that has not joined, before anything is sent
+    - name: Test a wrong name next to an unjoined node
       block:
-        - name: Name a node wrongly
+        - name: Run the role with a wrong name
           ansible.builtin.include_role:
             name: quorum.kube.node_labels
           vars:
@@ -129,10 +129,10 @@
               - {name: worker_1, labels: {example.com/rack: r1}}
               - {name: node-2}
 
-        - name: Fail because it was accepted
+        - name: Fail if the role accepted it
           ansible.builtin.fail:
             msg: the role has accepted a wrong name
       rescue:
-        - name: It was refused with the right name
+        - name: Verify that the failure shows the right name
           ansible.builtin.assert:
             that: ansible_failed_result.problems | map(attribute='found') | list == ['no such node, but worker-1', 'it has not joined the cluster']

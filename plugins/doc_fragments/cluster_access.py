@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Options of all modules that speak with a running API server: names and meaning are those of kubernetes.core."""
+"""Options of the modules that connect to an API server. They are the same as in kubernetes.core."""
 
 from __future__ import annotations
 
@@ -11,69 +11,69 @@ class ModuleDocFragment:
 options:
   kubeconfig:
     description:
-      - The kubeconfig, as a path, as several paths with colons between them, or as a mapping.
-      - E(K8S_AUTH_KUBECONFIG) is used if this is not set, then C(~/.kube/config).
+      - Path of the kubeconfig, several paths separated by colons, or its content as a mapping.
+      - Defaults to E(K8S_AUTH_KUBECONFIG), then to C(~/.kube/config).
     type: raw
   context:
-    description: The context of the kubeconfig. E(K8S_AUTH_CONTEXT) is used if this is not set.
+    description: Context in the kubeconfig. Defaults to E(K8S_AUTH_CONTEXT).
     type: str
   host:
-    description: The URL of the API server. E(K8S_AUTH_HOST) is used if this is not set.
+    description: URL of the API server. Defaults to E(K8S_AUTH_HOST).
     type: str
   api_key:
-    description: The bearer token. E(K8S_AUTH_API_KEY) is used if this is not set.
+    description: Bearer token. Defaults to E(K8S_AUTH_API_KEY).
     type: str
   username:
-    description: The user, for servers that take HTTP basic authentication. E(K8S_AUTH_USERNAME) is used if not set.
+    description: User for HTTP basic authentication. Defaults to E(K8S_AUTH_USERNAME).
     type: str
   password:
-    description: The password of O(username). E(K8S_AUTH_PASSWORD) is used if this is not set.
+    description: Password of O(username). Defaults to E(K8S_AUTH_PASSWORD).
     type: str
   validate_certs:
-    description: Whether the server's certificate is verified. E(K8S_AUTH_VERIFY_SSL) is used if this is not set.
+    description: Whether to verify the API server's certificate. Defaults to E(K8S_AUTH_VERIFY_SSL).
     type: bool
     aliases: [verify_ssl]
   ca_cert:
-    description: The file of the CA that signed the server's certificate. E(K8S_AUTH_SSL_CA_CERT) is used if not set.
+    description: Path of the cluster's CA certificate. Defaults to E(K8S_AUTH_SSL_CA_CERT).
     type: path
     aliases: [ssl_ca_cert]
   client_cert:
-    description: The file of the client certificate. E(K8S_AUTH_CERT_FILE) is used if this is not set.
+    description: Path of the client certificate. Defaults to E(K8S_AUTH_CERT_FILE).
     type: path
     aliases: [cert_file]
   client_key:
-    description: The file of the client certificate's key. E(K8S_AUTH_KEY_FILE) is used if this is not set.
+    description: Path of the client's private key. Defaults to E(K8S_AUTH_KEY_FILE).
     type: path
     aliases: [key_file]
   proxy:
-    description: The URL of an HTTP proxy. E(K8S_AUTH_PROXY) is used if this is not set.
+    description: URL of an HTTP proxy. Defaults to E(K8S_AUTH_PROXY).
     type: str
   no_proxy:
-    description: Hosts, domains and networks that are reached without O(proxy), with commas between them.
+    description: Comma-separated hosts, domains and networks that bypass O(proxy).
     type: str
   proxy_headers:
     description: Headers for the proxy.
     type: dict
     suboptions:
       proxy_basic_auth:
-        description: User and password for the proxy, with a colon between them.
+        description: Credentials for the proxy, as C(user:password).
         type: str
       basic_auth:
-        description: User and password for the server, with a colon between them.
+        description: Credentials for the server, as C(user:password).
         type: str
       user_agent:
-        description: How the client names itself.
+        description: Value of the User-Agent header.
         type: str
   persist_config:
-    description: Whether tokens that were refreshed are written back to the kubeconfig.
+    description: Whether to save refreshed tokens in the kubeconfig.
     type: bool
   impersonate_user:
-    description: The user to act as. E(K8S_AUTH_IMPERSONATE_USER) is used if this is not set.
+    description: User to impersonate. Defaults to E(K8S_AUTH_IMPERSONATE_USER).
     type: str
   impersonate_groups:
-    description: The groups to act as. E(K8S_AUTH_IMPERSONATE_GROUPS) is used if this is not set.
+    description: Groups to impersonate. Defaults to E(K8S_AUTH_IMPERSONATE_GROUPS).
     type: list
     elements: str
 requirements:
-  - kubernetes.core and the Python library kubernetes, where a running cluster is asked
+  - kubernetes.core and the Python library kubernetes, for access to a live cluster
 """

@@ -7,42 +7,38 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: node_labels
-short_description: Labels, annotations and taints of nodes, with a record of which of them are ours
+short_description: Manage the labels, annotations and taints of nodes
 description:
-  - Gives nodes of a running cluster the labels, annotations and taints that are declared, and takes away those that it
-    has set earlier and that are no longer declared.
-  - Which keys are ours is recorded in an annotation of the node itself, one for each O(owner). A key that is in no
-    record of ours is someone else's. It is never changed and never removed, also when it is declared with an equal
-    value. That is a conflict, which is told.
-  - Everything declared is judged by kube-apiserver's own rules before anything is sent, and all mistakes are told at
-    once.
+  - Sets the declared labels, annotations and taints, and removes those that it set earlier and that are no longer
+    declared.
+  - Records the keys that each O(owner) manages in an annotation of the node. Any other key stays unchanged. If you
+    declare such a key, even with its current value, the module reports a conflict.
+  - Validates all declarations by the rules of kube-apiserver before it changes anything.
 options:
   name:
-    description: The node's name, as C(kubectl get nodes) shows it.
+    description: Name of the node, as C(kubectl get nodes) shows it.
     type: str
   labels:
-    description: The labels that are ours. Values are texts, so numbers and V(true) need quotes.
+    description: Labels to manage. Values are strings, so quote numbers and booleans.
     type: dict
   annotations:
-    description: The annotations that are ours.
+    description: Annotations to manage.
     type: dict
   taints:
     description:
-      - The taints that are ours, each as a mapping of C(key), C(value) and C(effect), or as a text in kubectl's form.
-      - A taint is known by its key and its effect, so that one key may stand there with several effects.
+      - Taints to manage, each a mapping of C(key), C(value) and C(effect), or a string in kubectl's syntax.
+      - Key and effect identify a taint, so one key can have several effects.
     type: list
     elements: raw
   absent_taints:
     description:
-      - Taints that must not be on the node, whoever set them, each as a mapping of C(key) and C(effect), as a text
-        such as V(dedicated:NoSchedule), or as a key alone for all effects.
-      - What was removed is recorded and put back when it is no longer declared absent.
+      - Taints to remove regardless of their owner, each a mapping of C(key) and C(effect), a string such as
+        V(dedicated:NoSchedule), or only a key for all effects.
+      - The module restores a removed taint when you no longer list it.
     type: list
     elements: raw
   nodes:
-    description:
-      - Many nodes in one task, instead of O(name). They are read with one list and patched side by side.
-      - An empty list stands for no node, with O(state=absent) as well.
+    description: Several nodes, instead of O(name). An empty list selects no node, even with O(state=absent).
     type: list
     elements: dict
     suboptions:
@@ -51,7 +47,7 @@ options:
         type: str
         required: true
       address:
-        description: An address of the node. It tells a node that goes by another name from one that has not joined.
+        description: Like O(address).
         type: str
       labels:
         description: Like O(labels).
@@ -68,47 +64,42 @@ options:
         type: list
         elements: raw
   address:
-    description: An address of the node O(name), like O(nodes[].address).
+    description: IP address of the node. It distinguishes a wrong O(name) from a node that has not joined.
     type: str
   owner:
-    description:
-      - Whose record is kept. Owners do not touch each other's keys, so several plays can each care for some.
+    description: Name of the ownership record. Owners never change each other's keys.
     type: str
     default: inventory
   state:
-    description:
-      - With V(absent) all that is recorded of the owner is taken back, on the nodes that are named, or on all nodes of
-        the cluster where none is.
+    description: V(absent) reverts all changes of O(owner) on the named nodes, or on all nodes if you name none.
     type: str
     choices: [present, absent]
     default: present
   conflicts:
     description:
-      - What becomes of declared keys that are someone else's. V(keep) leaves them and warns, V(fail) names them all
-        before anything is sent, V(take) makes those ours that are in no other owner's record.
+      - What to do with a declared key that exists but is unmanaged. V(keep) leaves it and warns. V(take) adopts it,
+        unless another owner manages it. V(fail) fails before the first change.
     type: str
     choices: [keep, take, fail]
     default: keep
   unjoined:
-    description: Whether a node that has not joined the cluster is a failure, or is left out with a warning.
+    description: Whether a node that has not joined the cluster fails the task, or is skipped with a warning.
     type: str
     choices: [fail, skip]
     default: fail
   wait:
-    description: Seconds to wait at most until all nodes have joined.
+    description: Maximum time in seconds to wait for all nodes to join.
     type: int
     default: 0
   workers:
-    description: How many nodes are patched at the same time.
+    description: Number of nodes to patch in parallel.
     type: int
     default: 8
 notes:
-  - The user needs the verbs get, list and patch on nodes. The kubelet's own user may not set
-    C(node-role.kubernetes.io), C(node-restriction.kubernetes.io) and most other keys of Kubernetes; an administrator
-    may.
-  - Each patch carries the version of the node that it was made from. When the node has changed meanwhile it is read
-    again, so that no change of others is lost.
-  - Labels that the kubelet sets itself, such as C(kubernetes.io/hostname), come back whenever the kubelet starts.
+  - You need the verbs C(get), C(list) and C(patch) on nodes. The kubelet's credentials cannot set
+    C(node-role.kubernetes.io), C(node-restriction.kubernetes.io) and most other Kubernetes keys.
+  - If another client changes a node at the same time, the module reads it again, so no change is lost.
+  - The kubelet restores its labels, such as C(kubernetes.io/hostname), whenever it starts.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -118,7 +109,7 @@ author:
 """
 
 EXAMPLES = r"""
-- name: Label a node and keep other pods off it
+- name: Configure a dedicated database node
   quorum.kube.node_labels:
     name: node-1
     labels:
@@ -128,7 +119,7 @@ EXAMPLES = r"""
       - dedicated=database:NoSchedule
     kubeconfig: "{{ kubeconfig }}"
 
-- name: Label many nodes in one task, and pass over those that have not joined
+- name: Update the labels of all nodes that have joined
   quorum.kube.node_labels:
     nodes:
       - {name: node-1, address: 172.19.170.186, labels: {example.com/rack: r7}}
@@ -136,14 +127,14 @@ EXAMPLES = r"""
     unjoined: skip
     kubeconfig: "{{ kubeconfig }}"
 
-- name: Let pods run on a node of the control plane
+- name: Enable workloads on a control plane node
   quorum.kube.node_labels:
     name: master-1
     absent_taints: [node-role.kubernetes.io/control-plane]
     owner: control-plane
     kubeconfig: "{{ kubeconfig }}"
 
-- name: Take back everything that was set from the inventory
+- name: Remove everything that the inventory has set
   quorum.kube.node_labels:
     state: absent
     kubeconfig: "{{ kubeconfig }}"
@@ -151,7 +142,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 nodes:
-  description: Each node as it is now, or would be in check mode, in the order of the input.
+  description: The resulting state of each node, in the order of the input.
   returned: always
   type: list
   elements: dict
@@ -178,7 +169,7 @@ taints:
   elements: dict
   sample: [{key: dedicated, value: database, effect: NoSchedule}]
 conflicts:
-  description: Declared keys that were left, because they are someone else's; the owner is empty where it is unknown.
+  description: Declared keys that O(owner) does not manage. C(owner) is empty if no record lists the key.
   returned: always
   type: list
   elements: dict
@@ -192,25 +183,121 @@ unjoined:
 """
 
 
-from ..module_utils._clients.kube_api import ClusterAccess
-from ..module_utils._clients.node_labels import ARGUMENT_SPEC, MUTUALLY_EXCLUSIVE, REQUIRED_BY, label
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, connect
+from ..module_utils._clients.nodes import NodeLabelsOptions, NodeReconciler, NodeResult
 from ..module_utils._host.host import Host
+from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._kube.api.versions import default_feature_gates
+from ..module_utils._kube.nodes.declarations import DeclarationParser, DesiredNode
 from ..module_utils._module import Params, Result, run
+
+NODE_SPEC = {
+    "labels": {"type": "dict"},
+    "annotations": {"type": "dict"},
+    "taints": {"type": "list", "elements": "raw"},
+    "absent_taints": {"type": "list", "elements": "raw"},
+    "address": {"type": "str"},
+}
+ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
+    "name": {"type": "str"},
+    **NODE_SPEC,
+    "nodes": {"type": "list", "elements": "dict", "options": {"name": {"type": "str", "required": True}, **NODE_SPEC}},
+    "owner": {"type": "str", "default": "inventory"},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "conflicts": {"type": "str", "choices": ["keep", "take", "fail"], "default": "keep"},
+    "unjoined": {"type": "str", "choices": ["fail", "skip"], "default": "fail"},
+    "wait": {"type": "int", "default": 0},
+    "workers": {"type": "int", "default": 8},
+    **ACCESS_ARGUMENT_SPEC,
+}
+NODES_PER_WARNING = 3
 
 
 def work(host: Host, params: Params) -> Result:
-    told = label(params, host.check_mode)
-    for warning in told.warnings:
+    options = parse_options(params)
+    results: list[NodeResult] = []
+    unjoined: dict[str, Problem] = {}
+    if params["nodes"] != []:
+        with connect(ClusterAccess.from_params(params)) as client:
+            results, unjoined = NodeReconciler(host, client, options).run()
+    for warning in format_warnings(results, unjoined):
         host.warn(warning)
-    return {**told.result, **({"diff": told.diff} if host.diff_mode else {})}
+    output: dict[str, Any] = {
+        "changed": any(result.changed for result in results),
+        "nodes": [{"name": result.name, "changed": result.changed, **node_fields(result)} for result in results],
+        "conflicts": [{"node": result.name, **item._asdict()} for result in results for item in result.plan.conflicts],
+        "unjoined": list(unjoined),
+    }
+    if params["name"] is not None and results:
+        output.update(node_fields(results[0]))
+    if host.diff_mode:
+        diffs = [node_diff(result) for result in results if result.changed]
+        output["diff"] = diffs if params["name"] is None else next(iter(diffs), {"before": "", "after": ""})
+    if problems := [result.problem for result in results if result.problem]:
+        output.update(failed=True, msg="\n".join(map(str, problems)), problems=[item._asdict() for item in problems])
+    return output
+
+
+def parse_options(params: Params) -> NodeLabelsOptions:
+    """Return the typed options, or raise InputError with all problems."""
+    parser = DeclarationParser(default_feature_gates())
+    record_key, problems = parser.record_key(params["owner"]), parser.problems
+    if params["workers"] < 1:
+        problems.append(Problem("workers", str(params["workers"]), "1 or more"))
+    nodes = {}
+    if params["name"] is not None:
+        nodes[params["name"]] = DesiredNode(params["name"], parser.parse(params), params["address"] or "")
+    elif params["nodes"] is None and params["state"] == "present":
+        problems.append(Problem("name", "neither name nor nodes is set", "one of them, or state: absent"))
+    for index, entry in enumerate(params["nodes"] or ()):
+        name = entry["name"]
+        if name in nodes:
+            problems.append(Problem(f"nodes[{index}].name", name, "each node once"))
+        nodes[name] = DesiredNode(name, parser.parse(entry, f"nodes[{index}] ({name})."), entry["address"] or "")
+    if problems:
+        raise InputError(problems)
+    return NodeLabelsOptions(
+        nodes=list(nodes.values()),
+        record_key=record_key,
+        absent=params["state"] == "absent",
+        conflicts=params["conflicts"],
+        skip_unjoined=params["unjoined"] == "skip",
+        wait_seconds=params["wait"],
+        workers=params["workers"],
+    )
+
+
+def node_fields(result: NodeResult) -> dict[str, Any]:
+    metadata, taints = result.node["metadata"], (result.node.get("spec") or {}).get("taints") or []
+    return {"labels": metadata.get("labels") or {}, "annotations": metadata.get("annotations") or {}, "taints": taints}
+
+
+def node_diff(result: NodeResult) -> dict[str, str]:
+    before, after = ("".join(f"{line}\n" for line in lines) for lines in (result.plan.before, result.plan.after))
+    return {"before_header": result.name, "after_header": result.name, "before": before, "after": after}
+
+
+def format_warnings(results: Sequence[NodeResult], unjoined: Mapping[str, Problem]) -> Iterator[str]:
+    """Yield one warning for each conflicting key, however many nodes have it, and one for each unjoined node."""
+    nodes_by_key: dict[str, list[str]] = {}
+    for result in results:
+        for conflict in result.plan.conflicts:
+            nodes_by_key.setdefault(f"{conflict.kind} {conflict.key}", []).append(result.name)
+    for key, names in nodes_by_key.items():
+        more = f" and {len(names) - NODES_PER_WARNING} more nodes" if len(names) > NODES_PER_WARNING else ""
+        yield f"the {key} of {', '.join(names[:NODES_PER_WARNING])}{more} is unmanaged and stays unchanged"
+    yield from (f"{problem.place}: {problem.found}" for problem in unjoined.values())
 
 
 def main() -> None:
     run(
         work,
         ARGUMENT_SPEC,
-        mutually_exclusive=MUTUALLY_EXCLUSIVE,
-        required_by=REQUIRED_BY,
+        mutually_exclusive=[("name", "nodes")],
+        required_by=dict.fromkeys(NODE_SPEC, "name"),
         secrets=lambda params: ClusterAccess.from_params(params).secrets(),
     )
 

@@ -7,23 +7,20 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: snapshot
-short_description: Save what the gate has to know of a cluster
+short_description: Save the objects of a cluster for offline checks
 description:
-  - Lists the objects that scheduling and the relations between objects depend on, a page at a time, and writes them
-    into one file, which O(quorum.kube.manifest#module:snapshot) and the info modules take.
-  - With it everything is judged without the cluster, and twice with the same answer.
-  - Secrets and ConfigMaps are never read. Of pods neither commands nor environments, probes or messages are kept, and
-    of annotations only those of Kubernetes itself.
+  - Writes the objects that the gate reads to one file, for O(quorum.kube.manifest#module:snapshot) and the info
+    modules.
+  - Never reads Secrets and ConfigMaps. Omits the commands, environments, probes and messages of pods, and all
+    annotations except those of Kubernetes.
 options:
   path:
-    description: The file. Its folder has to exist.
+    description: Path of the snapshot. Its directory must exist.
     type: path
     required: true
 notes:
-  - Only lists are asked for. Nodes and pods have to be readable. What else may not be listed is left out with a
-    warning, and counts as not given.
-  - The file holds one JSON document for each page, in the order of the API server, and at its end a document that says
-    which kinds are whole.
+  - You need the verb C(list) on nodes and pods. The module skips any other forbidden kind with a warning.
+  - The file has one JSON document for each page of a list. The last document names the kinds that are complete.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -31,20 +28,18 @@ extends_documentation_fragment:
 attributes:
   check_mode:
     support: full
-    details:
-      - The cluster is read, and the file stays as it is.
+    details: Reads the cluster, but does not change the file.
   diff_mode:
     support: none
   idempotent:
     support: full
-    details:
-      - The file of a cluster in which nothing has changed stays as it is.
+    details: Changes the file only if the cluster has changed.
 author:
   - The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Save the cluster
+- name: Save a cluster snapshot
   quorum.kube.snapshot:
     kubeconfig: "{{ kubeconfig }}"
     path: "{{ playbook_dir }}/cluster.json"
@@ -53,22 +48,22 @@ EXAMPLES = r"""
 
 RETURN = r"""
 path:
-  description: The file.
+  description: Path of the snapshot.
   returned: success
   type: str
   sample: /srv/gate/cluster.json
 counts:
-  description: How many objects there are of each kind that could be listed.
+  description: Number of objects of each readable kind.
   returned: success
   type: dict
   sample: {Node: 5, Pod: 42, Namespace: 6}
-release:
-  description: The release of the API server.
+version:
+  description: Kubernetes version of the API server.
   returned: success
   type: str
   sample: 1.37.2
 size:
-  description: The size of the file in bytes.
+  description: Size of the file in bytes.
   returned: success
   type: int
   sample: 48213
@@ -77,34 +72,34 @@ size:
 import filecmp
 import os
 import tempfile
-from typing import Any
 
 from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess
-from ..module_utils._clients.snapshot_writer import save
+from ..module_utils._clients.snapshot_writer import write_snapshot
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import Params, run
+from ..module_utils._module import Params, Result, run
 
 
-def work(host: Host, params: Params) -> dict[str, Any]:
+def work(host: Host, params: Params) -> Result:
     path = params["path"]
-    folder = os.path.dirname(path) or "."
-    if not os.path.isdir(folder) or os.path.isdir(path):
-        found = f"{path} is a folder" if os.path.isdir(path) else f"{folder} is no folder"
-        raise InputError([Problem("path", found, "the path of a file in a folder that is there")])
-    descriptor, fresh = tempfile.mkstemp(prefix=".snapshot-", dir=folder)
+    directory = os.path.dirname(path) or "."
+    if not os.path.isdir(directory) or os.path.isdir(path):
+        found = f"{path} is a directory" if os.path.isdir(path) else f"{directory} is not a directory"
+        raise InputError([Problem("path", found, "the path of a file in an existing directory")])
+    descriptor, temporary = tempfile.mkstemp(prefix=".snapshot-", dir=directory)
     try:
         with os.fdopen(descriptor, "wb") as file:
-            saved = save(params, file)
+            summary = write_snapshot(ClusterAccess.from_params(params), file)
             size = file.tell()
-        changed = not (os.path.exists(path) and filecmp.cmp(fresh, path, shallow=False))
+        changed = not (os.path.exists(path) and filecmp.cmp(temporary, path, shallow=False))
         if changed and not host.check_mode:
-            host.atomic_move(fresh, path)
+            host.atomic_move(temporary, path)
     finally:
-        if os.path.exists(fresh):
-            os.remove(fresh)
-    told = {"changed": changed, "path": path, "counts": saved.counts, "release": saved.release, "size": size}
-    return {**told, "warnings": saved.warnings} if saved.warnings else told
+        if os.path.exists(temporary):
+            os.remove(temporary)
+    for warning in summary.warnings:
+        host.warn(warning)
+    return {"changed": changed, "path": path, "counts": summary.counts, "version": summary.version, "size": size}
 
 
 def main() -> None:

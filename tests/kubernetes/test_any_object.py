@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the gate refuses in objects that are no pods, the real kube-apiserver refuses in the same words."""
+"""Compare the errors for kinds without pods with those of the real kube-apiserver."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.valid
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import server_lines
-from ansible_collections.quorum.kube.tests.kubernetes.judged_by import JudgedBy
+from ansible_collections.quorum.kube.tests.kubernetes.related_objects import RelatedObjects
 from ansible_collections.quorum.kube.tests.kubernetes.shrinking import smallest
 
 METADATA: dict[str, dict[str, Any]] = {
@@ -30,9 +30,9 @@ METADATA: dict[str, dict[str, Any]] = {
 }
 
 
-def own_lines(release: str, value: dict[str, Any]) -> list[str]:
-    rules = ValidationOptions(parse_feature_gates(release, None))
-    return [error.text for error in validate_any_object(rules, SchemaCache(), value, lambda _version, _kind: True)]
+def gate_lines(release: str, value: dict[str, Any]) -> list[str]:
+    options = ValidationOptions(parse_feature_gates(release, None))
+    return [error.text for error in validate_any_object(options, SchemaCache(), value, lambda _version, _kind: True)]
 
 
 @pytest.mark.parametrize("fault", METADATA)
@@ -42,25 +42,29 @@ def own_lines(release: str, value: dict[str, Any]) -> list[str]:
 def test_the_metadata_of_any_object(client: Client, release: str, version: str, kind: str, fault: str) -> None:
     value = {"apiVersion": version, "kind": kind, "metadata": METADATA[fault]}
 
-    assert set() == set(own_lines(release, value)).difference(server_lines(client.create(value, dry_run=True)))
+    assert set() == set(gate_lines(release, value)).difference(server_lines(client.create(value, dry_run=True)))
 
 
-@pytest.mark.parametrize("kind", JudgedBy.KINDS)
-def test_objects_by_which_pods_are_judged(client: Client, release: str, kind: str, seed: int, count: int) -> None:
-    """Where a type is wrong, the server says so in words of its own."""
+@pytest.mark.parametrize("kind", RelatedObjects.KINDS)
+def test_objects_that_affect_pods(client: Client, release: str, kind: str, seed: int, count: int) -> None:
+    """For a wrong type, the server's message differs."""
 
     def difference(value: dict[str, Any]) -> str:
-        answer, own = client.create(value, dry_run=True), own_lines(release, value)
-        if answer.status == 400:
-            return "" if own else answer.message
-        told = Counter(server_lines(answer))
-        return "" if Counter(own) == told else json.dumps({"server": sorted(told), "gate": sorted(own)}, indent=2)
+        response, predicted = client.create(value, dry_run=True), gate_lines(release, value)
+        if response.status == 400:
+            return "" if predicted else response.message
+        actual = Counter(server_lines(response))
+        return (
+            ""
+            if Counter(predicted) == actual
+            else json.dumps({"server": sorted(actual), "gate": sorted(predicted)}, indent=2)
+        )
 
     drawn = []
     for number in range(count // 5):
-        draw = JudgedBy(seed + number)
+        draw = RelatedObjects(seed + number)
         drawn.append(getattr(draw, kind)())
-        if kind != "service":  # of which the gate judges what it has to do with pods
+        if kind != "service":  # the gate validates only part of a Service
             draw.strange_fields(drawn[-1], drawn[-1]["kind"], number % 3)
     differing = [value for value in drawn if difference(value)]
     totals.count(totals.VALIDITY, len(drawn), len(differing))
@@ -70,16 +74,16 @@ def test_objects_by_which_pods_are_judged(client: Client, release: str, kind: st
 
 
 def test_real_objects(client: Client, release: str) -> None:
-    """Every line of the gate is one of the server's; what the server alone knows is left to it."""
+    """The gate's errors are a subset of the server's."""
     kinds = {kind for served in RESOURCES.values() for kind in served} - KINDS
     compared, differing = 0, []
     for document in corpus.documents(kinds):
         value = corpus.in_default_namespace(document.value)
         if value["kind"] not in RESOURCES.get(str(value.get("apiVersion")), {}):
             continue
-        alone = set(own_lines(release, value)).difference(server_lines(client.create(value, dry_run=True)))
+        extra = set(gate_lines(release, value)).difference(server_lines(client.create(value, dry_run=True)))
         compared += 1
-        differing += [f"{document.file} document {document.document}: {line}" for line in alone]
+        differing += [f"{document.file} document {document.document}: {line}" for line in extra]
     totals.count(totals.VALIDITY, compared, len(differing))
 
     assert compared

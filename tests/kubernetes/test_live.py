@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module `schedule_info` asks the running API server, and says what the running scheduler says."""
+"""`schedule_info` reads a live cluster and agrees with its scheduler."""
 
 from __future__ import annotations
 
@@ -63,18 +63,18 @@ def plane(programs: Programs) -> Iterator[ControlPlane]:
 
 
 def event_of(client: Client, manifest: Manifest) -> str:
-    """The message of the pod's condition, which is that of the event."""
+    """Return the message of the PodScheduled condition, which equals that of the event."""
     until = time.monotonic() + SECONDS
     while time.monotonic() < until:
         for condition in must(client.get(manifest)).get("status", {}).get("conditions") or []:
             if condition["type"] == "PodScheduled" and condition["status"] == "False":
                 return str(condition["message"])
         time.sleep(0.05)
-    raise AssertionError(f"the scheduler said nothing within {SECONDS} s")
+    raise AssertionError(f"the scheduler set no condition within {SECONDS} s")
 
 
-def asked(**options: Any) -> dict[str, Any]:
-    """The module's answer when Ansible runs it on this machine; its warnings stand in `stderr`."""
+def schedule_info(**options: Any) -> dict[str, Any]:
+    """Run the module through Ansible and return its result, with the warnings in `stderr`."""
     arguments = json.dumps({"definition": [PENDING, FITTING], **options})
     run = [sys.executable, "-m", "ansible", "adhoc", "localhost", "-i", "localhost,", "-c", "local"]
     interpreter = f"ansible_python_interpreter={sys.executable}"
@@ -87,16 +87,16 @@ def asked(**options: Any) -> dict[str, Any]:
         check=False,
         stdin=subprocess.DEVNULL,
     )
-    _head, found, told = ran.stdout.partition(" => ")
+    _head, found, output = ran.stdout.partition(" => ")
     assert found, ran.stderr
-    return {**json.loads(told), "stderr": ran.stderr}
+    return {**json.loads(output), "stderr": ran.stderr}
 
 
-def without_output(answer: dict[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in answer.items() if name not in ("stderr", "invocation", "warnings")}
+def without_output(result: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in result.items() if name not in ("stderr", "invocation", "warnings")}
 
 
-def test_the_answer_is_the_event_and_that_of_a_snapshot(plane: ControlPlane) -> None:
+def test_the_result_equals_the_event_and_that_for_a_snapshot(plane: ControlPlane) -> None:
     event = event_of(plane.client, PENDING)
     lists = [
         {"apiVersion": version, "kind": f"{kind}List", "items": plane.client.list(kind, version)}
@@ -104,32 +104,29 @@ def test_the_answer_is_the_event_and_that_of_a_snapshot(plane: ControlPlane) -> 
         if kind in RESOURCES.get(version, {})
     ]
 
-    live = asked(kubeconfig=str(plane.kubeconfig), kubernetes_version=plane.release)
+    live = schedule_info(kubeconfig=str(plane.kubeconfig), kubernetes_version=plane.release)
 
     assert ["no", "yes"] == [result["schedulable"] for result in live["results"]], live
     assert [event, ""] == [result["message"] for result in live["results"]]
     assert [[], ["small"]] == [result["feasible"] for result in live["results"]]
-    saved = asked(cluster_objects=lists, kubernetes_version=plane.release)
+    saved = schedule_info(cluster_objects=lists, kubernetes_version=plane.release)
     assert without_output(saved) == without_output(live)
-    assert "may not be listed" not in live["stderr"]
+    assert "cannot list" not in live["stderr"]
 
 
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
-def test_lists_of_many_pages_are_whole(plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kube_api, "PAGE", 2)
-    params = {**dict.fromkeys(kube_api.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
+def test_paged_lists_are_complete(plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(kube_api, "PAGE_SIZE", 2)
+    access = kube_api.ClusterAccess.from_params({"kubeconfig": str(plane.kubeconfig)})
 
-    found = {
-        each["kind"]: len(each["items"])
-        for each in kube_api.live_objects(kube_api.ClusterAccess.from_params(params)).lists
-    }
+    found = {each["kind"]: len(each["items"]) for each in kube_api.live_objects(access).lists}
 
     assert len(NODES) == found["NodeList"]
     assert len(plane.client.list("Pod")) == found["PodList"]
     assert len(plane.client.list("Namespace")) == found["NamespaceList"] > 2
 
 
-def test_what_may_not_be_listed_is_warned_of_and_unknown(plane: ControlPlane) -> None:
+def test_a_forbidden_kind_causes_a_warning(plane: ControlPlane) -> None:
     """A user who may list nodes and pods, but nothing else."""
     rules = [{"apiGroups": [""], "resources": ["nodes", "pods"], "verbs": ["list"]}]
     group = "rbac.authorization.k8s.io"
@@ -149,17 +146,17 @@ def test_what_may_not_be_listed_is_warned_of_and_unknown(plane: ControlPlane) ->
         must(plane.client.request("POST", f"/apis/{group}/v1/{path}", manifest))
     wait_for_right(plane.client, "reader", "list", "nodes")
 
-    found = asked(kubeconfig=str(plane.kubeconfig), impersonate_user="reader")
-    refused = asked(kubeconfig=str(plane.kubeconfig), impersonate_user="nobody")
+    found = schedule_info(kubeconfig=str(plane.kubeconfig), impersonate_user="reader")
+    forbidden = schedule_info(kubeconfig=str(plane.kubeconfig), impersonate_user="stranger")
 
     assert ["no", "yes"] == [result["schedulable"] for result in found["results"]], found
-    assert "namespaces may not be listed" in " ".join([*found.get("warnings", ()), found["stderr"]])
-    assert "the live cluster: the list of nodes: 403 Forbidden" in refused["msg"]
+    assert "cannot list namespaces: 403 Forbidden" in " ".join([*found.get("warnings", ()), found["stderr"]])
+    assert "the live cluster: cannot list nodes: 403 Forbidden" in forbidden["msg"]
 
 
-def test_a_cluster_that_cannot_be_asked_is_one_clear_error() -> None:
-    nowhere = asked(host="https://127.0.0.1:1", api_key="x", validate_certs=False)
-    both = asked(live=True, cluster_objects=NODES)
+def test_an_unreachable_cluster_is_one_clear_error() -> None:
+    nowhere = schedule_info(host="https://127.0.0.1:1", api_key="x", validate_certs=False)
+    both = schedule_info(live=True, cluster_objects=NODES)
 
     assert nowhere["msg"].startswith("the live cluster: ")
     assert both["msg"].startswith("live: true beside cluster_objects (expected either a cluster that is asked")

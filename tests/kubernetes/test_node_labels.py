@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`node_labels` on a real API server: what is ours comes and goes, what others set stays."""
+"""`node_labels` against a real API server."""
 
 from __future__ import annotations
 
@@ -9,16 +9,18 @@ import json
 import os
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 import urllib3
-from ansible_collections.quorum.kube.plugins.module_utils._clients import nodes as _nodes
-from ansible_collections.quorum.kube.plugins.module_utils._clients.node_labels import ARGUMENT_SPEC, Told, label
+from ansible_collections.quorum.kube.plugins.module_utils._clients.nodes import NodeReconciler
+from ansible_collections.quorum.kube.plugins.module_utils._host.host import Host
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.modules.node_labels import ARGUMENT_SPEC, work
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
@@ -31,8 +33,8 @@ SHOWN = "a node that kubectl get nodes shows"
 RECORD = "node-labels.quorum.kube/inventory"
 NOT_READY = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAdded": "2026-01-01T00:00:00Z"}
 CONTROL_PLANE = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
-OLD_MASTER = {"key": "node-role.kubernetes.io/master", "effect": "NoSchedule"}
-OURS = {"key": "dedicated", "value": "db", "effect": "NoSchedule"}
+LEGACY_TAINT = {"key": "node-role.kubernetes.io/master", "effect": "NoSchedule"}
+DEDICATED = {"key": "dedicated", "value": "db", "effect": "NoSchedule"}
 Manifest = dict[str, Any]
 
 
@@ -45,7 +47,7 @@ def plane(programs: Programs) -> Iterator[ControlPlane]:
 
 @pytest.fixture
 def client(plane: ControlPlane) -> Iterator[Client]:
-    """The plane's client; no node is left of an earlier test."""
+    """Yield the client, and delete all nodes afterwards."""
     yield plane.client
     must(plane.client.request("DELETE", "/api/v1/nodes"))
 
@@ -79,107 +81,117 @@ def taints(client: Client, name: str) -> list[Manifest]:
     return list(node(client, name)["spec"].get("taints") or ())
 
 
-def run(plane: ControlPlane, *, check: bool = False, **options: Any) -> Told:
-    """The module's work with these options and the defaults of all others."""
+class Output(NamedTuple):
+    result: dict[str, Any]
+    warnings: list[str]
+    diff: Any
+
+
+def run(plane: ControlPlane, *, check: bool = False, **options: Any) -> Output:
+    """Run the module in this process, with defaults for all other options."""
     defaults = {name: option.get("default") for name, option in ARGUMENT_SPEC.items()}
     nodes = options.pop("nodes", None)
     if nodes is not None:
         suboptions = ARGUMENT_SPEC["nodes"]["options"]
         nodes = [{**dict.fromkeys(suboptions), **entry} for entry in nodes]
-    return label({**defaults, "kubeconfig": str(plane.kubeconfig), "nodes": nodes, **options}, check)
+    warnings: list[str] = []
+    host = Host(
+        warn=warnings.append, tmpdir=tempfile.gettempdir, atomic_move=os.replace, check_mode=check, diff_mode=True
+    )
+    result = dict(work(host, {**defaults, "kubeconfig": str(plane.kubeconfig), "nodes": nodes, **options}))
+    diff = result.pop("diff")
+    return Output(result, warnings, diff)
 
 
-def refusal(plane: ControlPlane, **options: Any) -> list[str]:
-    with pytest.raises(InputError) as refused:
+def problems(plane: ControlPlane, **options: Any) -> list[str]:
+    with pytest.raises(InputError) as raised:
         run(plane, **options)
-    return [str(problem) for problem in refused.value.problems]
+    return [str(problem) for problem in raised.value.problems]
 
 
-def test_b1_a_label_that_is_no_longer_declared_goes_and_those_of_others_stay(
-    plane: ControlPlane, client: Client
-) -> None:
-    create(client, "n", theirs="1")
+def test_b1_an_undeclared_label_is_removed_and_unmanaged_ones_stay(plane: ControlPlane, client: Client) -> None:
+    create(client, "n", existing="1")
     run(plane, name="n", labels={"a": "1", "b": "2"})
-    assert {"theirs": "1", "a": "1", "b": "2"} == labels(client, "n")
+    assert {"existing": "1", "a": "1", "b": "2"} == labels(client, "n")
 
-    told = run(plane, name="n", labels={"a": "1"})
+    output = run(plane, name="n", labels={"a": "1"})
 
-    assert {"theirs": "1", "a": "1"} == labels(client, "n")
+    assert {"existing": "1", "a": "1"} == labels(client, "n")
     assert {
         "before_header": "n",
         "after_header": "n",
         "before": f'label b=2\nannotation {RECORD}={{"labels":["a","b"]}}\n',
         "after": f'annotation {RECORD}={{"labels":["a"]}}\n',
-    } == told.diff
-    assert told.result["changed"]
+    } == output.diff
+    assert output.result["changed"]
 
 
-def test_b7_a_second_run_changes_nothing_and_check_mode_tells_the_truth(plane: ControlPlane, client: Client) -> None:
+def test_b7_a_second_run_changes_nothing_and_check_mode_predicts_the_first(plane: ControlPlane, client: Client) -> None:
     create(client, "n")
-    wanted = {"labels": {"a": "1"}, "annotations": {"example.com/b": "two words"}, "taints": [OURS]}
+    desired = {"labels": {"a": "1"}, "annotations": {"example.com/b": "two words"}, "taints": [DEDICATED]}
     before = node(client, "n")
 
-    foretold = run(plane, check=True, name="n", **wanted)
+    dry_run = run(plane, check=True, name="n", **desired)
     assert before == node(client, "n")
-    done = run(plane, name="n", **wanted)
+    done = run(plane, name="n", **desired)
     after = node(client, "n")
-    again = run(plane, name="n", **wanted)
+    again = run(plane, name="n", **desired)
 
-    assert [True, True, False] == [told.result["changed"] for told in (foretold, done, again)]
-    assert foretold.diff == done.diff
+    assert [True, True, False] == [output.result["changed"] for output in (dry_run, done, again)]
+    assert dry_run.diff == done.diff
     assert {"before": "", "after": ""} == again.diff
     assert after == node(client, "n")
     for part in ("labels", "annotations", "taints"):
-        assert foretold.result[part] == done.result[part] == again.result[part]
-    assert [OURS] == taints(client, "n")
+        assert dry_run.result[part] == done.result[part] == again.result[part]
+    assert [DEDICATED] == taints(client, "n")
 
 
 def test_b3_restricted_and_role_keys_are_set_by_an_administrator(plane: ControlPlane, client: Client) -> None:
     create(client, "n")
-    wanted = {
+    desired = {
         "node-role.kubernetes.io/infra": "",
         "node-restriction.kubernetes.io/x": "1",
         "topology.kubernetes.io/zone": "a",
     }
 
-    run(plane, name="n", labels=wanted)
+    run(plane, name="n", labels=desired)
 
-    assert wanted == labels(client, "n")
+    assert desired == labels(client, "n")
 
 
-def test_a_key_of_someone_else_is_told_and_left_equal_or_not(plane: ControlPlane, client: Client) -> None:
-    create(client, "n", (OURS, NOT_READY), equal="1", other="theirs")
-    wanted = {"equal": "1", "other": "ours", "new": "x"}
+def test_an_unmanaged_key_is_reported_and_unchanged(plane: ControlPlane, client: Client) -> None:
+    create(client, "n", (DEDICATED, NOT_READY), equal="1", other="existing")
+    desired = {"equal": "1", "other": "declared", "new": "x"}
 
-    told = run(plane, name="n", labels=wanted, taints=["dedicated=web:NoSchedule"])
+    output = run(plane, name="n", labels=desired, taints=["dedicated=web:NoSchedule"])
 
     assert [
         {"node": "n", "kind": "label", "key": "equal", "wanted": "1", "found": "1", "owner": ""},
-        {"node": "n", "kind": "label", "key": "other", "wanted": "ours", "found": "theirs", "owner": ""},
+        {"node": "n", "kind": "label", "key": "other", "wanted": "declared", "found": "existing", "owner": ""},
         {"node": "n", "kind": "taint", "key": "dedicated:NoSchedule", "wanted": "web", "found": "db", "owner": ""},
-    ] == told.result["conflicts"]
-    assert "the label equal of n was set by someone else and is left as it is" in told.warnings
+    ] == output.result["conflicts"]
+    assert "the label equal of n is unmanaged and stays unchanged" in output.warnings
     run(plane, name="n")
-    assert {"equal": "1", "other": "theirs"} == labels(client, "n")
-    assert [OURS, NOT_READY] == taints(client, "n")
+    assert {"equal": "1", "other": "existing"} == labels(client, "n")
+    assert [DEDICATED, NOT_READY] == taints(client, "n")
     assert RECORD not in node(client, "n")["metadata"].get("annotations", {})
 
 
-def test_conflicts_may_be_a_failure_or_be_taken(plane: ControlPlane, client: Client) -> None:
-    create(client, "n", key="theirs")
+def test_conflicts_can_fail_or_be_adopted(plane: ControlPlane, client: Client) -> None:
+    create(client, "n", key="existing")
 
-    assert ['node n: label key: "theirs" is someone else\'s (expected a key of ours, or conflicts: take)'] == refusal(
-        plane, name="n", labels={"key": "ours", "new": "x"}, conflicts="fail"
-    )
-    assert {"key": "theirs"} == labels(client, "n")
-    run(plane, name="n", labels={"key": "ours"}, conflicts="take")
-    assert {"key": "ours"} == labels(client, "n")
-    told = run(plane, name="n", labels={"key": "mine"}, owner="other", conflicts="take")
-    assert ["inventory"] == [conflict["owner"] for conflict in told.result["conflicts"]]
-    assert {"key": "ours"} == labels(client, "n")
+    assert [
+        'node n: label key: "existing" is unmanaged (expected a key of this owner, or conflicts: take)'
+    ] == problems(plane, name="n", labels={"key": "declared", "new": "x"}, conflicts="fail")
+    assert {"key": "existing"} == labels(client, "n")
+    run(plane, name="n", labels={"key": "declared"}, conflicts="take")
+    assert {"key": "declared"} == labels(client, "n")
+    output = run(plane, name="n", labels={"key": "mine"}, owner="other", conflicts="take")
+    assert ["inventory"] == [conflict["owner"] for conflict in output.result["conflicts"]]
+    assert {"key": "declared"} == labels(client, "n")
 
 
-def test_two_owners_keep_records_of_their_own(plane: ControlPlane, client: Client) -> None:
+def test_two_owners_have_separate_records(plane: ControlPlane, client: Client) -> None:
     create(client, "n")
     run(plane, name="n", labels={"a": "1"})
     run(plane, name="n", labels={"b": "1"}, owner="storage")
@@ -190,19 +202,19 @@ def test_two_owners_keep_records_of_their_own(plane: ControlPlane, client: Clien
     assert ["node-labels.quorum.kube/storage"] == list(node(client, "n")["metadata"]["annotations"])
 
 
-def test_taints_of_others_keep_their_place_and_all_their_fields(plane: ControlPlane, client: Client) -> None:
+def test_unmanaged_taints_keep_their_order_and_fields(plane: ControlPlane, client: Client) -> None:
     create(client, "n", (NOT_READY,))
 
-    run(plane, name="n", taints=[OURS, {"key": "dedicated", "value": "db", "effect": "NoExecute"}])
-    assert [NOT_READY, OURS, {**OURS, "effect": "NoExecute"}] == taints(client, "n")
+    run(plane, name="n", taints=[DEDICATED, {"key": "dedicated", "value": "db", "effect": "NoExecute"}])
+    assert [NOT_READY, DEDICATED, {**DEDICATED, "effect": "NoExecute"}] == taints(client, "n")
     run(plane, name="n", taints=["dedicated=web:NoSchedule"])
-    assert [NOT_READY, {**OURS, "value": "web"}] == taints(client, "n")
+    assert [NOT_READY, {**DEDICATED, "value": "web"}] == taints(client, "n")
     run(plane, name="n")
     assert [NOT_READY] == taints(client, "n")
 
 
 def test_b6_untainting_the_control_plane_on_off_and_on(plane: ControlPlane, client: Client) -> None:
-    create(client, "m", (CONTROL_PLANE, NOT_READY, OLD_MASTER))
+    create(client, "m", (CONTROL_PLANE, NOT_READY, LEGACY_TAINT))
     absent = ["node-role.kubernetes.io/control-plane:NoSchedule", "node-role.kubernetes.io/master"]
 
     for _round in range(2):
@@ -210,17 +222,15 @@ def test_b6_untainting_the_control_plane_on_off_and_on(plane: ControlPlane, clie
         assert [NOT_READY] == taints(client, "m")
         assert not run(plane, name="m", absent_taints=absent).result["changed"]
         run(plane, name="m")
-        assert [NOT_READY, CONTROL_PLANE, OLD_MASTER] == taints(client, "m")
+        assert [NOT_READY, CONTROL_PLANE, LEGACY_TAINT] == taints(client, "m")
 
 
-def test_a_change_meanwhile_is_read_again_and_kept(
-    plane: ControlPlane, client: Client, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_concurrent_change_is_preserved(plane: ControlPlane, client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     create(client, "n")
     sent = []
-    original = _nodes.Nodes.patch
+    original = NodeReconciler.patch
 
-    def interfere(self: _nodes.Nodes, name: str, body: Manifest) -> Manifest:
+    def interfere(self: NodeReconciler, name: str, body: Manifest) -> Manifest:
         sent.append(body)
         if len(sent) < 3:
             found = taints(client, "n")
@@ -228,8 +238,8 @@ def test_a_change_meanwhile_is_read_again_and_kept(
             patch(client, "n", {"spec": {"taints": [*found, added]}})
         return original(self, name, body)
 
-    monkeypatch.setattr(_nodes.Nodes, "patch", interfere)
-    run(plane, name="n", taints=[OURS])
+    monkeypatch.setattr(NodeReconciler, "patch", interfere)
+    run(plane, name="n", taints=[DEDICATED])
 
     assert 3 == len(sent)
     assert ["node.kubernetes.io/added-1", "node.kubernetes.io/added-2", "dedicated"] == [
@@ -237,45 +247,43 @@ def test_a_change_meanwhile_is_read_again_and_kept(
     ]
 
 
-def test_an_answer_that_was_lost_is_a_change_all_the_same(
+def test_a_patch_with_a_lost_response_counts_as_a_change(
     plane: ControlPlane, client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     create(client, "n")
-    original = _nodes.Nodes.patch
+    original = NodeReconciler.patch
     lost = []
 
-    def lose(self: _nodes.Nodes, name: str, body: Manifest) -> Manifest:
-        answer = original(self, name, body)
+    def lose(self: NodeReconciler, name: str, body: Manifest) -> Manifest:
+        response = original(self, name, body)
         if not lost:
-            lost.append(answer)
+            lost.append(response)
             raise urllib3.exceptions.ProtocolError("Connection aborted.")
-        return answer
+        return response
 
-    monkeypatch.setattr(_nodes.Nodes, "patch", lose)
-    told = run(plane, name="n", labels={"a": "1"})
+    monkeypatch.setattr(NodeReconciler, "patch", lose)
+    output = run(plane, name="n", labels={"a": "1"})
 
     assert 1 == len(lost)
-    assert told.result["changed"]
+    assert output.result["changed"]
     assert {"a": "1"} == labels(client, "n")
 
 
-def test_a_server_that_is_away_for_a_moment_is_asked_again(
-    plane: ControlPlane, client: Client, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_unavailable_server_is_retried(plane: ControlPlane, client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     create(client, "n")
-    original = _nodes.Nodes.patch
-    refused = []
+    original = NodeReconciler.patch
+    failures = []
 
-    def away(self: _nodes.Nodes, name: str, body: Manifest) -> Manifest:
-        if len(refused) < 2:
-            refused.append(name)
+    def away(self: NodeReconciler, name: str, body: Manifest) -> Manifest:
+        if len(failures) < 2:
+            failures.append(name)
             raise ApiException(status=503, reason="Service Unavailable")
         return original(self, name, body)
 
-    monkeypatch.setattr(_nodes.Nodes, "patch", away)
+    monkeypatch.setattr(NodeReconciler, "patch", away)
     run(plane, name="n", labels={"a": "1"})
 
-    assert ["n", "n"] == refused
+    assert ["n", "n"] == failures
     assert {"a": "1"} == labels(client, "n")
 
 
@@ -284,17 +292,17 @@ def test_a_node_that_is_deleted_meanwhile_is_named(
 ) -> None:
     for name in ("gone", "n"):
         create(client, name)
-    original = _nodes.Nodes.settle_all
+    original = NodeReconciler.reconcile_all
 
-    def delete(self: _nodes.Nodes, *arguments: Any) -> Any:
+    def delete(self: NodeReconciler, *arguments: Any) -> Any:
         must(client.request("DELETE", "/api/v1/nodes/gone"))
         return original(self, *arguments)
 
-    monkeypatch.setattr(_nodes.Nodes, "settle_all", delete)
-    told = run(plane, nodes=[{"name": name, "labels": {"a": "1"}} for name in ("gone", "n")])
+    monkeypatch.setattr(NodeReconciler, "reconcile_all", delete)
+    output = run(plane, nodes=[{"name": name, "labels": {"a": "1"}} for name in ("gone", "n")])
 
-    assert told.result["failed"]
-    assert told.result["msg"].startswith('node gone: 404 Not Found: nodes "gone" not found')
+    assert output.result["failed"]
+    assert output.result["msg"].startswith('node gone: 404 Not Found: nodes "gone" not found')
     assert {"a": "1"} == labels(client, "n")
 
 
@@ -319,7 +327,7 @@ def test_the_module_itself_through_ansible(plane: ControlPlane, client: Client) 
     assert 0 == ran.returncode
     assert "+label a=1" in ran.stdout
     assert (True, {"kubernetes.io/hostname": "n", "equal": "1", "a": "1"}) == (result["changed"], result["labels"])
-    assert "the label equal of n was set by someone else" in " ".join(
+    assert "the label equal of n is unmanaged" in " ".join(
         ran.stdout.split() + ran.stderr.split() + result.get("warnings", [])
     )
 
@@ -341,9 +349,9 @@ def test_many_writers_lose_nothing(plane: ControlPlane, client: Client) -> None:
     assert owners == sorted(taint["key"] for taint in taints(client, "n"))
 
 
-def test_all_mistakes_are_told_before_anything_is_sent(plane: ControlPlane, client: Client) -> None:
+def test_all_problems_are_reported_before_the_first_patch(plane: ControlPlane, client: Client) -> None:
     create(client, "n")
-    found = refusal(
+    found = problems(
         plane,
         nodes=[
             {"name": "n", "labels": {"good": "1", "bad key": "1", "number": 1, "value": "a b"}},
@@ -353,35 +361,35 @@ def test_all_mistakes_are_told_before_anything_is_sent(plane: ControlPlane, clie
     )
 
     assert 7 == len(found), found
-    assert "nodes[0] (n).labels[number]: 1 (expected a text; quote it)" in found
+    assert "nodes[0] (n).labels[number]: 1 (expected a string; quote it)" in found
     assert {} == labels(client, "n")
 
 
-def test_what_preflight_accepts_the_server_accepts_and_the_other_way_round(plane: ControlPlane, client: Client) -> None:
+def test_label_validation_agrees_with_the_server(plane: ControlPlane, client: Client) -> None:
     create(client, "n")
     values = ["", "a", "a b", "-a", "a" * 63, "a" * 64, "ä", "true", "1.5", "a_b-c.d", "a/b"]
     keys = ["a", "", "a b", "example.com/a", "/a", "example.com/", "Ex.com/a", "a/b/c", "a" * 63, "a" * 64]
     for key, value in [(key, "v") for key in keys] + [("k", value) for value in values]:
         body = {"metadata": {"labels": {key: value}}}
         kind = "application/merge-patch+json"
-        answer = client.request("PATCH", "/api/v1/nodes/n", body, content_type=kind, dryRun="All")
+        response = client.request("PATCH", "/api/v1/nodes/n", body, content_type=kind, dryRun="All")
         try:
             run(plane, check=True, name="n", labels={key: value})
-            ours = []
+            predicted = []
         except InputError as error:
-            ours = [f"{problem.place}: {problem.found}" for problem in error.problems]
-        theirs = [f"labels: {cause['message']}" for cause in answer.causes]
+            predicted = [f"{problem.place}: {problem.found}" for problem in error.problems]
+        actual = [f"labels: {cause['message']}" for cause in response.causes]
 
-        assert theirs == ours, (key, value)
+        assert actual == predicted, (key, value)
 
 
-def test_a_wrong_name_is_told_from_a_node_that_has_not_joined(plane: ControlPlane, client: Client) -> None:
+def test_a_wrong_name_differs_from_an_unjoined_node(plane: ControlPlane, client: Client) -> None:
     create(client, "node-1.example.com")
     address = {"status": {"addresses": [{"type": "InternalIP", "address": "10.0.0.9"}]}}
     create(client, "worker-9")
     must(client.request("PATCH", "/api/v1/nodes/worker-9/status", address, content_type="application/merge-patch+json"))
 
-    found = refusal(
+    found = problems(
         plane,
         nodes=[{"name": "node-1"}, {"name": "w9", "address": "10.0.0.9"}, {"name": "worker-8", "address": "10.0.0.8"}],
     )
@@ -390,7 +398,7 @@ def test_a_wrong_name_is_told_from_a_node_that_has_not_joined(plane: ControlPlan
     assert [
         "node node-1: no such node, but node-1.example.com (expected the name node-1.example.com)",
         "node w9: no such node; 10.0.0.9 is the node worker-9 (expected the name worker-9)",
-        f"node worker-8: it has not joined the cluster; near it are worker-9 (expected {SHOWN})",
+        f"node worker-8: it has not joined the cluster; similar names: worker-9 (expected {SHOWN})",
     ] == found
     assert ["worker-8"] == skipped.result["unjoined"]
     assert ["node worker-8: it has not joined the cluster"] == skipped.warnings
@@ -412,31 +420,31 @@ def test_a_wrong_name_is_not_waited_for(plane: ControlPlane, client: Client) -> 
     create(client, "node-1.example.com")
     start = time.monotonic()
 
-    found = refusal(plane, nodes=[{"name": "node-1"}, {"name": "late"}], wait=60)
+    found = problems(plane, nodes=[{"name": "node-1"}, {"name": "late"}], wait=60)
 
     assert 2 == len(found)
     assert time.monotonic() - start < 30
 
 
-def test_no_nodes_are_none_and_not_all(plane: ControlPlane, client: Client) -> None:
+def test_an_empty_list_selects_no_node(plane: ControlPlane, client: Client) -> None:
     create(client, "n")
     run(plane, name="n", labels={"a": "1"})
 
     for state in ("present", "absent"):
-        told = run(plane, nodes=[], state=state)
-        assert {"changed": False, "nodes": [], "conflicts": [], "unjoined": []} == told.result
+        output = run(plane, nodes=[], state=state)
+        assert {"changed": False, "nodes": [], "conflicts": [], "unjoined": []} == output.result
 
     assert {"a": "1"} == labels(client, "n")
 
 
 def run_client(plane: ControlPlane, name: str) -> None:
-    """Creates a node over a connection of its own, since one connection serves one thread."""
-    own = plane.new_client()
-    create(own, name)
-    own.close()
+    """Create a node over a new connection, because a connection serves only one thread."""
+    client = plane.new_client()
+    create(client, name)
+    client.close()
 
 
-def test_all_of_an_owner_is_taken_back_from_the_whole_cluster(plane: ControlPlane, client: Client) -> None:
+def test_absent_without_names_applies_to_all_nodes(plane: ControlPlane, client: Client) -> None:
     for name in ("a", "b", "c"):
         create(client, name, (CONTROL_PLANE,))
     run(
@@ -448,26 +456,26 @@ def test_all_of_an_owner_is_taken_back_from_the_whole_cluster(plane: ControlPlan
     )
     before = node(client, "c")
 
-    told = run(plane, state="absent")
+    output = run(plane, state="absent")
 
-    assert ["a", "b"] == [entry["name"] for entry in told.result["nodes"]]
+    assert ["a", "b"] == [entry["name"] for entry in output.result["nodes"]]
     assert before == node(client, "c")
     for name in "ab":
         assert ({}, [CONTROL_PLANE]) == (labels(client, name), taints(client, name))
     assert not run(plane, state="absent").result["changed"]
 
 
-def test_a_record_that_nobody_wrote_so_stops_before_anything_is_sent(plane: ControlPlane, client: Client) -> None:
+def test_a_malformed_record_fails_before_the_first_patch(plane: ControlPlane, client: Client) -> None:
     create(client, "n")
     patch(client, "n", {"metadata": {"annotations": {RECORD: "{"}}})
 
-    found = refusal(plane, name="n", labels={"a": "1"})
+    found = problems(plane, name="n", labels={"a": "1"})
 
     assert 1 == len(found)
-    assert f"node n: metadata.annotations[{RECORD}]: {{ (expected a record as this collection writes it" in found[0]
+    assert f"node n: metadata.annotations[{RECORD}]: {{ (expected an ownership record" in found[0]
 
 
-def test_one_refused_node_does_not_stop_the_others(plane: ControlPlane, client: Client) -> None:
+def test_one_rejected_patch_does_not_stop_the_others(plane: ControlPlane, client: Client) -> None:
     """A user who may patch one node of two."""
     for name in ("allowed", "denied"):
         create(client, name)
@@ -476,7 +484,7 @@ def test_one_refused_node_does_not_stop_the_others(plane: ControlPlane, client: 
         {"apiGroups": [""], "resources": ["nodes"], "verbs": ["list", "get"]},
         {"apiGroups": [""], "resources": ["nodes"], "verbs": ["patch"], "resourceNames": ["allowed"]},
     ]
-    reference = {"apiGroup": group, "kind": "ClusterRole", "name": "labeller"}
+    reference = {"apiGroup": group, "kind": "ClusterRole", "name": "labeler"}
     for path, body in (
         ("clusterroles", {"kind": "ClusterRole", "rules": rules}),
         (
@@ -484,17 +492,17 @@ def test_one_refused_node_does_not_stop_the_others(plane: ControlPlane, client: 
             {
                 "kind": "ClusterRoleBinding",
                 "roleRef": reference,
-                "subjects": [{"kind": "User", "name": "labeller", "apiGroup": group}],
+                "subjects": [{"kind": "User", "name": "labeler", "apiGroup": group}],
             },
         ),
     ):
-        manifest = {"apiVersion": f"{group}/v1", "metadata": {"name": "labeller"}, **body}
+        manifest = {"apiVersion": f"{group}/v1", "metadata": {"name": "labeler"}, **body}
         must(client.request("POST", f"/apis/{group}/v1/{path}", manifest))
-    wait_for_right(client, "labeller", "patch", "nodes", "allowed")
+    wait_for_right(client, "labeler", "patch", "nodes", "allowed")
 
-    wishes = [{"name": name, "labels": {"a": "1"}} for name in ("denied", "allowed")]
-    told = run(plane, nodes=wishes, impersonate_user="labeller")
+    nodes = [{"name": name, "labels": {"a": "1"}} for name in ("denied", "allowed")]
+    output = run(plane, nodes=nodes, impersonate_user="labeler")
 
-    assert told.result["failed"] and told.result["changed"]
-    assert told.result["msg"].startswith('node denied: 403 Forbidden: nodes "denied" is forbidden')
+    assert output.result["failed"] and output.result["changed"]
+    assert output.result["msg"].startswith('node denied: 403 Forbidden: nodes "denied" is forbidden')
     assert ({"a": "1"}, {}) == (labels(client, "allowed"), labels(client, "denied"))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The table of fields is that of the API: compared with what the real kube-apiserver publishes."""
+"""Compare the field tables with the OpenAPI schema of the real kube-apiserver."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.openapi import published
 
 def test_the_fields_are_those_that_the_server_publishes(client: Client, release: str) -> None:
     if parse_feature_gates(release, None).version.minor != NEWEST_MINOR:
-        pytest.skip(f"the table is that of 1.{NEWEST_MINOR}, the programs are of {release}")
-    theirs = published(client)
+        pytest.skip(f"the table is that of 1.{NEWEST_MINOR}, the binaries are {release}")
+    schema = published(client)
 
-    assert theirs == {name: fields_of(name) for name in theirs}
+    assert schema == {name: fields_of(name) for name in schema}

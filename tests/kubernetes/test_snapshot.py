@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster that was saved answers as the running one does, and its file holds no secret."""
+"""A cluster snapshot gives the same results as the live cluster, and contains no secret."""
 
 from __future__ import annotations
 
@@ -38,12 +38,12 @@ def plane(programs: Programs) -> Iterator[ControlPlane]:
         yield running
 
 
-def told(result: dict[str, Any]) -> dict[str, Any]:
+def predictions(result: dict[str, Any]) -> dict[str, Any]:
     assert "findings" in result, result
     return {name: result[name] for name in ("findings", "results", "pods", "nodes", "summary")}
 
 
-def test_a_saved_cluster_answers_as_the_running_one(plane: ControlPlane, tmp_path: Path) -> None:
+def test_a_snapshot_gives_the_results_of_the_live_cluster(plane: ControlPlane, tmp_path: Path) -> None:
     path = tmp_path / "cluster.json"
     manifests = [faults.deployment(), *faults.pending()]
     with Tasks() as tasks:
@@ -55,8 +55,8 @@ def test_a_saved_cluster_answers_as_the_running_one(plane: ControlPlane, tmp_pat
         offline = tasks.run("quorum.kube.manifest", {"definition": manifests, "snapshot": [str(path)]})
 
     assert (True, True, False) == (checked["changed"], saved["changed"], again["changed"])
-    assert (len(faults.NODES), 1, plane.release) == (saved["counts"]["Node"], saved["counts"]["Pod"], saved["release"])
-    assert told(live) == told(offline)
+    assert (len(faults.NODES), 1, plane.release) == (saved["counts"]["Node"], saved["counts"]["Pod"], saved["version"])
+    assert predictions(live) == predictions(offline)
     assert "battery-staple" not in path.read_text()
     assert "secretive" in path.read_text()
 
@@ -66,15 +66,15 @@ def access(plane: ControlPlane, **options: Any) -> dict[str, Any]:
 
 
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
-def test_pages_come_to_the_same_file(plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> None:
-    params = {**dict.fromkeys(kube_api.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
-    whole, paged = io.BytesIO(), io.BytesIO()
+def test_the_page_size_does_not_change_the_objects(plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> None:
+    admin = kube_api.ClusterAccess.from_params(access(plane))
+    unpaged, paged = io.BytesIO(), io.BytesIO()
 
-    counts = snapshot_writer.save(params, whole).counts
-    monkeypatch.setattr(kube_api, "PAGE", 1)
+    counts = snapshot_writer.write_snapshot(admin, unpaged).counts
+    monkeypatch.setattr(kube_api, "PAGE_SIZE", 1)
 
-    assert counts == snapshot_writer.save(params, paged).counts
-    assert objects(whole) == objects(paged)
+    assert counts == snapshot_writer.write_snapshot(admin, paged).counts
+    assert objects(unpaged) == objects(paged)
 
 
 def objects(file: io.BytesIO) -> list[str]:
@@ -84,10 +84,11 @@ def objects(file: io.BytesIO) -> list[str]:
 
 def test_the_role_in_the_documentation_is_enough_and_only_reads(plane: ControlPlane) -> None:
     give_role(plane.client, {"kind": "User", "name": "gate", "apiGroup": GROUP})
-    params = {**dict.fromkeys(kube_api.ACCESS_ARGUMENT_SPEC), "kubeconfig": str(plane.kubeconfig)}
+    admin = kube_api.ClusterAccess.from_params(access(plane))
+    reader = kube_api.ClusterAccess.from_params(access(plane, impersonate_user="gate"))
 
-    saved = snapshot_writer.save({**params, "impersonate_user": "gate"}, io.BytesIO())
+    saved = snapshot_writer.write_snapshot(reader, io.BytesIO())
 
     assert [] == saved.warnings
-    assert snapshot_writer.save(params, io.BytesIO()).counts.keys() == saved.counts.keys()
+    assert snapshot_writer.write_snapshot(admin, io.BytesIO()).counts.keys() == saved.counts.keys()
     assert {"list"} == {verb for rule in documented_role()["rules"] for verb in rule["verbs"]}

@@ -1,14 +1,14 @@
 ---
-# Reads what the nodes really have into `actual`: labels, annotations and taints by node. kubectl is the judge.
-- name: Ask kubectl for the nodes
+# Sets `actual` to the Node objects by name, independently of the collection's client.
+- name: Get the nodes with kubectl
   ansible.builtin.command:
     argv: ["{{ kubectl }}", "--kubeconfig={{ kubeconfig }}", get, nodes, --output=json]
   changed_when: false
-  register: told
+  register: node_list
 
-- name: Keep what it said
+- name: Save the nodes by name
   ansible.builtin.set_fact:
     actual: >-
       {{ dict(nodes | map(attribute='metadata.name') | zip(nodes)) }}
   vars:
-    nodes: "{{ (told.stdout | from_json)['items'] }}"
+    nodes: "{{ (node_list.stdout | from_json)['items'] }}"

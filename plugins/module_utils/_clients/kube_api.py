@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The objects of a running cluster, read through kubernetes.core.
+"""Connect to the Kubernetes API through kubernetes.core, and list objects.
 
-Nothing but lists is asked for. kubernetes.core and its library are only needed by who asks: everything else of this
-collection works without them, and so the options stand here as well.
+The rest of the collection works without kubernetes.core, so the import is optional and its options are repeated here.
 """
 
 from __future__ import annotations
@@ -14,9 +13,9 @@ import json
 import os
 import time
 from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple
 
-from .._kube.api.errors import InputError, Problem, ProblemCollector
+from .._kube.api.errors import InputError, Problem
 from .._kube.api.interning import Interner
 from .._kube.api.objects import text
 from .._kube.api.snapshot_fields import prune_object, server_version
@@ -32,9 +31,10 @@ try:
 
     HAS_LIBRARY = True
     ApiError: Any = kubernetes.client.ApiException
+    TransportError: Any = urllib3.exceptions.HTTPError
 except ImportError:
     HAS_LIBRARY = False
-    ApiError = OSError  # nothing is asked without the library
+    ApiError = TransportError = OSError  # placeholders: `connect` fails first
 
 ACCESS_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "kubeconfig": {"type": "raw"},
@@ -83,27 +83,26 @@ KINDS = (
     ("storage.k8s.io/v1", "VolumeAttachment"),
     ("resource.k8s.io/v1", "DeviceClass"),
 )
-"""What scheduling and the relations between objects depend on."""
+"""The kinds in a cluster snapshot: those that scheduling and the lint rules read."""
 
-PAGE = 500
+PAGE_SIZE = 500
 ATTEMPTS = 10
 _FORBIDDEN, _GONE = 403, 410
 _BUSY = frozenset([429, 500, 503, 504])
 _SECRET_FIELDS = frozenset(
     ["token", "password", "client-key-data", "access-token", "refresh-token", "id-token", "client-secret"]
 )
-_ASKED = "a cluster that can be asked through kubeconfig, context or host"
 
 
 Page = list[dict[str, Any]]
 
 
 class LiveObjects(NamedTuple):
-    """One list for each kind that could be read, a sentence for each that could not, and the server's release."""
+    """A List object for each readable kind, a warning for each other kind, and the API server's version."""
 
     lists: list[dict[str, Any]]
     warnings: list[str]
-    release: str = ""
+    version: str = ""
 
 
 class ClusterAccess(NamedTuple):
@@ -126,40 +125,128 @@ class ClusterAccess(NamedTuple):
         return set(_secrets(self.client_options["kubeconfig"]))
 
 
-def live_objects(access: ClusterAccess) -> LiveObjects:
-    """What the cluster holds of `KINDS`. A kind that may not be listed is left out, except for nodes and pods.
-
-    Raises one `InputError` where kubernetes.core or its library is missing, or the cluster cannot be asked.
-    """
-    found, sharing = LiveObjects([], []), Interner()
-    with connect(access) as client:
-        for version, kind in KINDS:
-            items: Optional[Page] = None
-            for page in pages_of_kind(client, version, kind, found.warnings):
-                items = [] if items is None else items
-                items += map(sharing.intern, page)
-            if items is not None:
-                found.lists.append({"apiVersion": version, "kind": f"{kind}List", "items": items})
-        return found._replace(release=server_version(client.client.version.get("kubernetes") or {}))
+def check_access(access: ClusterAccess) -> None:
+    """Raise InputError if a library or the kubeconfig file is missing."""
+    problems = []
+    missing = "is missing on the host that runs the module"
+    if get_api_client is None:
+        expected = "it to be installed: ansible-galaxy collection install kubernetes.core"
+        problems.append(Problem("live", f"the collection kubernetes.core {missing}", expected))
+    if not HAS_LIBRARY:
+        expected = "it to be installed: pip install kubernetes"
+        problems.append(Problem("live", f"the Python library kubernetes {missing}", expected))
+    kubeconfig = access.client_options["kubeconfig"]
+    paths = kubeconfig.split(os.pathsep) if isinstance(kubeconfig, str) and kubeconfig else []
+    if paths and not any(os.path.exists(os.path.expanduser(path)) for path in paths):
+        problems.append(Problem("kubeconfig", f"{kubeconfig} does not exist", "the path of a kubeconfig"))
+    if problems:
+        raise InputError(problems)
 
 
 @contextlib.contextmanager
 def connect(access: ClusterAccess) -> Iterator[Any]:
-    """kubernetes.core's client; whatever keeps the cluster from being asked ends the block as one `InputError`."""
+    """Yield the client of kubernetes.core, and convert connection and API errors in the block to InputError."""
     check_access(access)
-    urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # who set validate_certs knows
+    urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # validate_certs: false is an explicit choice
     try:
         yield get_api_client(**access.client_options)
     except InputError:
         raise
-    except kubernetes.client.ApiException as error:
-        raise _refused(f"the API server answers {error.status} {error.reason}") from None
-    except (kubernetes.config.ConfigException, urllib3.exceptions.HTTPError, OSError, ValueError) as error:
-        raise _refused(str(error)) from None
+    except ApiError as error:
+        raise _cluster_error(f"the API server returns {error.status} {error.reason}") from None
+    except (kubernetes.config.ConfigException, TransportError, OSError, ValueError) as error:
+        raise _cluster_error(str(error)) from None
     except Exception as error:
-        if type(error).__name__ == "CoreException":  # its class moves between releases of kubernetes.core
-            raise _refused(str(error)) from None
+        if type(error).__name__ == "CoreException":  # its module differs between versions of kubernetes.core
+            raise _cluster_error(str(error)) from None
         raise
+
+
+def cluster_version(client: Any) -> str:
+    """Return the Kubernetes version of the API server."""
+    return server_version(client.client.version.get("kubernetes") or {})
+
+
+def live_objects(access: ClusterAccess) -> LiveObjects:
+    """Return the cluster's objects of all `KINDS`, or raise InputError."""
+    lists: dict[str, dict[str, Any]] = {}
+    warnings: list[str] = []
+    interner = Interner()
+    with connect(access) as client:
+        for version, kind, page in snapshot_pages(client, warnings):
+            lists.setdefault(kind, {"apiVersion": version, "kind": f"{kind}List", "items": []})
+            lists[kind]["items"] += map(interner.intern, page)
+        return LiveObjects(list(lists.values()), warnings, cluster_version(client))
+
+
+def snapshot_pages(client: Any, warnings: list[str]) -> Iterator[tuple[str, str, Page]]:
+    """Yield the API version, the kind and the pruned objects of each page of all `KINDS`.
+
+    Skip a kind that is not served. Skip a forbidden kind with a warning, but raise InputError for nodes and pods.
+    """
+    for version, kind in KINDS:
+        try:
+            resource = client.resource(kind, version)
+        except (kubernetes.dynamic.exceptions.ResourceNotFoundError, kubernetes.dynamic.exceptions.NotFoundError):
+            continue
+        try:
+            for page in _pages(resource):
+                yield version, kind, [prune_object({"apiVersion": version, "kind": kind, **item}) for item in page]
+        except ApiError as error:
+            failure = f"cannot list {resource.name}: {error.status} {error.reason}"
+            if error.status != _FORBIDDEN or kind in ("Node", "Pod"):
+                raise _cluster_error(failure) from None
+            warnings.append(f"{failure}; results that depend on them are unknown")
+
+
+def list_objects(client: Any, version: str, kind: str, **filters: str) -> list[dict[str, Any]]:
+    """Return the objects of a kind, or none if it is not served; `filters` are `namespace` and `field_selector`."""
+    try:
+        resource = client.resource(kind, version)
+    except kubernetes.dynamic.exceptions.ResourceNotFoundError:
+        return []
+    return [{"apiVersion": version, "kind": kind, **item} for page in _pages(resource, **filters) for item in page]
+
+
+def _pages(resource: Any, **filters: str) -> Iterator[Page]:
+    """Yield the pages of a list.
+
+    If the continue token expires, go on with the newer one in the error (apiserver `storage/etcd3/errors.go`): the
+    alternative, one request for the complete list, does not scale.
+    """
+    token = ""
+    while True:
+        try:
+            response = _get_page(resource, {"limit": PAGE_SIZE, **filters, **({"_continue": token} if token else {})})
+        except ApiError as error:
+            replacement = _replacement_token(error)
+            if replacement in ("", token):
+                raise
+            token = replacement
+            continue
+        yield response.get("items") or []
+        token = (response.get("metadata") or {}).get("continue") or ""
+        if not token:
+            return
+
+
+def _get_page(resource: Any, query: Mapping[str, Any], attempts: int = ATTEMPTS) -> Any:
+    """Return one page; retry if an overloaded server sends Retry-After."""
+    try:
+        return json.loads(resource.get(serialize=False, **query).data)
+    except ApiError as error:
+        seconds = str((error.headers or {}).get("Retry-After", ""))
+        if attempts == 1 or error.status not in _BUSY or not seconds.isdecimal():
+            raise
+    time.sleep(int(seconds))
+    return _get_page(resource, query, attempts - 1)
+
+
+def _replacement_token(error: Any) -> str:
+    try:
+        return text(json.loads(error.body)["metadata"]["continue"]) if error.status == _GONE else ""
+    except (KeyError, TypeError, ValueError):
+        return ""
 
 
 def _secrets(value: Any) -> Iterator[str]:
@@ -171,114 +258,5 @@ def _secrets(value: Any) -> Iterator[str]:
         yield from _secrets(entry)
 
 
-def check_access(access: ClusterAccess) -> None:
-    """Raises one `InputError` with what keeps any cluster from being asked: libraries, the file of a kubeconfig."""
-    mistakes = ProblemCollector()
-    mistakes.collect(_needs_libraries, None)
-    mistakes.collect(lambda: _needs_files(access.client_options["kubeconfig"]), None)
-    mistakes.raise_if_any()
-
-
-def _needs_libraries() -> None:
-    missing = [
-        Problem("live", f"{what} is missing on the host that runs the module", f"what {command} installs")
-        for what, present, command in (
-            (
-                "the collection kubernetes.core",
-                get_api_client is not None,
-                "ansible-galaxy collection install kubernetes.core",
-            ),
-            ("the Python library kubernetes", HAS_LIBRARY, "pip install kubernetes"),
-        )
-        if not present
-    ]
-    if missing:
-        raise InputError(missing)
-
-
-def _needs_files(kubeconfig: Any) -> None:
-    """Refuses paths of which none leads to a file; what is not given is found by the library."""
-    paths = kubeconfig.split(os.pathsep) if isinstance(kubeconfig, str) and kubeconfig else []
-    if paths and not any(os.path.exists(os.path.expanduser(path)) for path in paths):
-        raise InputError([Problem("kubeconfig", f"{kubeconfig} leads to no file", "the path of a kubeconfig")])
-
-
-def pages_of_kind(client: Any, version: str, kind: str, warnings: list[str]) -> Iterator[Page]:
-    """The objects of a kind in the whole cluster, a page at a time, as far as a snapshot keeps them.
-
-    No page comes of a kind that the release does not serve, and none, but a warning, of one that may not be listed:
-    it is as unknown as one that was not given.
-    """
-    try:
-        resource = client.resource(kind, version)
-    except (kubernetes.dynamic.exceptions.ResourceNotFoundError, kubernetes.dynamic.exceptions.NotFoundError):
-        return
-    try:
-        for page in _pages(resource):
-            yield [prune_object({"apiVersion": version, "kind": kind, **item}) for item in page]
-    except kubernetes.client.ApiException as error:
-        if error.status != _FORBIDDEN or kind in ("Node", "Pod"):
-            raise _refused(f"the list of {resource.name}: {error.status} {error.reason}") from None
-        warnings.append(
-            f"{resource.name} may not be listed: what depends on them stays unknown (the API server answers 403)"
-        )
-
-
-def list_objects(client: Any, version: str, kind: str, **where: str) -> list[dict[str, Any]]:
-    """The objects of a kind, as `namespace` or `field_selector` narrow them; a kind that is not served has none."""
-    try:
-        resource = client.resource(kind, version)
-    except kubernetes.dynamic.exceptions.ResourceNotFoundError:
-        return []
-    return [{"apiVersion": version, "kind": kind, **item} for page in _pages(resource, **where) for item in page]
-
-
-def _pages(resource: Any, **where: str) -> Iterator[Page]:
-    """All objects, a page at a time.
-
-    When the server has forgotten the state that the first page was of, the rest is of a newer one, which it offers
-    (apiserver storage/etcd3/errors.go, 1.28 - 1.37): no list is ever asked for whole, however large it is.
-    """
-    following = ""
-    while True:
-        more = {"_continue": following} if following else {}
-        try:
-            answer = _asked(resource, {"limit": PAGE, **where, **more})
-        except ApiError as error:
-            offered = _offered(error)
-            if offered in ("", following):
-                raise
-            following = offered
-            continue
-        yield answer.get("items") or []
-        following = (answer.get("metadata") or {}).get("continue") or ""
-        if not following:
-            return
-
-
-def _asked(resource: Any, options: Mapping[str, Any], attempts: int = ATTEMPTS) -> dict[str, Any]:
-    """One page. Where the server says when to come again, as an overloaded one does, it is asked again then."""
-    try:
-        answer: dict[str, Any] = json.loads(resource.get(serialize=False, **options).data)
-    except ApiError as error:
-        seconds = str((error.headers or {}).get("Retry-After", ""))
-        if attempts == 1 or error.status not in _BUSY or not seconds.isdecimal():
-            raise
-    else:
-        return answer
-    time.sleep(int(seconds))
-    return _asked(resource, options, attempts - 1)
-
-
-def _offered(error: Any) -> str:
-    """Where a list goes on whose state the server has forgotten; empty where it says nothing of that."""
-    if error.status != _GONE:
-        return ""
-    try:
-        return text(json.loads(error.body)["metadata"]["continue"])
-    except (KeyError, TypeError, ValueError):
-        return ""
-
-
-def _refused(found: str) -> InputError:
-    return InputError([Problem("the live cluster", found, _ASKED)])
+def _cluster_error(found: str) -> InputError:
+    return InputError([Problem("the live cluster", found, "access through kubeconfig, context or host")])

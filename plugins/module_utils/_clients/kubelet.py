@@ -12,8 +12,7 @@ from urllib.parse import quote
 
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import mapping, mappings, text
-from .._kube.api.snapshot_fields import server_version
-from .kube_api import ApiError, ClusterAccess, connect, list_objects
+from .kube_api import ApiError, ClusterAccess, cluster_version, connect, list_objects
 
 
 class KubeletStats(NamedTuple):
@@ -39,7 +38,7 @@ def read_kubelet_stats(access: ClusterAccess, names: list[str]) -> tuple[list[Ku
         if problems:
             raise InputError(problems)
         stats = [_read_node(client, name, mapping(nodes[name].get("status"))) for name in names or sorted(nodes)]
-        return stats, server_version(client.client.version.get("kubernetes") or {})
+        return stats, cluster_version(client)
 
 
 def _read_node(client: Any, name: str, status: Mapping[str, Any]) -> KubeletStats:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A cluster written into a file, page by page, so that its size does not matter."""
+"""Write a cluster snapshot page by page, in constant memory."""
 
 from __future__ import annotations
 
@@ -9,35 +9,31 @@ import json
 from collections.abc import Mapping
 from typing import Any, BinaryIO, NamedTuple
 
-from .._kube.api.snapshot_fields import server_version, snapshot_header
-from .kube_api import KINDS, ClusterAccess, connect, pages_of_kind
+from .._kube.api.snapshot_fields import snapshot_header
+from .kube_api import ClusterAccess, cluster_version, connect, snapshot_pages
 
 
-class Saved(NamedTuple):
-    """How many objects of each kind were written, and a sentence for each kind that may not be listed."""
+class SnapshotSummary(NamedTuple):
+    """The number of objects of each readable kind, a warning for each other kind, and the API server's version."""
 
     counts: dict[str, int]
     warnings: list[str]
-    release: str
+    version: str
 
 
-def save(params: Mapping[str, Any], file: BinaryIO) -> Saved:
-    """Writes the cluster's objects into a file, one page after another, and the head of the snapshot last.
-
-    Raises one `InputError` where the cluster cannot be asked, or nodes or pods may not be listed.
-    """
+def write_snapshot(access: ClusterAccess, file: BinaryIO) -> SnapshotSummary:
+    """Write one JSON line for each page, and the header last. Raise InputError if nodes or pods cannot be listed."""
     counts: dict[str, int] = {}
     warnings: list[str] = []
-    with connect(ClusterAccess.from_params(params)) as client:
-        release = server_version(client.client.version.get("kubernetes") or {})
-        for version, kind in KINDS:
-            for page in pages_of_kind(client, version, kind, warnings):
-                counts[kind] = counts.get(kind, 0) + len(page)
-                if page:
-                    _line(file, {"apiVersion": version, "kind": f"{kind}List", "items": page})
-    _line(file, snapshot_header(sorted(counts), release))
-    return Saved(counts, warnings, release)
+    with connect(access) as client:
+        version = cluster_version(client)
+        for api_version, kind, page in snapshot_pages(client, warnings):
+            counts[kind] = counts.get(kind, 0) + len(page)
+            if page:
+                _write_line(file, {"apiVersion": api_version, "kind": f"{kind}List", "items": page})
+    _write_line(file, snapshot_header(sorted(counts), version))
+    return SnapshotSummary(counts, warnings, version)
 
 
-def _line(file: BinaryIO, document: Mapping[str, Any]) -> None:
+def _write_line(file: BinaryIO, document: Mapping[str, Any]) -> None:
     file.write(json.dumps(document, sort_keys=True, separators=(",", ":")).encode() + b"\n")

@@ -71,7 +71,7 @@ def with_live(given: Given, params: Mapping[str, Any]) -> ClusterInput:
         return ClusterInput(given.snapshot, given.profiles, given.unreadable, [])
     live = live_objects(ClusterAccess.from_params(params))
     snapshot = Snapshot(live.lists, complete=params["snapshot_complete"])
-    snapshot.release = live.release
+    snapshot.release = live.version
     return ClusterInput(snapshot, given.profiles, given.unreadable, live.warnings)
 
 

@@ -1,23 +1,23 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# What each node shall have, as the option nodes of quorum.kube.node_labels takes it.
+# Nodes with their labels, annotations and taints, like nodes of quorum.kube.node_labels.
 node_labels_nodes: []
 
-# The kubeconfig of an administrator, a file on the controller. Empty stands for what kubectl would use there.
+# Path of an administrator's kubeconfig on the controller. If empty, the default kubeconfig.
 node_labels_kubeconfig: ""
 
-# Whose record is kept on the nodes.
+# Name of the ownership record on the nodes. Owners never change each other's keys.
 node_labels_owner: inventory
 
-# What becomes of declared keys that someone else has set. Choices: keep, take, fail.
+# What to do with a declared key that exists but is unmanaged. Choices: keep, take, fail.
 node_labels_conflicts: keep
 
-# Whether a node that has not joined the cluster is passed over with a warning, or stops the run. Choices: fail, skip.
+# Whether a node that has not joined the cluster fails the run, or is skipped with a warning.
 node_labels_unjoined: skip
 
-# Seconds to wait at most until all nodes have joined.
+# Maximum time to wait for all nodes to join.
 node_labels_wait_seconds: 0
 
-# How many nodes are patched at the same time.
+# Number of nodes to patch in parallel.
 node_labels_workers: 8

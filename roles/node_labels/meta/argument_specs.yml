@@ -1,49 +1,47 @@
 ---
 argument_specs:
   main:
-    short_description: Give nodes their labels, annotations and taints
+    short_description: Manage the labels, annotations and taints of nodes
     description:
-      - Makes all nodes as declared in one task, which runs on the controller; the hosts are not contacted.
-      - What the role has set earlier and is no longer declared is taken away. What others have set stays.
+      - Updates all nodes in one task on the Ansible controller, without connecting to the hosts.
+      - Removes what it set earlier and is no longer declared. Unmanaged keys stay.
     options:
       node_labels_nodes: &nodes
-        description: What each node shall have, as the option nodes of M(quorum.kube.node_labels) takes it.
+        description: Nodes with their labels, annotations and taints, like C(nodes) of M(quorum.kube.node_labels).
         type: list
         elements: dict
         default: []
       node_labels_kubeconfig: &kubeconfig
-        description:
-          - The kubeconfig of an administrator, a file on the controller.
-          - Empty stands for what kubectl would use there.
+        description: Path of an administrator's kubeconfig on the controller. If empty, the default kubeconfig.
         type: str
         default: ""
       node_labels_owner: &owner
-        description: Whose record is kept on the nodes.
+        description: Name of the ownership record on the nodes. Owners never change each other's keys.
         type: str
         default: inventory
       node_labels_conflicts:
-        description: What becomes of declared keys that someone else has set.
+        description: What to do with a declared key that exists but is unmanaged.
         type: str
         choices: [keep, take, fail]
         default: keep
       node_labels_unjoined:
-        description: Whether a node that has not joined the cluster is passed over with a warning, or stops the run.
+        description: Whether a node that has not joined the cluster fails the run, or is skipped with a warning.
         type: str
         choices: [fail, skip]
         default: skip
       node_labels_wait_seconds:
-        description: Seconds to wait at most until all nodes have joined.
+        description: Maximum time to wait for all nodes to join.
         type: int
         default: 0
       node_labels_workers: &workers
-        description: How many nodes are patched at the same time.
+        description: Number of nodes to patch in parallel.
         type: int
         default: 8
   uninstall:
-    short_description: Take back what the role has set
+    short_description: Remove the managed labels, annotations and taints
     description:
-      - Removes every label, annotation and taint that is recorded of the owner, puts back taints that were removed, and removes the record.
-      - Without O(node_labels_nodes) all nodes of the cluster are looked at.
+      - Removes the owner's keys and its record, and restores the taints that it removed.
+      - Applies to all nodes if O(node_labels_nodes) is empty.
     options:
       node_labels_nodes: *nodes
       node_labels_kubeconfig: *kubeconfig

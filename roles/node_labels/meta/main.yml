@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The quorum.kube authors
-  description: Labels, annotations and taints of nodes, with a record on each node of which of them are ours
+  description: Manage the labels, annotations and taints of nodes
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,5 +1,5 @@
 ---
-- name: Give the nodes their labels, annotations and taints
+- name: Update the labels, annotations and taints of the nodes
   quorum.kube.node_labels:
     nodes: "{{ node_labels_nodes }}"
     kubeconfig: "{{ node_labels_kubeconfig or omit }}"

@@ -1,5 +1,5 @@
 ---
-- name: Take back the labels, annotations and taints that are ours
+- name: Remove the managed labels, annotations and taints
   quorum.kube.node_labels:
     nodes: "{{ node_labels_nodes or omit }}"
     state: absent

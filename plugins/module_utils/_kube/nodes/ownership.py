@@ -1,50 +1,50 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who owns which label, annotation and taint of a node, and the one patch that makes ours as declared.
+"""Compute the patch that gives a node its declared labels, annotations and taints.
 
-An owner's record is an annotation on the node itself. A key is ours when our record names it; every other key is
-someone else's and is neither changed nor removed, also where the declaration names it.
+Each owner lists its keys in a record, which is an annotation of the node. The patch never changes or removes a key that
+is not in the owner's record, even if it is declared.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
 from ..api.errors import InputError, Problem
-from ..api.objects import mapping, mappings, string_map, text
+from ..api.objects import Object, mapping, mappings, string_map, text
 from .declarations import RECORD_PREFIX, NodeDeclaration
 
-LABEL, ANNOTATION, TAINT = "label", "annotation", "taint"
+LABEL, ANNOTATION, TAINT = KINDS = "label", "annotation", "taint"
 
 Changes = dict[str, Optional[str]]
-RawTaint = Mapping[str, Any]
+"""New values by key; None removes the key. The key of a taint is `key:effect`."""
 
 
 class Record(NamedTuple):
-    """What an owner has set on the node, and the taints of others that it has removed."""
+    """The keys that an owner manages, by kind, and the unmanaged taints that it has removed."""
 
-    labels: frozenset[str] = frozenset()
-    annotations: frozenset[str] = frozenset()
-    taints: frozenset[str] = frozenset()
-    removed: tuple[RawTaint, ...] = ()
+    managed: Mapping[str, list[str]]
+    removed: list[Object]
 
-    def as_text(self) -> Optional[str]:
-        """The annotation's value; None for an owner of nothing."""
-        parts = {
-            "labels": sorted(self.labels),
-            "annotations": sorted(self.annotations),
-            "taints": sorted(self.taints),
-            "removed": list(self.removed),
-        }
-        filled = {name: part for name, part in parts.items() if part}
-        return json.dumps(filled, separators=(",", ":"), sort_keys=True) if filled else None
+    @classmethod
+    def parse(cls, annotation: str) -> Record:
+        """Return the record in an annotation, or raise ValueError."""
+        fields = json.loads(annotation)
+        return cls({kind: _typed_list(fields, f"{kind}s", str) for kind in KINDS}, _typed_list(fields, "removed", dict))
+
+    def as_annotation(self) -> Optional[str]:
+        """Return the value of the annotation, or None if the record is empty."""
+        fields: dict[str, Any] = {f"{kind}s": sorted(keys) for kind, keys in self.managed.items() if keys}
+        if self.removed:
+            fields["removed"] = self.removed
+        return json.dumps(fields, separators=(",", ":"), sort_keys=True) if fields else None
 
 
 class Conflict(NamedTuple):
-    """A declared key that is someone else's: what is wanted, what is there, and whose it is (empty: unknown)."""
+    """A declared key that exists but is unmanaged; `owner` is empty if no record lists it."""
 
     kind: str
     key: str
@@ -54,7 +54,7 @@ class Conflict(NamedTuple):
 
 
 class Plan(NamedTuple):
-    """The merge patch (None: nothing to do), what was left to others, and the keys that change, before and after."""
+    """The merge patch (None if the node is up to date), the conflicts, and the lines of the diff."""
 
     patch: Optional[dict[str, Any]]
     conflicts: tuple[Conflict, ...]
@@ -62,222 +62,135 @@ class Plan(NamedTuple):
     after: tuple[str, ...]
 
 
-def plan(node: Mapping[str, Any], declared: NodeDeclaration, record_key: str, take: bool = False) -> Plan:
-    """What makes the node as declared; with `take` a key becomes ours that is there and in nobody's record.
+def plan_patch(node: Object, declaration: NodeDeclaration, record_key: str, take: bool = False) -> Plan:
+    """Return the plan for one node; `take` adopts existing keys that no record lists.
 
-    The patch holds the node's resourceVersion, so that the server refuses it when anything has changed meanwhile, and
-    the whole list of taints, since merging lists by key alone would lose taints (API core/v1 NodeSpec patchMergeKey).
-
-    Raises:
-        InputError: The record cannot be read; nothing is known of what is ours then.
+    The patch contains the resourceVersion, so the API server rejects it if the node has changed. It also contains all
+    taints, because merging by key alone would lose some (core/v1 NodeSpec, patchMergeKey).
+    Raise InputError if a record is malformed.
     """
     metadata = mapping(node.get("metadata"))
+    taints = _by_key(list(mappings(mapping(node.get("spec")).get("taints"))))
     labels, annotations = string_map(metadata.get("labels")), string_map(metadata.get("annotations"))
-    actual_taints = list(mappings(mapping(node.get("spec")).get("taints")))
-    records = _records(text(metadata.get("name")), annotations)
-    own = records.pop(record_key, Record())
-    others = _owners(records)
+    current = {LABEL: labels, ANNOTATION: annotations, TAINT: _values(taints)}
+    declared_taints = {f"{taint.key}:{taint.effect}": taint.value for taint in declaration.taints}
+    declared = {LABEL: declaration.labels, ANNOTATION: declaration.annotations, TAINT: declared_taints}
+    records = _parse_records(text(metadata.get("name")), annotations)
+    record = records.pop(record_key, None) or Record({kind: [] for kind in KINDS}, [])
 
-    label_part = _Part(LABEL, labels, declared.labels, own.labels, others, take)
-    annotation_part = _Part(ANNOTATION, annotations, declared.annotations, own.annotations, others, take)
-    taint_part = _Taints(actual_taints, declared, own, others, take)
-    record = Record(label_part.owned, annotation_part.owned, taint_part.owned, taint_part.removed).as_text()
-    if record != annotations.get(record_key):
-        annotation_part.changes[record_key] = record
+    conflicts = []
+    managed: dict[str, list[str]] = {kind: [] for kind in KINDS}
+    desired: dict[str, dict[str, str]] = {}
+    for kind in KINDS:
+        obsolete = set(record.managed[kind]) - set(declared[kind])
+        desired[kind] = {key: value for key, value in current[kind].items() if key not in obsolete}
+        for key, value in declared[kind].items():
+            owner = max((name for name, other in records.items() if key in other.managed[kind]), default="")
+            if key in current[kind] and key not in record.managed[kind] and (owner or not take):
+                conflicts.append(Conflict(kind, key, value, current[kind][key], owner.removeprefix(RECORD_PREFIX)))
+            else:
+                managed[kind].append(key)
+                desired[kind][key] = value
 
-    conflicts = (*label_part.conflicts, *annotation_part.conflicts, *taint_part.conflicts)
-    patch = _patch(metadata, label_part.changes, annotation_part.changes, taint_part)
-    pairs = [*label_part.lines(), *annotation_part.lines(), *taint_part.lines()]
-    before = tuple(line for line, _after in pairs if line)
-    return Plan(patch, conflicts, before, tuple(line for _before, line in pairs if line))
+    new_taints, removed = _plan_taints(taints, desired[TAINT], declaration, record)
+    desired[TAINT] = _values(new_taints)
+    changes = {kind: _changes(current[kind], desired[kind]) for kind in KINDS}
+    annotation = Record(managed, removed).as_annotation()
+    if annotation != annotations.get(record_key):
+        changes[ANNOTATION][record_key] = annotation
+    patch = _merge_patch(metadata, changes, list(new_taints.values())) if any(changes.values()) else None
+    return Plan(patch, tuple(conflicts), _diff_lines(changes, current), _diff_lines(changes, changes))
 
 
-def patched(node: Mapping[str, Any], patch: Optional[Mapping[str, Any]]) -> dict[str, Any]:
-    """The node as it is after the patch; what check mode tells."""
-    metadata, spec = dict(mapping(node.get("metadata"))), dict(mapping(node.get("spec")))
-    patch = patch or {}
+def apply_patch(node: Object, patch: Optional[Object]) -> dict[str, Any]:
+    """Return the node as it would be after the patch."""
+    metadata, patch = dict(mapping(node.get("metadata"))), patch or {}
     for name in ("labels", "annotations"):
         merged = {**string_map(metadata.get(name)), **mapping(mapping(patch.get("metadata")).get(name))}
         metadata[name] = {key: value for key, value in merged.items() if value is not None}
-    spec.update(mapping(patch.get("spec")))
-    return {**node, "metadata": metadata, "spec": spec}
+    return {**node, "metadata": metadata, "spec": {**mapping(node.get("spec")), **mapping(patch.get("spec"))}}
 
 
-def is_recorded(node: Mapping[str, Any], record_key: str) -> bool:
-    """Whether the owner has a record on the node."""
+def has_record(node: Object, record_key: str) -> bool:
+    """Return whether the owner has a record on the node."""
     return record_key in string_map(mapping(node.get("metadata")).get("annotations"))
 
 
-class _Part:
-    """Labels or annotations: which of them change, which are ours then, and which are left to others."""
-
-    def __init__(
-        self,
-        kind: str,
-        actual: Mapping[str, str],
-        wanted: Mapping[str, str],
-        own: frozenset[str],
-        others: Mapping[tuple[str, str], str],
-        take: bool,
-    ) -> None:
-        self._kind, self._actual = kind, actual
-        foreign = {key for key in wanted if key not in own and key in actual and (not take or (kind, key) in others)}
-        self.owned = frozenset(wanted) - foreign
-        self.conflicts = tuple(
-            Conflict(kind, key, wanted[key], actual[key], others.get((kind, key), ""))
-            for key in wanted
-            if key in foreign
-        )
-        self.changes: Changes = {
-            key: wanted[key] for key in wanted if key in self.owned and wanted[key] != actual.get(key)
-        }
-        self.changes.update((key, None) for key in sorted(own - set(wanted)) if key in actual)
-
-    def lines(self) -> Iterator[tuple[str, str]]:
-        """Each changed key before and after; an absent one is empty."""
-        for key, after in sorted(self.changes.items()):
-            before = self._actual.get(key)
-            yield _line(self._kind, key, before), _line(self._kind, key, after)
+def _plan_taints(
+    current: Mapping[str, Object], desired: Mapping[str, str], declaration: NodeDeclaration, record: Record
+) -> tuple[dict[str, Object], list[Object]]:
+    """Return the node's new taints, and the removed ones to record. Unchanged taints keep their order and fields."""
+    taints, removed = {}, _by_key(record.removed)
+    for key, value in desired.items():
+        taint = current[key] if key in current and text(current[key].get("value")) == value else _new_taint(key, value)
+        if _must_be_absent(taint, declaration):
+            removed[key] = taint
+        else:
+            taints[key] = taint
+    for key, taint in list(removed.items()):
+        if not _must_be_absent(taint, declaration):
+            taints.setdefault(key, removed.pop(key))  # restore it, unless it has been set again
+    return taints, list(removed.values())
 
 
-class _Taints:
-    """Taints, each known by key and effect; those of others keep their place and all their fields."""
-
-    def __init__(
-        self,
-        actual: list[RawTaint],
-        declared: NodeDeclaration,
-        own: Record,
-        others: Mapping[tuple[str, str], str],
-        take: bool,
-    ) -> None:
-        self._actual = actual
-        wanted = {f"{taint.key}:{taint.effect}": taint.value for taint in declared.taints}
-        present = {_id(taint): taint for taint in actual}
-        foreign = {
-            name
-            for name in wanted
-            if name not in own.taints and name in present and (not take or (TAINT, name) in others)
-        }
-        self.owned = frozenset(wanted) - foreign
-        self.conflicts = tuple(
-            Conflict(TAINT, name, wanted[name], text(present[name].get("value")), others.get((TAINT, name), ""))
-            for name in wanted
-            if name in foreign
-        )
-        removed = {_id(taint): taint for taint in own.removed}
-        kept = []
-        for name, taint in present.items():
-            if name in self.owned:
-                kept.append(_with_value(taint, wanted[name]))
-            elif name in own.taints and name not in foreign:
-                continue
-            elif _is_absent(taint, declared):
-                removed[name] = taint
-            else:
-                kept.append(taint)
-        names = {_id(taint) for taint in kept}
-        kept += [_taint(name, wanted[name]) for name in wanted if name not in names]
-        names |= set(wanted)
-        kept += [taint for name, taint in removed.items() if not _is_absent(taint, declared) and name not in names]
-        self.result = kept
-        self.removed = tuple(taint for taint in removed.values() if _is_absent(taint, declared))
-
-    @property
-    def changed(self) -> bool:
-        return self.result != self._actual
-
-    def lines(self) -> Iterator[tuple[str, str]]:
-        before = {_id(taint): _value(taint) for taint in self._actual}
-        after = {_id(taint): _value(taint) for taint in self.result}
-        for name in sorted(set(before) | set(after)):
-            if before.get(name) != after.get(name):
-                yield _line(TAINT, name, before.get(name)), _line(TAINT, name, after.get(name))
+def _must_be_absent(taint: Object, declaration: NodeDeclaration) -> bool:
+    key, effect = text(taint.get("key")), text(taint.get("effect"))
+    return any(absent.matches(key, effect) for absent in declaration.absent_taints)
 
 
-def _patch(
-    metadata: Mapping[str, Any], labels: Changes, annotations: Changes, taints: _Taints
-) -> Optional[dict[str, Any]]:
-    parts: dict[str, Any] = {name: part for name, part in (("labels", labels), ("annotations", annotations)) if part}
-    if not parts and not taints.changed:
-        return None
-    patch: dict[str, Any] = {"metadata": {"resourceVersion": metadata.get("resourceVersion"), **parts}}
-    if taints.changed:
-        patch["spec"] = {"taints": taints.result}
-    return patch
+def _by_key(taints: list[Object]) -> dict[str, Object]:
+    return {f"{text(taint.get('key'))}:{text(taint.get('effect'))}": taint for taint in taints}
 
 
-def _records(node: str, annotations: Mapping[str, str]) -> dict[str, Record]:
+def _values(taints: Mapping[str, Object]) -> dict[str, str]:
+    return {key: text(taint.get("value")) for key, taint in taints.items()}
+
+
+def _new_taint(key_and_effect: str, value: str) -> Object:
+    key, effect = key_and_effect.rsplit(":", 1)
+    return {"key": key, **({"value": value} if value else {}), "effect": effect}
+
+
+def _changes(current: Mapping[str, str], desired: Mapping[str, str]) -> Changes:
+    return {key: desired.get(key) for key in {**current, **desired} if current.get(key) != desired.get(key)}
+
+
+def _merge_patch(metadata: Object, changes: Mapping[str, Changes], taints: list[Object]) -> dict[str, Any]:
+    fields = {f"{kind}s": changes[kind] for kind in (LABEL, ANNOTATION) if changes[kind]}
+    patch = {"metadata": {"resourceVersion": metadata.get("resourceVersion"), **fields}}
+    return {**patch, "spec": {"taints": taints}} if changes[TAINT] else patch
+
+
+def _diff_lines(changes: Mapping[str, Changes], values: Mapping[str, Mapping[str, Optional[str]]]) -> tuple[str, ...]:
+    """Return one line in kubectl's syntax for each changed key that has a value."""
+    entries = ((kind, key, values[kind].get(key)) for kind in KINDS for key in sorted(changes[kind]))
+    return tuple(_diff_line(kind, key, value) for kind, key, value in entries if value is not None)
+
+
+def _diff_line(kind: str, key: str, value: str) -> str:
+    if kind != TAINT:
+        return f"{kind} {key}={value}"
+    name, effect = key.rsplit(":", 1)
+    return f"{kind} {name}={value}:{effect}" if value else f"{kind} {key}"
+
+
+def _parse_records(node_name: str, annotations: Mapping[str, str]) -> dict[str, Record]:
     records, problems = {}, []
     for key, value in annotations.items():
         if not key.startswith(RECORD_PREFIX):
             continue
         try:
-            records[key] = _record(json.loads(value))
+            records[key] = Record.parse(value)
         except ValueError:
-            place = f"node {node}: metadata.annotations[{key}]"
-            expected = "a record as this collection writes it; remove the annotation, then all keys count as another's"
-            problems.append(Problem(place, value, expected))
+            expected = "an ownership record; if you remove the annotation, its keys become unmanaged"
+            problems.append(Problem(f"node {node_name}: metadata.annotations[{key}]", value, expected))
     if problems:
         raise InputError(problems)
     return records
 
 
-def _record(value: Any) -> Record:
-    if not isinstance(value, dict):
-        raise ValueError
-    names = {name: value.get(name, []) for name in Record._fields}
-    keys = [key for name in ("labels", "annotations", "taints") for key in _listed(names[name])]
-    removed = _listed(names["removed"])
-    if not all(isinstance(key, str) for key in keys) or not all(isinstance(taint, dict) for taint in removed):
-        raise ValueError
-    return Record(
-        frozenset(names["labels"]), frozenset(names["annotations"]), frozenset(names["taints"]), tuple(removed)
-    )
-
-
-def _listed(value: Any) -> list[Any]:
-    if not isinstance(value, list):
-        raise ValueError
-    return value
-
-
-def _owners(records: Mapping[str, Record]) -> dict[tuple[str, str], str]:
-    """Which owner's record names a key."""
-    found: dict[tuple[str, str], str] = {}
-    for key, record in sorted(records.items()):
-        owner = key[len(RECORD_PREFIX) :]
-        for kind, names in ((LABEL, record.labels), (ANNOTATION, record.annotations), (TAINT, record.taints)):
-            found.update(((kind, name), owner) for name in names)
-    return found
-
-
-def _id(taint: RawTaint) -> str:
-    return f"{text(taint.get('key'))}:{text(taint.get('effect'))}"
-
-
-def _value(taint: RawTaint) -> str:
-    return text(taint.get("value"))
-
-
-def _is_absent(taint: RawTaint, declared: NodeDeclaration) -> bool:
-    key, effect = text(taint.get("key")), text(taint.get("effect"))
-    return any(absent.covers(key, effect) for absent in declared.absent_taints)
-
-
-def _with_value(taint: RawTaint, value: str) -> RawTaint:
-    return taint if _value(taint) == value else _taint(_id(taint), value)
-
-
-def _taint(name: str, value: str) -> RawTaint:
-    key, dummy, effect = name.rpartition(":")
-    return {"key": key, **({"value": value} if value else {}), "effect": effect}
-
-
-def _line(kind: str, key: str, value: Optional[str]) -> str:
-    if value is None:
-        return ""
-    if kind == TAINT:
-        key, dummy, effect = key.rpartition(":")
-        return f"{kind} {key}{'=' + value if value else ''}:{effect}"
-    return f"{kind} {key}={value}"
+def _typed_list(fields: Any, name: str, item_type: type) -> list[Any]:
+    items = fields.get(name, []) if isinstance(fields, dict) else None
+    if not isinstance(items, list) or not all(isinstance(item, item_type) for item in items):
+        raise ValueError(name)
+    return items

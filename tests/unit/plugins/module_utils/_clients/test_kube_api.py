@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When a running cluster is asked, with which options, and what is said where that is not possible."""
+"""Access to a live cluster: options, missing libraries, paging and retries."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ DEFAULTS = {
     "pod_template_paths": None,
     **{name: option.get("default") for name, option in SCHEDULE_ARGUMENT_SPEC.items()},
 }
-GALAXY = "ansible-galaxy collection install"
+GALAXY = "ansible-galaxy collection install kubernetes.core"
 POD = {"kind": "Pod", "metadata": {"name": "a"}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
 NODE = {"kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"pods": "1"}}}
 
 
 def bare(options):
-    """Types and aliases alone: what a user can write."""
+    """Return only the types and aliases."""
     kept = {
         name: {"type": option.get("type", "str"), "aliases": option.get("aliases", [])}
         for name, option in options.items()
@@ -42,30 +42,30 @@ def bare(options):
 
 def test_the_options_are_those_of_kubernetes_core():
     name = "ansible_collections.kubernetes.core.plugins.module_utils.args_common"
-    theirs = pytest.importorskip(name, exc_type=ImportError, reason="the collection kubernetes.core is not installed")
+    upstream = pytest.importorskip(name, exc_type=ImportError, reason="the collection kubernetes.core is not installed")
 
-    assert bare(theirs.AUTH_ARG_SPEC) == bare(kube_api.ACCESS_ARGUMENT_SPEC)
+    assert bare(upstream.AUTH_ARG_SPEC) == bare(kube_api.ACCESS_ARGUMENT_SPEC)
 
 
-def test_without_kubernetes_core_only_a_running_cluster_cannot_be_asked(monkeypatch):
+def test_only_a_live_cluster_needs_kubernetes_core(monkeypatch):
     monkeypatch.setattr(kube_api, "get_api_client", None)
     monkeypatch.setattr(kube_api, "HAS_LIBRARY", False)
 
     given = schedule({**DEFAULTS, "definition": POD, "cluster_objects": [NODE], "kubeconfig": "/nowhere"})
-    with pytest.raises(InputError) as refused:
+    with pytest.raises(InputError) as raised:
         schedule({**DEFAULTS, "definition": POD, "kubeconfig": "/nowhere"})
 
     assert {"yes": 1, "no": 0, "unknown": 0, "waiting": 0} == given["summary"]
     missing = "is missing on the host that runs the module"
     assert [
-        Problem("live", f"the collection kubernetes.core {missing}", f"what {GALAXY} kubernetes.core installs"),
-        Problem("live", f"the Python library kubernetes {missing}", "what pip install kubernetes installs"),
-        Problem("kubeconfig", "/nowhere leads to no file", "the path of a kubeconfig"),
-    ] == list(refused.value.problems)
+        Problem("live", f"the collection kubernetes.core {missing}", f"it to be installed: {GALAXY}"),
+        Problem("live", f"the Python library kubernetes {missing}", "it to be installed: pip install kubernetes"),
+        Problem("kubeconfig", "/nowhere does not exist", "the path of a kubeconfig"),
+    ] == list(raised.value.problems)
 
 
 @pytest.mark.parametrize(
-    ("asked", "options"),
+    ("is_live", "options"),
     [
         (False, {"cluster_objects": [NODE]}),
         (False, {"cluster_objects": [NODE], "context": "c"}),
@@ -75,7 +75,7 @@ def test_without_kubernetes_core_only_a_running_cluster_cannot_be_asked(monkeypa
         (True, {"kubeconfig": {}}),
     ],
 )
-def test_when_a_running_cluster_is_asked(monkeypatch, asked, options):
+def test_when_the_live_cluster_is_read(monkeypatch, is_live, options):
     calls = []
 
     def lists(params):
@@ -87,8 +87,8 @@ def test_when_a_running_cluster_is_asked(monkeypatch, asked, options):
 
     found = schedule({**DEFAULTS, "definition": POD, **options})
 
-    assert asked is bool(calls)
-    assert (["a warning"] if asked else None) == found.get("warnings")
+    assert is_live is bool(calls)
+    assert (["a warning"] if is_live else None) == found.get("warnings")
     assert ["n"] == found["results"][0]["feasible"]
 
 
@@ -106,68 +106,68 @@ def test_secrets_of_a_kubeconfig_mapping():
     assert set() == kube_api.ClusterAccess.from_params({"kubeconfig": "/path"}).secrets()
 
 
-class Answer(NamedTuple):
+class Response(NamedTuple):
     data: bytes
 
 
-class Refusal(Exception):
+class ApiError(Exception):
     def __init__(self, status, body="", **headers):
         super().__init__(status)
         self.status, self.body, self.headers = status, body, headers
 
 
 class Pods:
-    """A list whose pages are answers or refusals; remembers what it was asked."""
+    """A fake resource that returns or raises its pages in turn, and records the requests."""
 
     def __init__(self, monkeypatch, *pages):
-        self.pages, self.asked = list(pages), []
-        monkeypatch.setattr(kube_api, "ApiError", Refusal)
+        self.pages, self.requests = list(pages), []
+        monkeypatch.setattr(kube_api, "ApiError", ApiError)
 
     def get(self, **options):
-        self.asked.append(options)
+        self.requests.append(options)
         page = self.pages.pop(0)
-        if isinstance(page, Refusal):
+        if isinstance(page, ApiError):
             raise page
-        return Answer(json.dumps(page).encode())
+        return Response(json.dumps(page).encode())
 
 
-def page(*names, following=None):
-    return {"items": [{"metadata": {"name": name}} for name in names] or None, "metadata": {"continue": following}}
+def page(*names, token=None):
+    return {"items": [{"metadata": {"name": name}} for name in names] or None, "metadata": {"continue": token}}
 
 
 def names(pods):
     return [item["metadata"]["name"] for found in kube_api._pages(pods) for item in found]
 
 
-def test_a_list_goes_on_where_the_server_offers_it_after_it_forgot_the_first_page(monkeypatch):
-    gone = Refusal(410, json.dumps({"metadata": {"continue": "newer"}}))
-    pods = Pods(monkeypatch, page("a", following="older"), gone, page("b", following="more"), page())
+def test_an_expired_list_continues_with_the_new_token(monkeypatch):
+    gone = ApiError(410, json.dumps({"metadata": {"continue": "newer"}}))
+    pods = Pods(monkeypatch, page("a", token="older"), gone, page("b", token="more"), page())
 
     assert ["a", "b"] == names(pods)
-    every = {"limit": kube_api.PAGE, "serialize": False}
+    every = {"limit": kube_api.PAGE_SIZE, "serialize": False}
     tokens = [{}, {"_continue": "older"}, {"_continue": "newer"}, {"_continue": "more"}]
-    assert [{**every, **token} for token in tokens] == pods.asked
+    assert [{**every, **token} for token in tokens] == pods.requests
 
 
 @pytest.mark.parametrize(
-    "refusal",
+    "error",
     [
-        Refusal(410, "{}"),
-        Refusal(410, "no JSON"),
-        Refusal(410, json.dumps({"metadata": {"continue": "older"}})),
-        Refusal(500, json.dumps({"metadata": {"continue": "newer"}})),
+        ApiError(410, "{}"),
+        ApiError(410, "no JSON"),
+        ApiError(410, json.dumps({"metadata": {"continue": "older"}})),
+        ApiError(500, json.dumps({"metadata": {"continue": "newer"}})),
     ],
 )
-def test_a_list_that_cannot_go_on_is_refused(monkeypatch, refusal):
-    with pytest.raises(Refusal):
-        names(Pods(monkeypatch, page("a", following="older"), refusal))
+def test_a_list_without_a_new_token_fails(monkeypatch, error):
+    with pytest.raises(ApiError):
+        names(Pods(monkeypatch, page("a", token="older"), error))
 
 
 def busy(status, seconds):
-    return Refusal(status, **{"Retry-After": seconds})
+    return ApiError(status, **{"Retry-After": seconds})
 
 
-def test_a_busy_server_is_asked_again_when_it_says(monkeypatch):
+def test_retry_after_is_honored(monkeypatch):
     slept = []
     monkeypatch.setattr(kube_api.time, "sleep", slept.append)
 
@@ -176,13 +176,13 @@ def test_a_busy_server_is_asked_again_when_it_says(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("refusal", "times"),
-    [(busy(504, "0"), kube_api.ATTEMPTS), (busy(403, "1"), 1), (Refusal(504), 1), (busy(504, "soon"), 1)],
+    ("error", "times"),
+    [(busy(504, "0"), kube_api.ATTEMPTS), (busy(403, "1"), 1), (ApiError(504), 1), (busy(504, "soon"), 1)],
 )
-def test_a_server_that_stays_busy_or_says_nothing_of_later_is_not_asked_for_ever(monkeypatch, refusal, times):
+def test_retries_are_limited(monkeypatch, error, times):
     monkeypatch.setattr(kube_api.time, "sleep", lambda seconds: None)
-    pods = Pods(monkeypatch, *[refusal] * 20)
+    pods = Pods(monkeypatch, *[error] * 20)
 
-    with pytest.raises(Refusal):
+    with pytest.raises(ApiError):
         names(pods)
-    assert times == len(pods.asked)
+    assert times == len(pods.requests)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Declarations of nodes: the forms that are read, and every mistake told at once."""
+"""The accepted forms of a node declaration, and its problems."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declaratio
 )
 
 
-def read(entry, place=""):
-    declarations = DeclarationParser(default_feature_gates())
-    found = declarations.read(entry, place)
-    return found, [f"{problem.place}: {problem.found}" for problem in declarations.problems]
+def parse(entry, place=""):
+    parser = DeclarationParser(default_feature_gates())
+    declaration = parser.parse(entry, place)
+    return declaration, [f"{problem.place}: {problem.found}" for problem in parser.problems]
 
 
 @pytest.mark.parametrize(
@@ -32,22 +32,22 @@ def read(entry, place=""):
         ({"key": "a", "value": None, "effect": "NoSchedule"}, Taint("a", "", "NoSchedule")),
     ],
 )
-def test_taints_are_mappings_or_texts_as_kubectl_has_them(text, expected):
-    assert (EMPTY_DECLARATION._replace(taints=(expected,)), []) == read({"taints": [text]})
+def test_taints_are_mappings_or_kubectl_strings(text, expected):
+    assert (EMPTY_DECLARATION._replace(taints=(expected,)), []) == parse({"taints": [text]})
 
 
 def test_absent_taints_need_no_effect():
-    found, problems = read({"absent_taints": ["a", "b:NoSchedule", {"key": "c"}]})
+    declaration, problems = parse({"absent_taints": ["a", "b:NoSchedule", {"key": "c"}]})
 
-    assert (AbsentTaint("a", ""), AbsentTaint("b", "NoSchedule"), AbsentTaint("c", "")) == found.absent_taints
+    assert (AbsentTaint("a", ""), AbsentTaint("b", "NoSchedule"), AbsentTaint("c", "")) == declaration.absent_taints
     assert [] == problems
 
 
-def test_nothing_is_like_an_empty_declaration():
+def test_null_is_an_empty_declaration():
     assert (
         (EMPTY_DECLARATION, [])
-        == read({})
-        == read({"labels": None, "annotations": {}, "taints": [], "absent_taints": None})
+        == parse({})
+        == parse({"labels": None, "annotations": {}, "taints": [], "absent_taints": None})
     )
 
 
@@ -91,7 +91,7 @@ def test_nothing_is_like_an_empty_declaration():
         ),
         (
             {"annotations": {"node-labels.quorum.kube/inventory": "{}"}},
-            ["here.annotations[node-labels.quorum.kube/inventory]: the record of an owner"],
+            ["here.annotations[node-labels.quorum.kube/inventory]: reserved for ownership records"],
         ),
         (
             {"taints": ["a:NoSchedule"], "absent_taints": ["a"]},
@@ -108,13 +108,13 @@ def test_nothing_is_like_an_empty_declaration():
         ),
     ],
 )
-def test_every_mistake_has_its_place(entry, expected):
-    assert expected == read(entry, "here.")[1]
+def test_every_problem_has_its_place(entry, expected):
+    assert expected == parse(entry, "here.")[1]
 
 
 @pytest.mark.parametrize(("owner", "count"), [("inventory", 0), ("a b", 1), ("a/b", 1), ("", 2)])
 def test_an_owner_is_part_of_a_key(owner, count):
-    declarations = DeclarationParser(default_feature_gates())
+    parser = DeclarationParser(default_feature_gates())
 
-    assert f"node-labels.quorum.kube/{owner}" == declarations.record_key(owner)
-    assert count == len(declarations.problems)
+    assert f"node-labels.quorum.kube/{owner}" == parser.record_key(owner)
+    assert count == len(parser.problems)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What becomes of a node's keys: ours, those of others, and those that both want."""
+"""The patch for managed, unmanaged and conflicting keys."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declaratio
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.ownership import (
     Conflict,
-    is_recorded,
-    patched,
-    plan,
+    apply_patch,
+    has_record,
+    plan_patch,
 )
 from hypothesis import given
 from hypothesis import strategies as st
@@ -39,26 +39,28 @@ def node(labels=None, annotations=None, taints=()):
 
 
 def declared(**entry):
-    declarations = DeclarationParser(default_feature_gates())
-    found = declarations.read(entry)
-    assert [] == declarations.problems
+    parser = DeclarationParser(default_feature_gates())
+    found = parser.parse(entry)
+    assert [] == parser.problems
     return found
 
 
 def patch(labels=None, annotations=None, taints=None):
     parts = {name: part for name, part in (("labels", labels), ("annotations", annotations)) if part}
-    whole = {"metadata": {"resourceVersion": "7", **parts}}
-    return whole if taints is None else {**whole, "spec": {"taints": taints}}
+    body = {"metadata": {"resourceVersion": "7", **parts}}
+    return body if taints is None else {**body, "spec": {"taints": taints}}
 
 
 DB = {"key": "dedicated", "value": "db", "effect": "NoSchedule"}
-FOREIGN = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAdded": "2026-01-01T00:00:00Z"}
+UNMANAGED = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAdded": "2026-01-01T00:00:00Z"}
 
 
 @pytest.mark.parametrize(
     ("before", "wanted", "expected"),
     [
-        pytest.param(node({"theirs": "1"}, {"x": "1"}, [FOREIGN]), {}, None, id="nothing declared, nothing recorded"),
+        pytest.param(
+            node({"unmanaged": "1"}, {"x": "1"}, [UNMANAGED]), {}, None, id="nothing declared, nothing recorded"
+        ),
         pytest.param(
             node(),
             {"labels": {"a": "1"}},
@@ -72,7 +74,7 @@ FOREIGN = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAd
             node({"a": "2"}, {RECORD: '{"labels":["a"]}'}),
             {"labels": {"a": "1"}},
             patch({"a": "1"}),
-            id="a label of ours that was changed is set back",
+            id="a managed label that was changed is reset",
         ),
         pytest.param(
             node({"a": "1", "b": "1"}, {RECORD: '{"labels":["a","b"]}'}),
@@ -93,15 +95,15 @@ FOREIGN = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAd
             id="an annotation goes with its record",
         ),
         pytest.param(
-            node(taints=[FOREIGN]),
+            node(taints=[UNMANAGED]),
             {"taints": ["dedicated=db:NoSchedule"]},
-            patch(None, {RECORD: '{"taints":["dedicated:NoSchedule"]}'}, [FOREIGN, DB]),
-            id="taints of others stay whole and in place",
+            patch(None, {RECORD: '{"taints":["dedicated:NoSchedule"]}'}, [UNMANAGED, DB]),
+            id="unmanaged taints keep their order and fields",
         ),
         pytest.param(
-            node(annotations={RECORD: '{"taints":["dedicated:NoSchedule"]}'}, taints=[DB, FOREIGN]),
+            node(annotations={RECORD: '{"taints":["dedicated:NoSchedule"]}'}, taints=[DB, UNMANAGED]),
             {"taints": ["dedicated=web:NoSchedule"]},
-            patch(taints=[{**DB, "value": "web"}, FOREIGN]),
+            patch(taints=[{**DB, "value": "web"}, UNMANAGED]),
             id="a taint with another value is one taint",
         ),
         pytest.param(
@@ -111,12 +113,12 @@ FOREIGN = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAd
             id="a taint with another effect is another taint",
         ),
         pytest.param(
-            node(taints=[FOREIGN, DB]),
+            node(taints=[UNMANAGED, DB]),
             {"absent_taints": ["dedicated"]},
             patch(
                 None,
                 {RECORD: '{"removed":[{"effect":"NoSchedule","key":"dedicated","value":"db"}]}'},
-                [FOREIGN],
+                [UNMANAGED],
             ),
             id="B6: a taint that must not be there is remembered",
         ),
@@ -124,7 +126,7 @@ FOREIGN = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAd
             node(annotations={RECORD: '{"removed":[{"effect":"NoSchedule","key":"dedicated","value":"db"}]}'}),
             {},
             patch(None, {RECORD: None}, [DB]),
-            id="B6: and put back when it may be there again",
+            id="B6: a removed taint is restored",
         ),
         pytest.param(
             node(
@@ -133,23 +135,23 @@ FOREIGN = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "timeAd
             ),
             {},
             patch(None, {RECORD: None}),
-            id="unless someone has set it anew meanwhile",
+            id="unless it has been set again",
         ),
     ],
 )
-def test_the_patch(before, wanted, expected):
-    made = plan(before, declared(**wanted), RECORD)
+def test_the_patch(before, desired, expected):
+    plan = plan_patch(before, declared(**desired), RECORD)
 
-    assert expected == made.patch
-    assert () == made.conflicts
-    assert None is plan(patched(before, made.patch), declared(**wanted), RECORD).patch
+    assert expected == plan.patch
+    assert () == plan.conflicts
+    assert None is plan_patch(apply_patch(before, plan.patch), declared(**desired), RECORD).patch
 
 
-def test_what_others_own_is_a_conflict_also_where_it_is_equal():
+def test_an_unmanaged_key_is_a_conflict_even_if_equal():
     before = node({"a": "1", "b": "2"}, {"c": "3", OTHER: '{"labels":["b"]}'}, [DB])
-    wanted = declared(labels={"a": "1", "b": "9"}, annotations={"c": "9"}, taints=["dedicated=web:NoSchedule"])
+    desired = declared(labels={"a": "1", "b": "9"}, annotations={"c": "9"}, taints=["dedicated=web:NoSchedule"])
 
-    kept, taken = plan(before, wanted, RECORD), plan(before, wanted, RECORD, take=True)
+    kept, taken = plan_patch(before, desired, RECORD), plan_patch(before, desired, RECORD, take=True)
 
     of_other = Conflict("label", "b", "9", "2", "other")
     assert None is kept.patch
@@ -164,26 +166,26 @@ def test_what_others_own_is_a_conflict_also_where_it_is_equal():
     assert patch(None, {"c": "9", RECORD: record}, [{**DB, "value": "web"}]) == taken.patch
 
 
-def test_the_changed_keys_are_told_before_and_after():
-    before = node({"a": "1", "gone": "x"}, {RECORD: '{"labels":["a","gone"]}'}, [FOREIGN])
+def test_the_diff_shows_only_changed_keys():
+    before = node({"a": "1", "gone": "x"}, {RECORD: '{"labels":["a","gone"]}'}, [UNMANAGED])
 
-    made = plan(before, declared(labels={"a": "2"}, taints=["dedicated=db:NoSchedule", "slow:NoExecute"]), RECORD)
+    plan = plan_patch(before, declared(labels={"a": "2"}, taints=["dedicated=db:NoSchedule", "slow:NoExecute"]), RECORD)
 
-    assert ("label a=1", "label gone=x", f'annotation {RECORD}={{"labels":["a","gone"]}}') == made.before
+    assert ("label a=1", "label gone=x", f'annotation {RECORD}={{"labels":["a","gone"]}}') == plan.before
     assert (
         "label a=2",
         f'annotation {RECORD}={{"labels":["a"],"taints":["dedicated:NoSchedule","slow:NoExecute"]}}',
         "taint dedicated=db:NoSchedule",
         "taint slow:NoExecute",
-    ) == made.after
+    ) == plan.after
 
 
 @pytest.mark.parametrize("text", ["", "{", "[]", '{"labels":"a"}', '{"labels":[1]}', '{"removed":["a"]}'])
-def test_a_record_that_cannot_be_read_is_refused(text):
-    with pytest.raises(InputError) as refused:
-        plan(node(annotations={RECORD: text}), EMPTY_DECLARATION, RECORD)
+def test_a_malformed_record_is_rejected(text):
+    with pytest.raises(InputError) as raised:
+        plan_patch(node(annotations={RECORD: text}), EMPTY_DECLARATION, RECORD)
 
-    assert [f"node n: metadata.annotations[{RECORD}]"] == [problem.place for problem in refused.value.problems]
+    assert [f"node n: metadata.annotations[{RECORD}]"] == [problem.place for problem in raised.value.problems]
 
 
 KEYS = st.sampled_from(["a", "b", "c"])
@@ -193,16 +195,16 @@ TAINTS = st.lists(
     st.builds(lambda key, effect, value: {"key": key, "value": value, "effect": effect}, KEYS, EFFECTS, KEYS),
     unique_by=lambda taint: (taint["key"], taint["effect"]),
 )
-WISHES = st.builds(lambda labels, taints: declared(labels=labels, taints=taints), TEXTS, TAINTS)
+DECLARATIONS = st.builds(lambda labels, taints: declared(labels=labels, taints=taints), TEXTS, TAINTS)
 
 
-@given(labels=TEXTS, taints=TAINTS, wishes=st.lists(WISHES, max_size=4))
-def test_after_any_declarations_nothing_is_left_but_what_others_set(labels, taints, wishes):
+@given(labels=TEXTS, taints=TAINTS, declarations=st.lists(DECLARATIONS, max_size=4))
+def test_only_unmanaged_keys_remain_after_any_declarations(labels, taints, declarations):
     before = current = node(labels, {}, taints)
-    for wish in [*wishes, EMPTY_DECLARATION]:
-        current = patched(current, plan(current, wish, RECORD).patch)
+    for declaration in [*declarations, EMPTY_DECLARATION]:
+        current = apply_patch(current, plan_patch(current, declaration, RECORD).patch)
         assert labels.items() <= current["metadata"]["labels"].items()
         assert [taint for taint in current["spec"]["taints"] if taint in taints] == taints
 
     assert before == current
-    assert not is_recorded(current, RECORD)
+    assert not has_record(current, RECORD)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whole results of validation, one table a theme."""
+"""Complete validation results, one table per topic."""
 
 from __future__ import annotations
 
@@ -11,22 +11,22 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
     parse_feature_gates,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.tables_of_texts import (
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.table_cases import (
     Case,
     cases,
     lines,
 )
 
-JUDGE = Validator(parse_feature_gates("1.37", None))
+VALIDATOR = Validator(parse_feature_gates("1.37", None))
 
 
 @pytest.mark.parametrize("case", cases(), ids=lambda case: case.name)
-def test_the_texts_of_the_api_server(case: Case) -> None:
+def test_errors_match_the_api_server(case: Case) -> None:
     assert case.errors == lines(case.value, default_feature_gates())
 
 
-def test_a_line_is_made_of_its_parts() -> None:
+def test_an_error_line_consists_of_its_fields() -> None:
     for case in cases():
-        for error in JUDGE.validate(case.value):
+        for error in VALIDATOR.validate(case.value):
             assert error.text.startswith(f"{error.field}: {error.type}")
             assert error.text.endswith(error.message)

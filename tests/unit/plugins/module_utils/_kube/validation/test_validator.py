@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What holds of every judgement, on generated objects."""
+"""Properties of validation, tested on generated objects."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.valid
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 
 GATES = parse_feature_gates(None, None)
-JUDGE = Validator(GATES)
+VALIDATOR = Validator(GATES)
 OBJECTS = 200
 
 
@@ -26,11 +26,11 @@ def generated(kind: str) -> list[dict[str, Any]]:
 
 
 def texts(value: dict[str, Any]) -> list[str]:
-    return [error.text for error in JUDGE.validate(value)]
+    return [error.text for error in VALIDATOR.validate(value)]
 
 
 def reordered(value: Any) -> Any:
-    """The same object with the keys of every mapping the other way round."""
+    """Return the object with the keys of every mapping reversed."""
     if isinstance(value, dict):
         return {key: reordered(item) for key, item in reversed(value.items())}
     return [reordered(item) for item in value] if isinstance(value, list) else value
@@ -40,7 +40,7 @@ KINDS = ["pod", "workload", "node"]
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_judging_changes_nothing(kind: str) -> None:
+def test_validation_does_not_change_the_object(kind: str) -> None:
     report = ValidityChecker(GATES, {}, "default")
     for value in generated(kind):
         before = copy.deepcopy(value)
@@ -56,7 +56,7 @@ def test_the_order_of_keys_does_not_matter(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_judge_remembers_nothing(kind: str) -> None:
+def test_a_validator_keeps_no_state(kind: str) -> None:
     values = generated(kind)
     alone = [[error.text for error in Validator(GATES).validate(value)] for value in values[:20]]
 
@@ -64,14 +64,14 @@ def test_a_judge_remembers_nothing(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_no_line_is_told_twice(kind: str) -> None:
+def test_no_error_is_reported_twice(kind: str) -> None:
     for value in generated(kind):
         found = texts(value)
 
         assert len(found) == len(set(found))
 
 
-def test_null_is_as_good_as_absent() -> None:
+def test_null_equals_absent() -> None:
     for value in generated("pod"):
         for name in ("affinity", "tolerations", "topologySpreadConstraints", "volumes", "securityContext"):
             without = copy.deepcopy(value)
@@ -80,8 +80,8 @@ def test_null_is_as_good_as_absent() -> None:
             assert texts(without) == texts({**without, "spec": {**without["spec"], name: None}})
 
 
-def test_what_a_pod_lacks_its_template_lacks_too() -> None:
-    """A pod without mistakes is a template without mistakes: templates never know more errors of the same fields."""
+def test_a_valid_pod_is_a_valid_template() -> None:
+    """A template has no rule for these fields that a pod lacks."""
     for seed in range(OBJECTS):
         spec = Generator(seed, error_rate=0.0).pod()["spec"]
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": spec}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Wrong types are told with their paths, and nothing that a document may hold raises anything."""
+"""Wrong types are reported with their paths, and no input raises an exception."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.valid
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 
-JUDGE = Validator(parse_feature_gates(None, None))
+VALIDATOR = Validator(parse_feature_gates(None, None))
 REPORT = ValidityChecker(parse_feature_gates(None, None), {}, "default")
 ROUNDS = 2000
 QUANTITY = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
@@ -95,20 +95,20 @@ TYPES = [
 
 @pytest.mark.parametrize(("title", "value", "expected"), TYPES, ids=[row[0] for row in TYPES])
 def test_wrong_types(title: str, value: dict[str, Any], expected: list[str]) -> None:
-    assert expected == [error.text for error in JUDGE.validate(value)]
+    assert expected == [error.text for error in VALIDATOR.validate(value)]
 
 
-def test_nothing_is_validated_where_a_type_is_wrong() -> None:
-    errors = JUDGE.validate(pod(containers="none", nodeSelector={"a b": "c"}))
+def test_a_wrong_type_hides_other_errors() -> None:
+    errors = VALIDATOR.validate(pod(containers="none", nodeSelector={"a b": "c"}))
 
     assert ['spec.containers: Invalid value: "none": must be a list'] == [error.text for error in errors]
     assert not errors.readable
 
 
-def test_a_version_that_is_not_served_is_told() -> None:
+def test_an_unserved_api_version_is_reported() -> None:
     value = {"apiVersion": "extensions/v1beta1", "kind": "Deployment", "metadata": {"name": "a"}}
 
-    (error,) = JUDGE.validate(value)
+    (error,) = VALIDATOR.validate(value)
 
     assert (
         'no matches for kind "Deployment" in version "extensions/v1beta1" (gone since 1.16: use apps/v1)'
@@ -125,7 +125,7 @@ def test_unknown_fields_are_found_at_every_depth() -> None:
     )
 
 
-def test_every_type_of_the_schema_is_there() -> None:
+def test_the_schema_defines_every_referenced_type() -> None:
     waiting, seen = sorted(KINDS), set()
     while waiting:
         name = waiting.pop()
@@ -137,13 +137,13 @@ def test_every_type_of_the_schema_is_there() -> None:
 
 
 def test_odd_input_never_raises() -> None:
-    """Wrong types at every path, huge numbers, deep nesting, odd texts: an answer each, and one that can be told."""
+    """Wrong types, huge numbers, deep nesting and odd strings all give a printable result."""
     source = random.Random(20260101)
     for number in range(ROUNDS):
         draw = Generator(number)
         value = source.choice((draw.pod, draw.workload, draw.node))()
         spoil(value, source)
-        told = REPORT.check([Document(value, "", 1, None)])[0].as_dict()
+        output = REPORT.check([Document(value, "", 1, None)])[0].as_dict()
 
-        assert told["valid"] == (not told["errors"])
-        assert all(isinstance(error["text"], str) for error in told["errors"] + told["warnings"])
+        assert output["valid"] == (not output["errors"])
+        assert all(isinstance(error["text"], str) for error in output["errors"] + output["warnings"])

@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: a priority of the user's own
   object:
@@ -75,7 +75,7 @@
   errors:
     - 'handler: Invalid value: "run.c": must not contain dots'
 
-- title: an overhead that no container could ask for
+- title: an overhead that no container could request
   object:
     apiVersion: node.k8s.io/v1
     kind: RuntimeClass
@@ -90,7 +90,7 @@
     - 'overhead.limits[pods]: Invalid value: "pods": must be a standard resource for containers'
     - 'overhead.limits[memory]: Invalid value: "-1": must be greater than or equal to 0'
 
-- title: a toleration that stands twice
+- title: a toleration that appears twice
   object:
     apiVersion: node.k8s.io/v1
     kind: RuntimeClass

@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: no terms at all
   object:
@@ -84,7 +84,7 @@
     - '<required>[0].matchExpressions[0].values: Required value: must be specified single value when `operator` is ''Lt''
       or ''Gt'''
 
-- title: a number that is none is accepted
+- title: a number that is invalid is accepted
   object:
     apiVersion: v1
     kind: Pod
@@ -216,7 +216,7 @@
     - '<preferred>[2].preference.matchExpressions[0].values: Required value: must be specified when `operator` is ''In''
       or ''NotIn'''
 
-- title: a selector of bad keys and values is told without its keys
+- title: a selector of bad keys and values is reported without its keys
   object:
     apiVersion: v1
     kind: Pod

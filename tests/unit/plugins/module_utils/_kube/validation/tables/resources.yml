@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: a request above its limit
   object:
@@ -57,7 +57,7 @@
     - 'spec.containers[0].resources.requests[gpu]: Invalid value: "gpu": must be a standard resource for containers'
     - 'spec.containers[0].resources.requests[storage]: Invalid value: "storage": must be a standard resource for containers'
 
-- title: a name that is none
+- title: a name that is invalid
   object:
     apiVersion: v1
     kind: Pod
@@ -106,7 +106,7 @@
               kubernetes.io/batch: 1500m
   errors: []
 
-- title: extended resources are whole and equal in both
+- title: extended resources are integers and equal in both
   object:
     apiVersion: v1
     kind: Pod
@@ -264,7 +264,7 @@
   errors:
     - 'spec.containers[0].resources.requests: Invalid value: "2Mi": must be equal to hugepages-2Mi limit of 4Mi'
 
-- title: 'A.7: five mistakes in one pod'
+- title: 'A.7: five errors in one pod'
   object:
     apiVersion: v1
     kind: Pod

@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: 'gates: bad, twice, and with a node'
   object:
@@ -36,7 +36,7 @@
   errors:
     - 'spec.nodeName: Invalid value: "A": <subdomain>'
     - 'spec.preemptionPolicy: Unsupported value: "Sometimes": supported values: "PreemptLowerPriority", "Never"'
-  admission: refuses it before it is validated
+  admission: rejects it before it is validated
 
 - title: an empty preemption policy
   object:
@@ -51,7 +51,7 @@
       preemptionPolicy: ''
   errors:
     - 'spec.preemptionPolicy: Required value'
-  admission: refuses it before it is validated
+  admission: rejects it before it is validated
 
 - title: overhead is limits
   object:

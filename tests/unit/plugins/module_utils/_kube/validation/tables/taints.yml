@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: no key needs Exists
   object:
@@ -44,7 +44,7 @@
     - 'spec.tolerations[1].effect: Invalid value: "NoSchedule": effect must be ''NoExecute'' when `tolerationSeconds`
       is set'
 
-- title: a bad value is told at the operator
+- title: a bad value is reported at the operator
   object:
     apiVersion: v1
     kind: Pod
@@ -106,7 +106,7 @@
   errors:
     - 'spec.tolerations[0].key: Invalid value: "a b": <key>'
 
-- title: taints stand at the metadata; one key and effect twice
+- title: taints are reported at metadata; one key and effect twice
   object:
     apiVersion: v1
     kind: Node
@@ -134,7 +134,7 @@
     - 'metadata.taints[3].effect: Unsupported value: "Soft": supported values: "NoSchedule", "PreferNoSchedule", "NoExecute"'
     - 'metadata.taints[4].effect: Required value'
 
-- title: what a node offers is whole where it is counted
+- title: counted resources of a node are integers
   object:
     apiVersion: v1
     kind: Node

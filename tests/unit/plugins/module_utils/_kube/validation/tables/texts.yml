@@ -1,4 +1,4 @@
-# What the placeholders of the tables stand for.
+# The placeholders in the tables.
 # yamllint disable rule:line-length
 ---
 '<key>': name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric

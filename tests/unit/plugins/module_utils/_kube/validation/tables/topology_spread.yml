@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: everything wrong at once
   object:
@@ -29,7 +29,7 @@
     - 'spec.topologySpreadConstraints[0].nodeAffinityPolicy: Unsupported value: "Maybe": supported values: "Honor", "Ignore"'
     - 'spec.topologySpreadConstraints[0].nodeTaintsPolicy: Unsupported value: "": supported values: "Honor", "Ignore"'
 
-- title: the same key and action again is told at the earlier one
+- title: the same key and action again is reported at the earlier one
   object:
     apiVersion: v1
     kind: Pod
@@ -153,7 +153,7 @@
           labelSelector: {}
   errors: []
 
-- title: a selector that says nothing of a key, and one of an unknown kind
+- title: a selector with an incomplete requirement, and one of an unknown kind
   object:
     apiVersion: v1
     kind: Pod

@@ -1,7 +1,7 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
-- title: no source is an emptyDir; two are refused
+- title: no source is an emptyDir; two are rejected
   object:
     apiVersion: v1
     kind: Pod
@@ -133,7 +133,7 @@
         - name: a
           hostPath:
             path: /a/..
-            type: Folder
+            type: Pipe
         - name: b
           gcePersistentDisk:
             partition: 256
@@ -153,7 +153,7 @@
                   - Once
   errors:
     - 'spec.volumes[0].hostPath.path: Invalid value: "/a/..": must not contain ''..'''
-    - 'spec.volumes[0].hostPath.type: Unsupported value: "Folder": supported values: "", "BlockDevice", "CharDevice",
+    - 'spec.volumes[0].hostPath.type: Unsupported value: "Pipe": supported values: "", "BlockDevice", "CharDevice",
       "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"'
     - 'spec.volumes[1].persistentDisk.pdName: Required value'
     - 'spec.volumes[1].persistentDisk.partition: Invalid value: 256: must be between 1 and 255, inclusive'

@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 # yamllint disable rule:line-length
 ---
 - title: a Deployment that selects others and never restarts
@@ -375,7 +375,7 @@
     - 'spec.volumeClaimTemplates[1].spec: Invalid value: {}: may not be specified when dataSourceRef.namespace is specified'
     - 'spec.volumeClaimTemplates[2].spec: Invalid value: {}: must match dataSourceRef'
 
-- title: rules of success that say nothing, without completions
+- title: empty success rules, without completions
   object:
     apiVersion: batch/v1
     kind: Job

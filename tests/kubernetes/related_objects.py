@@ -22,7 +22,7 @@ SCOPES = (
 )
 
 
-class JudgedBy(Generator):
+class RelatedObjects(Generator):
     """Generates objects. `KINDS` lists the methods."""
 
     KINDS = ("budget", "claim", "limit_range", "priority_class", "quota", "runtime_class", "service")

@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: bounds, defaults and a ratio
   object:
@@ -129,7 +129,7 @@
   errors:
     - 'spec.limits[0].limits: Required value: either minimum or maximum storage value is required, but neither was provided'
 
-- title: a type that stands twice, and one that is none
+- title: a type that appears twice, and one that is invalid
   object:
     apiVersion: v1
     kind: LimitRange
@@ -144,7 +144,7 @@
     - 'spec.limits[1].type: Duplicate value: "Container"'
     - 'spec.limits[2].type: Invalid value: "container": must be a standard limit type or fully qualified'
 
-- title: resources that containers cannot ask for
+- title: resources that containers cannot request
   object:
     apiVersion: v1
     kind: LimitRange

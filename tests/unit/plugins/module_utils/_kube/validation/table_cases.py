@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The tables of objects and texts in `tables/`: one file a theme, read with their repeated texts put in."""
+"""Load the cases in `tables/` and expand their placeholders."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objec
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 
-FOLDER = Path(__file__).parent / "tables"
+TABLES = Path(__file__).parent / "tables"
 
 
 class Case(NamedTuple):
-    """An object and every line that kube-apiserver 1.37 says of it; `admission` tells why the server says less."""
+    """An object and its errors in 1.37; `admission` is set if admission control rejects it first."""
 
     theme: str
     title: str
@@ -32,28 +32,28 @@ class Case(NamedTuple):
 
 
 def lines(value: dict[str, Any], gates: FeatureGates) -> list[str]:
-    """What the gate says of an object of any kind."""
-    judge = Validator(gates)
-    known = judge.supports(value)
+    """Return the errors of an object of any kind."""
+    validator = Validator(gates)
+    is_supported = validator.supports(value)
     errors = (
-        judge.validate(value)
-        if known
-        else validate_any_object(judge.options, SchemaCache(), value, lambda _version, _kind: True)
+        validator.validate(value)
+        if is_supported
+        else validate_any_object(validator.options, SchemaCache(), value, lambda _version, _kind: True)
     )
     return [error.text for error in errors]
 
 
 def cases() -> list[Case]:
-    texts = yaml.safe_load((FOLDER / "texts.yml").read_text(encoding="utf-8"))
+    texts = yaml.safe_load((TABLES / "texts.yml").read_text(encoding="utf-8"))
     return [
-        Case(file.stem, each["title"], each["object"], _whole(each["errors"], texts), each.get("admission", ""))
-        for file in sorted(FOLDER.glob("*.yml"))
+        Case(file.stem, each["title"], each["object"], _expand(each["errors"], texts), each.get("admission", ""))
+        for file in sorted(TABLES.glob("*.yml"))
         if file.stem != "texts"
         for each in yaml.safe_load(file.read_text(encoding="utf-8"))
     ]
 
 
-def _whole(lines: list[str], texts: dict[str, str]) -> list[str]:
-    for short, text in texts.items():
-        lines = [line.replace(short, text) for line in lines]
+def _expand(lines: list[str], texts: dict[str, str]) -> list[str]:
+    for placeholder, text in texts.items():
+        lines = [line.replace(placeholder, text) for line in lines]
     return lines

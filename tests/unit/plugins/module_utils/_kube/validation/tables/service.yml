@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: a port
   object:

@@ -1,15 +1,19 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What releases say differently of the same object; each row is one of the specification's differences."""
+"""Differences in validation between Kubernetes versions."""
 
 from __future__ import annotations
 
+import re
+from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation import tables_of_texts
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.feature_gates import GATES
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import CHANGES, parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation import validator
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation import table_cases
 
 KEY = (
     "name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric "
@@ -24,7 +28,7 @@ def pod(**spec: Any) -> dict[str, Any]:
 
 
 def lines(value: dict[str, Any], version: str, gates: dict[str, bool] | None = None) -> list[str]:
-    return tables_of_texts.lines(value, parse_feature_gates(version, gates))
+    return table_cases.lines(value, parse_feature_gates(version, gates))
 
 
 def terms(*expressions: Any) -> dict[str, Any]:
@@ -109,7 +113,7 @@ ROWS = [
 
 
 @pytest.mark.parametrize(("title", "value", "version", "expected"), ROWS, ids=[f"{row[2]}: {row[0]}" for row in ROWS])
-def test_releases_differ(title: str, value: dict[str, Any], version: str, expected: list[str]) -> None:
+def test_versions_differ(title: str, value: dict[str, Any], version: str, expected: list[str]) -> None:
     assert expected == lines(value, version)
 
 
@@ -121,7 +125,7 @@ def test_names_of_resources_were_not_quoted() -> None:
     assert f'{path}"gpu": {text}' == lines(GPU, "1.34")[0]
 
 
-def test_a_gate_switches_numbers_of_tolerations_on() -> None:
+def test_a_feature_gate_enables_numeric_tolerations() -> None:
     gates = {"TaintTolerationComparisonOperators": True}
     wrong = pod(tolerations=[{"key": "a", "operator": "Gt", "value": "09"}])
 
@@ -131,7 +135,7 @@ def test_a_gate_switches_numbers_of_tolerations_on() -> None:
     ] == lines(wrong, "1.37", gates)
 
 
-def test_the_key_text_of_older_releases() -> None:
+def test_the_label_key_message_of_older_versions() -> None:
     value = pod(nodeSelector={"a/b/c": "x"})
     tail = KEY[len("name part ") :] + " with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"
 
@@ -140,8 +144,8 @@ def test_the_key_text_of_older_releases() -> None:
 
 
 @pytest.mark.parametrize("minor", range(28, 38))
-def test_every_release_judges_every_table(minor: int) -> None:
-    """No release is without an answer, and a plain pod is accepted in all."""
+def test_every_version_accepts_a_plain_pod(minor: int) -> None:
+    """The baseline of all other cases."""
     assert [] == lines(pod(), f"1.{minor}")
 
 
@@ -333,7 +337,7 @@ FROM = [
 
 
 @pytest.mark.parametrize(("title", "minor", "value", "before", "since"), FROM, ids=[row[0] for row in FROM])
-def test_a_release_begins_to_say_it(
+def test_an_error_changes_in_one_version(
     title: str, minor: int, value: dict[str, Any], before: list[str], since: list[str]
 ) -> None:
     gates = {"ContainerRestartRules": True} if RULES in "".join(since) else None
@@ -341,19 +345,17 @@ def test_a_release_begins_to_say_it(
     assert [before, since] == [lines(value, f"1.{each}", gates) for each in (minor - 1, minor)]
 
 
-def test_huge_pages_of_the_pod_level_came_one_release_after_it() -> None:
+def test_pod_level_hugepages_start_in_1_33() -> None:
     value = pod(
         containers=[{**PLAIN, "resources": {"requests": {"cpu": "1"}}}],
         resources={"limits": {"hugepages-2Mi": "2Mi", "cpu": "1"}},
     )
-    refused = (
-        'spec.resources.limits[hugepages-2Mi]: Unsupported value: hugepages-2Mi: supported values: "cpu", "memory"'
-    )
+    raised = 'spec.resources.limits[hugepages-2Mi]: Unsupported value: hugepages-2Mi: supported values: "cpu", "memory"'
 
-    assert [[refused], []] == [lines(value, version, {"PodLevelResources": True}) for version in ("1.32", "1.33")]
+    assert [[raised], []] == [lines(value, version, {"PodLevelResources": True}) for version in ("1.32", "1.33")]
 
 
-def test_numbers_of_tolerations_beyond_64_bits_tell_what_go_says() -> None:
+def test_toleration_values_beyond_64_bits_report_the_go_error() -> None:
     found = pod(tolerations=[{"key": "a", "operator": "Lt", "value": "9223372036854775808"}])
 
     assert [
@@ -364,7 +366,7 @@ def test_numbers_of_tolerations_beyond_64_bits_tell_what_go_says() -> None:
     ] == lines(found, "1.37", {"TaintTolerationComparisonOperators": True})
 
 
-def test_a_line_that_repeats_is_told_once_from_1_37_on() -> None:
+def test_repeated_errors_are_reported_once_from_1_37_on() -> None:
     found = pod(
         containers=[{**PLAIN, "resources": {"requests": {"cpu": "1", "hugepages-2Mi": "64Mi", "example.com/d": "2"}}}]
     )
@@ -387,7 +389,7 @@ def test_a_line_that_repeats_is_told_once_from_1_37_on() -> None:
     ],
     ids=["hosts of Windows pods", "amounts of a ReplicationController"],
 )
-def test_what_was_told_first_is_told_last_from_1_37_on(value: dict[str, Any], until: list[str]) -> None:
+def test_declarative_errors_come_last_from_1_37_on(value: dict[str, Any], until: list[str]) -> None:
     first, *others = until
 
     assert [until, [*others, first]] == [
@@ -395,7 +397,7 @@ def test_what_was_told_first_is_told_last_from_1_37_on(value: dict[str, Any], un
     ]
 
 
-def test_volumes_of_images_are_dropped_with_their_mounts_where_they_are_off() -> None:
+def test_disabled_image_volumes_are_dropped_with_their_mounts() -> None:
     mount = {"name": "files", "mountPath": "/files"}
     found = pod(
         volumes=[{"name": "files", "image": {}}, {"name": "rest", "secret": {}}],
@@ -421,7 +423,7 @@ def test_volumes_of_images_are_dropped_with_their_mounts_where_they_are_off() ->
     ]
 
 
-def test_a_csi_driver_without_a_name_is_told_twice_up_to_1_34() -> None:
+def test_an_unnamed_csi_driver_is_reported_twice_up_to_1_34() -> None:
     found = pod(volumes=[{"name": "v", "csi": {}}])
     once = "spec.volumes[0].csi.driver: Required value"
     form = (
@@ -435,7 +437,7 @@ def test_a_csi_driver_without_a_name_is_told_twice_up_to_1_34() -> None:
     ]
 
 
-def test_restarts_of_ephemeral_containers_are_dropped_where_their_rules_are_off() -> None:
+def test_disabled_restart_rules_of_ephemeral_containers_are_dropped() -> None:
     debug = {"name": "d", "image": "b", "terminationMessagePolicy": "File", "imagePullPolicy": "Always"}
     found = pod(ephemeralContainers=[{**debug, "restartPolicy": "Never", "restartPolicyRules": []}])
     create = "spec.ephemeralContainers: Forbidden: cannot be set on create"
@@ -460,10 +462,10 @@ def test_rules_of_init_containers_need_a_policy_from_1_35_on() -> None:
 def test_the_restart_of_all_containers_is_listed_from_1_36_on() -> None:
     rule = {"action": "Stop", "exitCodes": {"operator": "In", "values": [1]}}
     found = pod(containers=[{"name": "a", "image": "b", "restartPolicy": "Never", "restartPolicyRules": [rule]}])
-    refused = 'spec.containers[0].restartPolicyRules[0].action: Unsupported value: "Stop": supported values: "Restart"'
+    raised = 'spec.containers[0].restartPolicyRules[0].action: Unsupported value: "Stop": supported values: "Restart"'
     gates = {"RestartAllContainersOnContainerExits": True, "NodeDeclaredFeatures": True}
 
-    assert [[refused], [f'{refused}, "RestartAllContainers"']] == [
+    assert [[raised], [f'{raised}, "RestartAllContainers"']] == [
         lines(found, version, gates) for version in ("1.35", "1.36")
     ]
 
@@ -481,3 +483,14 @@ def test_names_of_replication_controllers_are_measured_in_bytes_from_1_35_on() -
     assert [
         [f'metadata.name: Invalid value: "{name}": must be no more than 253 {unit}'] for unit in ("characters", "bytes")
     ] == [lines(found, version) for version in ("1.34", "1.35")]
+
+
+def test_every_feature_gate_and_change_in_the_source_exists() -> None:
+    """They are looked up only if a manifest uses the field, so a typo could go unnoticed."""
+    source = "".join(path.read_text() for path in Path(validator.__file__).parent.rglob("*.py"))
+    gates = set(re.findall(r'(?:gates\.enabled\(\s*|_validate_field\(.*, )"(\w+)"\s*\)', source))
+    changes = set(re.findall(r'gates\.has\(\s*"([^"]+)"', source))
+
+    assert gates and changes
+    assert set() == gates - set(GATES)
+    assert set() == changes - set(CHANGES)

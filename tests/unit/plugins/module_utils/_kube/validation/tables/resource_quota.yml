@@ -1,5 +1,5 @@
-# Objects and what kube-apiserver 1.37 says of them; tests/kubernetes/test_tables.py asks the real one for the same.
-# Texts that repeat stand for the ones in texts.yml.
+# Objects and their errors in Kubernetes 1.37; tests/kubernetes/test_tables.py verifies them with the real API server.
+# texts.yml defines the placeholders.
 ---
 - title: amounts and scopes
   object:
@@ -45,7 +45,7 @@
   errors:
     - 'spec.scopes: Invalid value: ["BestEffort"]: unsupported scope applied to resource'
 
-- title: scopes against each other, and one that is none
+- title: scopes against each other, and one that is invalid
   object:
     apiVersion: v1
     kind: ResourceQuota
@@ -83,7 +83,7 @@
     - 'spec.scopeSelector.matchExpressions.values: Invalid value: ["a"]: must be no value when `operator` is ''Exist'' or
       ''DoesNotExist'' for scope selector'
 
-- title: an operator that is none
+- title: an operator that is invalid
   object:
     apiVersion: v1
     kind: ResourceQuota
