@@ -90,7 +90,7 @@ def work(host: Host, params: Params) -> Result:
     try:
         with os.fdopen(descriptor, "wb") as file:
             summary = write_snapshot(ClusterAccess.from_params(params), file)
-            size = file.tell()
+        size = os.path.getsize(temporary)
         changed = not (os.path.exists(path) and filecmp.cmp(temporary, path, shallow=False))
         if changed and not host.check_mode:
             host.atomic_move(temporary, path)

@@ -50,7 +50,7 @@ def create_nodes(client: Client, names: list[str]) -> None:
 
 
 def requests(client: Client) -> dict[str, int]:
-    """How many reads and patches of nodes the API server has answered."""
+    """Return the API server's count of node reads and patches."""
     text = str(client.request("GET", "/metrics").body["message"])
     found = {"GET": 0, "LIST": 0, "PATCH": 0}
     for labels, count in _REQUESTS.findall(text):
@@ -60,7 +60,7 @@ def requests(client: Client) -> dict[str, int]:
     return found
 
 
-def wishes(names: list[str], shift: int) -> list[dict[str, Any]]:
+def declarations(names: list[str], shift: int) -> list[dict[str, Any]]:
     return [
         {
             "name": name,
@@ -72,10 +72,10 @@ def wishes(names: list[str], shift: int) -> list[dict[str, Any]]:
     ]
 
 
-def run(folder: Path, kubeconfig: Path, wanted: list[dict[str, Any]]) -> tuple[float, bool]:
-    play, variables = folder / "play.yml", folder / "wishes.json"
+def run(directory: Path, kubeconfig: Path, desired: list[dict[str, Any]]) -> tuple[float, bool]:
+    play, variables = directory / "play.yml", directory / "wishes.json"
     play.write_text(PLAY, encoding="utf-8")
-    variables.write_text(json.dumps({"wishes": wanted, "kubeconfig": str(kubeconfig)}), encoding="utf-8")
+    variables.write_text(json.dumps({"wishes": desired, "kubeconfig": str(kubeconfig)}), encoding="utf-8")
     command = [sys.executable, "-m", "ansible", "playbook", "-i", "localhost,", "-c", "local", str(play)]
     command += ["-e", f"@{variables}", "-e", f"ansible_python_interpreter={sys.executable}"]
     environment = {**os.environ, "ANSIBLE_STDOUT_CALLBACK": "json"}
@@ -84,32 +84,32 @@ def run(folder: Path, kubeconfig: Path, wanted: list[dict[str, Any]]) -> tuple[f
     seconds = time.monotonic() - start
     if done.returncode != 0:
         raise SystemExit(done.stdout[-2000:] + done.stderr[-2000:])
-    told = json.loads(done.stdout[done.stdout.index("{") :])
-    return seconds, bool(told["stats"]["localhost"]["changed"])
+    output = json.loads(done.stdout[done.stdout.index("{") :])
+    return seconds, bool(output["stats"]["localhost"]["changed"])
 
 
 def main() -> int:
     try:
         programs = find(os.environ.get("QUORUM_KUBE_VERSION", ""))
     except ProgramsMissing as reason:
-        print(f"left out: the real programs are missing: {reason}")
+        print(f"skipped: the Kubernetes binaries are missing: {reason}")
         return 0
     names = [f"node-{number}" for number in range(COUNT)]
     good = True
-    with ControlPlane(programs, scheduler=False) as plane, tempfile.TemporaryDirectory() as folder:
+    with ControlPlane(programs, scheduler=False) as plane, tempfile.TemporaryDirectory() as directory:
         kubeconfig = plane.write_kubeconfig()
         create_nodes(plane.client, names)
         rounds = [("first run", 0, COUNT), ("second run", 0, 0), ("other racks", 1, COUNT)]
         for name, shift, changing in rounds:
             before = requests(plane.client)
-            seconds, changed = run(Path(folder), kubeconfig, wishes(names, shift))
-            asked = {verb: count - before[verb] for verb, count in requests(plane.client).items()}
-            reads = asked["GET"] + asked["LIST"]
-            fits = seconds <= MOST_SECONDS and asked["PATCH"] <= changing and changed == bool(changing)
+            seconds, changed = run(Path(directory), kubeconfig, declarations(names, shift))
+            request_counts = {verb: count - before[verb] for verb, count in requests(plane.client).items()}
+            reads = request_counts["GET"] + request_counts["LIST"]
+            fits = seconds <= MOST_SECONDS and request_counts["PATCH"] <= changing and changed == bool(changing)
             fits = fits and reads <= max(changing, 1 + COUNT // 500)
             good = good and fits
-            told = f"{seconds:5.1f} s of {MOST_SECONDS:.0f}, {reads} reads and {asked['PATCH']} patches"
-            print(f"{name:<12} {COUNT} nodes: {told}: {'ok' if fits else 'TOO MUCH'}", flush=True)
+            output = f"{seconds:5.1f} s of {MOST_SECONDS:.0f}, {reads} reads and {request_counts['PATCH']} patches"
+            print(f"{name:<12} {COUNT} nodes: {output}: {'ok' if fits else 'TOO MUCH'}", flush=True)
     return 0 if good else 1
 
 

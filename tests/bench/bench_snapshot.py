@@ -1,11 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What it costs to read a cluster of 5,000 nodes and 50,000 pods, and to judge a release of 1,000 pods against it.
+"""Time and memory to read a cluster of 5,000 nodes and 50,000 pods, and to check 1,000 pods against it.
 
-etcd and kube-apiserver are the real ones and on this machine; what they hold was written into etcd. Read is with the
-playbooks of the collection and the token of a service account that has the documented ClusterRole alone. Memory is the
-largest resident size of any process of a playbook. QUORUM_BENCH_NODES takes other numbers of nodes, each with ten pods.
+The objects are written directly to a local etcd. The playbooks read them from a real kube-apiserver with only the
+documented ClusterRole. Memory is the largest resident size of any process. QUORUM_BENCH_NODES sets the number of nodes.
 """
 
 from __future__ import annotations
@@ -35,8 +34,8 @@ FILLED_SECONDS = 900
 LISTS = re.compile(r'^apiserver_request_total\{.*verb="LIST".*\} (\S+)$', re.MULTILINE)
 
 
-def filled(plane: ControlPlane) -> None:
-    """Fills etcd, and waits until the API server answers for all of it at once."""
+def fill_etcd(plane: ControlPlane) -> None:
+    """Fill etcd, and wait until the API server has caught up."""
     began = time.monotonic()
     count = fill(plane.etcd_address, SIZE)
     while not is_prompt(plane.client):
@@ -47,14 +46,14 @@ def filled(plane: ControlPlane) -> None:
 
 
 def is_prompt(client: Client) -> bool:
-    """Whether a list of now comes in a moment: an API server whose memory lags behind etcd waits longer."""
+    """Return whether a consistent list is fast; it is slow while the watch cache lags behind etcd."""
     began = time.monotonic()
     answer = client.request("GET", f"/api/v1/namespaces/{NAMESPACE}/pods", limit="1")
     return answer.accepted and time.monotonic() - began < 2
 
 
 def lists(client: Client) -> int:
-    """How many lists the API server has answered so far."""
+    """Return the API server's count of list requests."""
     return sum(int(float(count)) for count in LISTS.findall(client.request("GET", "/metrics").body["message"]))
 
 
@@ -67,7 +66,7 @@ def playbook(name: str, **variables: str | Path) -> Cost:
 
 
 def release(path: Path) -> None:
-    """Shops without their volumes: whether those can be bound, a cluster without storage does not tell."""
+    """Write shops without volumes, because a cluster without storage cannot bind them."""
     objects = list(bench_lint.around())
     for number in range(RELEASE_PODS // bench_lint.PODS_OF_A_SHOP):
         objects += (each for each in bench_lint.shop(number, 10) if each["kind"] != "PersistentVolumeClaim")
@@ -75,8 +74,8 @@ def release(path: Path) -> None:
     path.write_text(yaml.dump_all(objects, Dumper=yaml.CSafeDumper))
 
 
-def told(cost: Cost, report: Path) -> dict[str, Any]:
-    """The summary of a report, which has to be of the whole release."""
+def read_summary(cost: Cost, report: Path) -> dict[str, Any]:
+    """Return the summary of a report, which must cover the complete release."""
     if not report.exists():
         raise SystemExit(f"the gate wrote no report:\n{cost.output[-2000:]}\n{cost.errors[-2000:]}")
     summary: dict[str, Any] = json.loads(report.read_text())["summary"]
@@ -91,17 +90,17 @@ def within(what: str, cost: Cost, most: int) -> bool:
     return good
 
 
-def measure(plane: ControlPlane, folder: Path) -> bool:
+def measure(plane: ControlPlane, directory: Path) -> bool:
     kubeconfig = plane.write_kubeconfig(reader_token(plane.client))
-    snapshot, manifests = folder / "cluster.json", folder / "release.yml"
+    snapshot, manifests = directory / "cluster.json", directory / "release.yml"
     release(manifests)
     before = lists(plane.client)
     cost = playbook("snapshot", kube_snapshot_path=snapshot, kube_snapshot_kubeconfig=kubeconfig)
     if cost.code:
         raise SystemExit(f"nothing was saved:\n{cost.output[-2000:]}")
-    asked, text = lists(plane.client) - before, snapshot.read_text()
+    list_requests, text = lists(plane.client) - before, snapshot.read_text()
     good = [within("quorum.kube.snapshot", cost, MOST_SAVING_MIB)]
-    print(f"    {asked} lists asked for, {len(text) >> 20} MiB saved")
+    print(f"    {list_requests} list requests, {len(text) >> 20} MiB saved")
     good.append(SECRET not in text)
     print(f"    {'no environment, argument, message, Secret or ConfigMap' if good[-1] else 'SECRETS'} in it")
     counted = text.count('"kind":"Node"'), text.count('"kind":"Pod"')
@@ -112,9 +111,9 @@ def measure(plane: ControlPlane, folder: Path) -> bool:
         ("quorum.kube.gate, live", {"kube_gate_kubeconfig": kubeconfig}),
         ("quorum.kube.gate, saved", {"kube_gate_snapshot": snapshot}),
     ):
-        report = folder / f"{len(summaries)}.json"
+        report = directory / f"{len(summaries)}.json"
         cost = playbook("gate", kube_gate_src=manifests, kube_gate_report=report, **where)
-        summaries.append(told(cost, report))
+        summaries.append(read_summary(cost, report))
         good.append(within(what, cost, MOST_JUDGING_MIB))
     good.append(summaries[0] == summaries[1])
     print(f"    {json.dumps(summaries[0])}{'' if good[-1] else f', but saved {json.dumps(summaries[1])}'}")
@@ -125,12 +124,12 @@ def main() -> int:
     try:
         programs = find()
     except ProgramsMissing as reason:
-        print(f"left out: {reason}")
+        print(f"skipped: {reason}")
         return 0
-    with ControlPlane(programs, scheduler=False) as plane, tempfile.TemporaryDirectory() as folder:
+    with ControlPlane(programs, scheduler=False) as plane, tempfile.TemporaryDirectory() as directory:
         print(f"{SIZE.nodes} nodes and {SIZE.pods} pods of Kubernetes {plane.release}", flush=True)
-        filled(plane)
-        return 0 if measure(plane, Path(folder)) else 1
+        fill_etcd(plane)
+        return 0 if measure(plane, Path(directory)) else 1
 
 
 if __name__ == "__main__":

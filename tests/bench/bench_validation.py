@@ -1,12 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What judging a folder of manifests costs beside a bare parse of the same files with PyYAML's C loader.
+"""CPU time to load manifests and check their QoS class and validity, relative to a parse with PyYAML's C loader.
 
-Judged are the quality of service class and the validity of every object; loading is measured with it and without. CPU
-time of one process, parse and judgement in turns; the ratio is the median of those of each round. What loading and
-judging together may cost is bounded, judging alone is told for whoever works on it. Folders: a thousand generated pods
-in as many files, and the real manifests that QUORUM_KUBE_CORPUS names, where there are any.
+The bound applies to loading and checking together. The inputs are 1,000 generated pods, one per file, and the real
+manifests in QUORUM_KUBE_CORPUS.
 """
 
 from __future__ import annotations
@@ -38,26 +36,26 @@ ROUNDS = int(os.environ.get("QUORUM_BENCH_ROUNDS", "5"))
 GATES = parse_feature_gates(None, None)
 
 
-def files_of(folder: Path) -> list[Path]:
-    return sorted(path for path in folder.rglob("*") if path.suffix in (".yml", ".yaml", ".json") and path.is_file())
+def files_of(directory: Path) -> list[Path]:
+    return sorted(path for path in directory.rglob("*") if path.suffix in (".yml", ".yaml", ".json") and path.is_file())
 
 
-def parse(folder: Path) -> None:
-    for path in files_of(folder):
+def parse(directory: Path) -> None:
+    for path in files_of(directory):
         with open(path, "rb") as file, contextlib.suppress(yaml.YAMLError, UnicodeDecodeError):
             list(yaml.load_all(file, yaml.CSafeLoader))
 
 
-def loaded(folder: Path) -> Documents:
-    return load([str(folder)], None, is_workload)
+def loaded(directory: Path) -> Documents:
+    return load([str(directory)], None, is_workload)
 
 
-def judge(found: Documents) -> int:
-    """How many objects there were; their class and their validity are told as the modules tell them."""
-    shapes = SchemaCache()
-    told_documents(found, GATES, {}, "default", NodeMemory(), shapes)
-    report = ValidityChecker(GATES, {}, "default", shapes)
-    return len([result.as_dict() for result in report.check(found.documents)])
+def run_checks(documents: Documents) -> int:
+    """Compute the results as the modules do, and return the number of objects."""
+    schemas = SchemaCache()
+    told_documents(documents, GATES, {}, "default", NodeMemory(), schemas)
+    report = ValidityChecker(GATES, {}, "default", schemas)
+    return len([result.as_dict() for result in report.check(documents.documents)])
 
 
 def cpu_seconds(work: Callable[[], Any]) -> float:
@@ -67,44 +65,44 @@ def cpu_seconds(work: Callable[[], Any]) -> float:
     return time.process_time() - began
 
 
-def measure(name: str, folder: Path, bound: float) -> bool:
-    """Prints the ratios of a folder; tells whether loading and judging are within their bound."""
-    judge(loaded(folder))
-    parsed, whole, alone = [], [], []
+def measure(name: str, directory: Path, bound: float) -> bool:
+    """Print the ratios for a directory, and return whether they are within the bound."""
+    run_checks(loaded(directory))
+    parsed, total, checks_only = [], [], []
     for _round in range(ROUNDS):
-        parsed.append(cpu_seconds(lambda: parse(folder)))
-        whole.append(cpu_seconds(lambda: judge(loaded(folder))))
-        found = loaded(folder)
-        alone.append(cpu_seconds(lambda found=found: judge(found)))  # type: ignore[misc]
-    count, base = len(loaded(folder).documents), statistics.median(parsed)
-    print(f"{name}: {count} objects in {len(files_of(folder))} files, bare parse {base:.3f} s of CPU")
-    good = ratio(whole, parsed) <= bound
-    verdict = "ok" if good else "TOO LONG"
-    print(f"    loading and judging    {ratio(whole, parsed):5.2f} x  of {bound:.1f} x  {verdict}")
-    print(f"    judging alone          {ratio(alone, parsed):5.2f} x")
+        parsed.append(cpu_seconds(lambda: parse(directory)))
+        total.append(cpu_seconds(lambda: run_checks(loaded(directory))))
+        documents = loaded(directory)
+        checks_only.append(cpu_seconds(lambda documents=documents: run_checks(documents)))  # type: ignore[misc]
+    count, base = len(loaded(directory).documents), statistics.median(parsed)
+    print(f"{name}: {count} objects in {len(files_of(directory))} files, bare parse {base:.3f} s of CPU")
+    good = ratio(total, parsed) <= bound
+    status = "ok" if good else "TOO LONG"
+    print(f"    loading and checking   {ratio(total, parsed):5.2f} x  of {bound:.1f} x  {status}")
+    print(f"    checking only          {ratio(checks_only, parsed):5.2f} x")
     return good
 
 
 def ratio(measured: list[float], base: list[float]) -> float:
-    """The median of the ratios of each round, so that a busy moment of the machine spoils one round alone."""
+    """Return the median ratio of the rounds, so that a load spike affects only one of them."""
     return statistics.median(one / other for one, other in zip(measured, base, strict=True))
 
 
-def generate(folder: Path) -> None:
+def generate(directory: Path) -> None:
     for number in range(PODS):
         pod = Generator(number, error_rate=0.0).pod()
         pod["metadata"]["name"] = f"pod-{number}"
-        (folder / f"pod-{number:04}.yml").write_text(yaml.safe_dump(pod, sort_keys=False), encoding="utf-8")
+        (directory / f"pod-{number:04}.yml").write_text(yaml.safe_dump(pod, sort_keys=False), encoding="utf-8")
 
 
 def main() -> int:
-    with tempfile.TemporaryDirectory(prefix="quorum-kube-bench-") as folder:
-        generate(Path(folder))
-        good = measure("generated pods", Path(folder), 3.0)
+    with tempfile.TemporaryDirectory(prefix="quorum-kube-bench-") as directory:
+        generate(Path(directory))
+        good = measure("generated pods", Path(directory), 3.0)
     if CORPUS.is_dir():
         good = measure("real manifests", CORPUS, 1.5) and good
     else:
-        print(f"real manifests: left out, {CORPUS} is no folder (QUORUM_KUBE_CORPUS names another)")
+        print(f"real manifests: skipped, {CORPUS} is not a directory (QUORUM_KUBE_CORPUS names another)")
     return 0 if good else 1
 
 

@@ -56,7 +56,7 @@ UNMANAGED = {"key": "node.kubernetes.io/not-ready", "effect": "NoExecute", "time
 
 
 @pytest.mark.parametrize(
-    ("before", "wanted", "expected"),
+    ("before", "desired", "expected"),
     [
         pytest.param(
             node({"unmanaged": "1"}, {"x": "1"}, [UNMANAGED]), {}, None, id="nothing declared, nothing recorded"

@@ -153,7 +153,7 @@ REMOVED = [
 ]
 
 
-@pytest.mark.parametrize(("version", "kind", "release", "since"), REMOVED)
+@pytest.mark.parametrize(("version", "kind", "kubernetes_version", "since"), REMOVED)
 def test_a_removed_api_version(version: str, kind: str, kubernetes_version: str, since: str) -> None:
     value = manifest(version, kind)
 
