@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the rules are given of manifests, whoever has read them."""
+"""Loaded manifests, independent of how they were read."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class SourceDocument(Protocol):
 
 
 class LoadedManifests(Protocol):
-    """What the loader of manifests hands over."""
+    """The result of the manifest loader."""
 
     @property
     def documents(self) -> Sequence[SourceDocument]: ...

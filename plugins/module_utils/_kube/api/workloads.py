@@ -120,19 +120,15 @@ def _job_pods(spec: Object) -> int:
     return max(0, min(parallelism, completions))
 
 
-def _templates(document: Object, namespace: str, template_paths: TemplatePaths) -> Iterator[PodTemplateRef]:
-    kind = _builtin_kind(document)
-    if kind is not None:
-        path = ".".join(kind.path)
-        template: Object = document
+def _templates(document: Object, namespace: str, template_paths: TemplatePaths) -> list[PodTemplateRef]:
+    if kind := _builtin_kind(document):
+        template = document
         for name in kind.path:
             template = mapping(template.get(name))
-        yield _ref(document, namespace, PathMatch(path, template), replica_count(document))
-        return
+        return [_ref(document, namespace, PathMatch(".".join(kind.path), template), replica_count(document))]
     replicas = int_or_default(mapping(document.get("spec")).get("replicas"), 1)
-    for match in find_values(document, _custom_paths(document, template_paths)):
-        if isinstance(match.value, Mapping):
-            yield _ref(document, namespace, match, replicas)
+    matches = find_values(document, _custom_paths(document, template_paths))
+    return [_ref(document, namespace, match, replicas) for match in matches if isinstance(match.value, Mapping)]
 
 
 def _ref(document: Object, namespace: str, match: PathMatch, replicas: Optional[int]) -> PodTemplateRef:

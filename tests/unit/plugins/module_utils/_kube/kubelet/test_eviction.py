@@ -247,7 +247,7 @@ def test_all_problems_are_reported_at_once():
         "stats_summary",
         "signal",
         "signals[0]",
-    ] == [problem.ranked for problem in raised.value.problems]
+    ] == [problem.place for problem in raised.value.problems]
 
 
 usages = st.one_of(st.none(), st.builds(Usage, st.integers(0, 10), st.integers(0, 10)))
