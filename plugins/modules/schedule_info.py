@@ -274,20 +274,26 @@ from typing import Any
 
 from ..module_utils._clients.kube_api import ClusterAccess
 from ..module_utils._host.host import Host
-from ..module_utils._input.manifest_options import ARGUMENT_SPEC
-from ..module_utils._input.schedule_options import REQUIRED_ONE_OF, SCHEDULE_ARGUMENT_SPEC, schedule
+from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, read_input
+from ..module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options, schedule_request
+from ..module_utils._input.snapshot import SNAPSHOT_REQUIRED_ONE_OF, fetch_live, read_cluster_options
+from ..module_utils._kube.results.schedule import affects_scheduling, schedule_report
 from ..module_utils._module import Params, run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:
-    return schedule(params)
+    cluster = fetch_live(read_cluster_options(params))
+    manifests = read_input(params, affects_scheduling)
+    report = schedule_report(schedule_request(manifests, cluster, read_schedule_options(params)))
+    result = report._replace(unreadable=cluster.unreadable + report.unreadable).as_dict()
+    return {**result, "warnings": cluster.warnings} if cluster.warnings else result
 
 
 def main() -> None:
     run(
         work,
         {**ARGUMENT_SPEC, **SCHEDULE_ARGUMENT_SPEC},
-        required_one_of=REQUIRED_ONE_OF,
+        required_one_of=[*REQUIRED_ONE_OF, *SNAPSHOT_REQUIRED_ONE_OF],
         secrets=lambda params: ClusterAccess.from_params(params).secrets(),
     )
 

@@ -17,10 +17,13 @@ import resource
 import sys
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import predict_each
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Simulation
@@ -110,6 +113,11 @@ def seconds(work: Callable[[], Any]) -> tuple[float, Any]:
     return time.process_time() - start, result
 
 
+def place_all(simulation: Simulation, templates: list[Any]) -> int:
+    """Schedule all replicas, and return how many get a node."""
+    return sum(result.number is not None for ref in templates for result in simulation.schedule_workload(ref))
+
+
 def large() -> Manifest:
     """A pod that fits on no node."""
     return {
@@ -126,7 +134,11 @@ def grown(nodes: int) -> dict[str, float]:
     objects = [*map(node, range(nodes)), *(placed(number, chosen, nodes) for number in range(PODS_OF_A_NODE * nodes))]
     (ref,) = pod_templates(large())
     indexing, judging = seconds(lambda: Scheduler(Snapshot(objects), (), GATES))
-    asking, _told = seconds(lambda: [judging.told(found) for found in judging.each(ref)])
+    asking, _told = seconds(
+        lambda: [
+            placement.as_dict() for placement in predict_each(judging, [(Document(ref.owner, "large", 1, None), ref)])
+        ]
+    )
     return {"index": indexing, "index and one pod": indexing + asking}
 
 
@@ -152,14 +164,16 @@ def main() -> int:
     took, judging = seconds(lambda: Scheduler(Snapshot([*nodes, *pods]), (), GATES))
     tell(f"index {NODES} nodes and {4 * NODES} pods", took, 5 * scale)
     (ref,) = pod_templates(large())
-    took, told = seconds(lambda: [judging.told(found) for found in judging.each(ref)])
+    took, told = seconds(
+        lambda: [
+            placement.as_dict() for placement in predict_each(judging, [(Document(ref.owner, "large", 1, None), ref)])
+        ]
+    )
     tell(f"one pod, a reason for each of {len(told[0]['reasons'])} nodes", took, 1 * scale)
     for what, manifests, bound in in_turn():
         judging = Scheduler(Snapshot(nodes), (), GATES)
         refs = [ref for manifest in manifests for ref in pod_templates(manifest)]
-        took, count = seconds(
-            lambda refs=refs, judging=judging: sum(each.number is not None for each in Simulation(judging).all(refs))
-        )
+        took, count = seconds(partial(place_all, Simulation(judging), refs))
         tell(f"{what} in turn ({count} placed)", took, bound * scale)
     largest = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
     print(f"{'largest resident size':45} {largest:5} MiB, bound {MEBIBYTES_AT_MOST} MiB")

@@ -14,12 +14,12 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import WORKLOADS, pod_templates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import node_names
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.configuration import Profile
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.framework import Profile
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import parse_profiles
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.explain import (
-    scheduling_failure_messages,
+    scheduling_failures,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.scoring import scores_by_node
@@ -77,16 +77,16 @@ def difference(
 ) -> dict[str, Any]:
     """Where the gate says otherwise than the scheduler; empty where both agree."""
     judging = Scheduler(Snapshot(snapshot, complete=True), (), gates, profiles)
-    (found,) = (judged for ref in pod_templates(pod) for judged in judging.each(ref))
-    feasible = frozenset(names_of(found.answer.feasible, judging.cluster.names))
-    said = scheduling_failure_messages(found.ask, found.answer, judging.budgets)
+    (found,) = (judged for ref in pod_templates(pod) for judged in judging.predict(ref))
+    feasible = frozenset(node_names(found.fit.feasible, judging.cluster.names))
+    said = [failure.message for failure in scheduling_failures(found.cycle, found.fit, judging.budgets)]
     differs: dict[str, Any] = {}
     if feasible != decision.feasible:
         differs["feasible"] = {"scheduler": sorted(decision.feasible), "gate": sorted(feasible)}
     if decision.message not in said:
         differs["message"] = {"scheduler": decision.message, "gate": said}
     numbers = [judging.cluster.number[name] for name in sorted(decision.scores)]
-    scores = scores_by_node(found.ask, numbers) if numbers and not differs else decision.scores
+    scores = scores_by_node(found.cycle, numbers) if numbers and not differs else decision.scores
     if scores != decision.scores:
         differs["scores"] = {"scheduler": decision.scores, "gate": scores}
     return differs
@@ -236,7 +236,7 @@ CONFIGURED = {
 def test_configured_profiles(programs: Programs, gates: FeatureGates, seed: int, profile: dict[str, Any]) -> None:
     config = {"profiles": [{"schedulerName": "default-scheduler", **profile}]}
     with running(programs, config) as oracle:
-        differences = compared(oracle, gates, seed, CONFIGURED_DECISIONS, profiles_of(config))
+        differences = compared(oracle, gates, seed, CONFIGURED_DECISIONS, parse_profiles(config))
 
     assert differences == [], json.dumps(differences[:3], indent=1)
 

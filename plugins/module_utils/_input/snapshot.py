@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the modules that know a cluster from its objects have in common."""
+"""The options that describe the target cluster: a snapshot or a live cluster, and its scheduler configuration."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from typing import Any, NamedTuple, Optional
 from .._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, check_access, live_objects
 from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
-from .._kube.scheduling.configuration import Profile
-from .._kube.scheduling.profiles import profiles_of
+from .._kube.scheduling.framework import Profile
+from .._kube.scheduling.profiles import parse_profiles
 from .manifests import Documents, load_interned
 
 SNAPSHOT_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
@@ -27,90 +27,66 @@ SNAPSHOT_REQUIRED_ONE_OF = [("snapshot", "cluster_objects", "live", "kubeconfig"
 
 
 class ClusterInput(NamedTuple):
-    """The objects of a cluster and the profiles of its scheduler, what of them could not be read, and warnings."""
+    """The target cluster. If it is `live`, its snapshot is empty until `fetch_live` reads it."""
 
     snapshot: Snapshot
     profiles: Optional[dict[str, Profile]]
     unreadable: list[dict[str, Any]]
     warnings: list[str]
-
-
-class Given(NamedTuple):
-    """What the options give of a cluster, and whether a running one has to be asked for the rest."""
-
-    snapshot: Snapshot
-    profiles: Optional[dict[str, Profile]]
-    unreadable: list[dict[str, Any]]
     live: bool
+    access: ClusterAccess
 
 
-def read_snapshot(params: Mapping[str, Any]) -> ClusterInput:
-    """The cluster behind a module's parameters; their mistakes raise one `InputError` before anyone is asked."""
-    return with_live(read_given(params), params)
-
-
-def read_given(params: Mapping[str, Any]) -> Given:
-    """What can be known without asking anyone; all mistakes raise one `InputError`."""
-    mistakes = ProblemCollector()
-    profiles = mistakes.collect(lambda: _profiles(params["scheduler_config"]), None)
-    found = mistakes.collect(lambda: _loaded(params["snapshot"], "snapshot"), Documents([], [], {}))
-    live = mistakes.collect(lambda: _is_live(params), False)
-    if live:
-        mistakes.collect(lambda: check_access(ClusterAccess.from_params(params)), None)
-    objects = [*(document.value for document in found.documents), *params["cluster_objects"]]
+def read_cluster_options(params: Mapping[str, Any]) -> ClusterInput:
+    """Read the options and their files without contacting a cluster. Raise one InputError with all problems."""
+    collector = ProblemCollector()
+    profiles = collector.collect(lambda: _read_profiles(params["scheduler_config"]), None)
+    files = collector.collect(lambda: _load(params["snapshot"], "snapshot"), Documents([], [], {}))
+    access = ClusterAccess.from_params(params)
+    offline = " and ".join(name for name in ("snapshot", "cluster_objects") if params[name])
+    live = params["live"] if params["live"] is not None else not offline and access.is_set
+    if live and offline:
+        collector.problems.append(Problem("live", f"true together with {offline}", "a live cluster or a snapshot"))
+    elif live:
+        collector.collect(lambda: check_access(access), None)
+    objects = [*(document.value for document in files.documents), *params["cluster_objects"]]
     snapshot = Snapshot(objects, complete=params["snapshot_complete"])
-    if not snapshot.of("Node"):
-        mistakes.problems += [_unread(entry) for entry in found.unreadable]
-    mistakes.raise_if_any()
-    return Given(snapshot, profiles, found.unreadable, live)
+    if not snapshot.of("Node"):  # probably because of the unreadable files
+        for entry in files.unreadable:
+            place = f"snapshot: {entry['file']}" + ("" if entry["line"] is None else f":{entry['line']}")
+            collector.problems.append(Problem(place, entry["message"], "cluster objects, including the nodes"))
+    collector.raise_if_any()
+    return ClusterInput(snapshot, profiles, files.unreadable, [], live, access)
 
 
-def with_live(given: Given, params: Mapping[str, Any]) -> ClusterInput:
-    """The same with what the running cluster says, if it has to be asked."""
-    if not given.live:
-        return ClusterInput(given.snapshot, given.profiles, given.unreadable, [])
-    live = live_objects(ClusterAccess.from_params(params))
-    snapshot = Snapshot(live.lists, complete=params["snapshot_complete"])
-    snapshot.release = live.version
-    return ClusterInput(snapshot, given.profiles, given.unreadable, live.warnings)
+def fetch_live(cluster: ClusterInput) -> ClusterInput:
+    """Return a live cluster with its current objects, and any other cluster unchanged."""
+    if not cluster.live:
+        return cluster
+    lists, warnings, version = live_objects(cluster.access)
+    return cluster._replace(snapshot=Snapshot(lists, cluster.snapshot.complete, version), warnings=warnings)
 
 
-def _unread(entry: Mapping[str, Any]) -> Problem:
-    line = "" if entry["line"] is None else f":{entry['line']}"
-    return Problem(f"snapshot: {entry['file']}{line}", entry["message"], "objects of a cluster, with their nodes")
-
-
-def _is_live(params: Mapping[str, Any]) -> bool:
-    """Whether a running cluster is asked: where `live` says so, otherwise where access is all that was given."""
-    given = [name for name in ("snapshot", "cluster_objects") if params[name]]
-    if params["live"] and given:
-        expected = "either a cluster that is asked or objects that are given"
-        raise InputError([Problem("live", f"true beside {' and '.join(given)}", expected)])
-    return params["live"] if params["live"] is not None else not given and ClusterAccess.from_params(params).is_set
-
-
-def _loaded(paths: Sequence[str], option: str) -> Documents:
-    """The documents behind an option's paths; one that leads to nothing is told as that option's."""
+def _load(paths: Sequence[str], option: str) -> Documents:
+    """Load files, and report wrong paths under the name of the option."""
     try:
         return load_interned(paths)
     except InputError as error:
-        named = [problem._replace(place=problem.place.replace("src", option, 1)) for problem in error.problems]
-        raise InputError(named) from None
+        problems = [problem._replace(place=problem.place.replace("src", option, 1)) for problem in error.problems]
+        raise InputError(problems) from None
 
 
-def _profiles(configuration: Any) -> Optional[dict[str, Profile]]:
-    """The profiles of the configuration, which may be a path; None without one."""
-    if configuration is None:
+def _read_profiles(config: Any) -> Optional[dict[str, Profile]]:
+    if config is None:
         return None
-    if isinstance(configuration, str):
-        read = _loaded([configuration], "scheduler_config")
-        problems = [Problem(f"{each['file']}:{each['line']}", each["message"], "a mapping") for each in read.unreadable]
-        if len(read.documents) != 1 and not problems:
-            count = len(read.documents)
-            problems = [Problem("scheduler_config", f"{count} documents", "one KubeSchedulerConfiguration")]
+    if isinstance(config, str):
+        documents, unreadable, _skipped = _load([config], "scheduler_config")
+        problems = [Problem(f"{entry['file']}:{entry['line']}", entry["message"], "a mapping") for entry in unreadable]
+        if len(documents) != 1 and not problems:
+            problems = [Problem("scheduler_config", f"{len(documents)} documents", "one KubeSchedulerConfiguration")]
         if problems:
             raise InputError(problems)
-        configuration = read.documents[0].value
-    if not isinstance(configuration, Mapping):
-        raise InputError([Problem("scheduler_config", f"{configuration}", "a mapping or the path of a file")])
-    return profiles_of(configuration)
+        config = documents[0].value
+    if not isinstance(config, Mapping):
+        raise InputError([Problem("scheduler_config", str(config), "a mapping or the path of a file")])
+    return parse_profiles(config)

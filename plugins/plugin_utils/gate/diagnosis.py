@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils._input.manifests import Document, Documents
-from ...module_utils._input.snapshot import read_snapshot
+from ...module_utils._input.snapshot import fetch_live, read_cluster_options
 from ...module_utils._kube.api.findings import Subject
 from ...module_utils._kube.api.objects import mapping, mappings, text
 from ...module_utils._kube.results.schedule import ScheduleRequest, schedule_report
@@ -112,7 +112,7 @@ def question_of(request: Request, hanging: Sequence[RolloutFailure]) -> list[Rol
         return list(hanging)
     manifests = request.manifests
     params = {**request.params, "snapshot": [], "cluster_objects": [], "live": True}
-    now = read_snapshot(params)
+    now = fetch_live(read_cluster_options(params))
     documents = [Document({**pod, "apiVersion": "v1", "kind": "Pod"}, "the cluster", 1, None) for pod in pending]
     question = ScheduleRequest(
         manifests=Documents(documents, [], {}),
@@ -122,7 +122,7 @@ def question_of(request: Request, hanging: Sequence[RolloutFailure]) -> list[Rol
         namespace=manifests.namespace,
         profiles=now.profiles,
     )
-    told = {(entry["namespace"], entry["name"]): entry for entry in schedule_report(question)["results"]}
+    told = {(entry["namespace"], entry["name"]): entry for entry in schedule_report(question).as_dict()["results"]}
     return [each._replace(pods=tuple(_explained(pod, told) for pod in each.pods)) for each in hanging]
 
 

@@ -11,13 +11,13 @@ from typing import Any
 
 from ...module_utils._input.manifest_options import ManifestInput
 from ...module_utils._input.manifests import Document, Documents
-from ...module_utils._input.schedule_options import asked
+from ...module_utils._input.schedule_options import read_schedule_options, schedule_request
 from ...module_utils._kube.api.objects import HOSTNAME, mapping, text
 from ...module_utils._kube.api.workloads import is_workload
 from ...module_utils._kube.lint.framework.objects import PATCH
 from ...module_utils._kube.resources.limit_ranges import is_limit_range
 from ...module_utils._kube.results.qos import told_documents
-from ...module_utils._kube.results.schedule import is_around_pods, schedule_report
+from ...module_utils._kube.results.schedule import affects_scheduling, schedule_report
 from ...module_utils._kube.results.validity import ValidityChecker, ValidityResult
 from ...module_utils._kube.validation.objects.any_object import has_spec_validation
 from ...module_utils._kube.validation.schema.check import SchemaCache
@@ -128,15 +128,17 @@ def _schedule(request: Request, losses: Iterable[int]) -> dict[str, Any]:
     if request.cluster is None:
         return {}
     cluster = request.cluster._replace(snapshot=request.cluster.snapshot.copy())
-    question = asked(request.params, request.manifests, cluster)
-    told = schedule_report(question)
+    question = schedule_request(request.manifests, cluster, read_schedule_options(request.params))
+    told = schedule_report(question).as_dict()
     survival = list(told["survival"])
     nodes = len(request.cluster.snapshot.of("Node"))
-    done = question.survive if question.survive_key == HOSTNAME else None
+    done = question.options.survive if question.options.survive_key == HOSTNAME else None
     for count in sorted(set(losses) - {done}):
         if count < nodes:
-            more = question._replace(survive=count, survive_key=HOSTNAME, rollout=False, scores=False)
-            survival += schedule_report(more)["survival"]
+            more = question._replace(
+                options=question.options._replace(survive=count, survive_key=HOSTNAME, rollout=False, scores=False)
+            )
+            survival += schedule_report(more).as_dict()["survival"]
     return {"results": told["results"], "survival": survival, "rollouts": told["rollouts"]}
 
 
@@ -163,6 +165,6 @@ def _skipped(request: Request) -> dict[str, int]:
     kinds = (
         text(each.value.get("kind"))
         for each in documents
-        if not (is_judged(each, manifests) or has_spec_validation(each.value) or is_around_pods(each.value))
+        if not (is_judged(each, manifests) or has_spec_validation(each.value) or affects_scheduling(each.value))
     )
     return dict(sorted(Counter(kinds).items()))

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ...module_utils._kube.api.objects import mapping, mappings, text
-from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, place_of
+from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 
 HASH = "pod-template-hash"
 _RUN_OF_CRON_JOB = re.compile(r"(.+)-\d+")
@@ -34,7 +34,7 @@ def owners_of(pod: Mapping[str, Any]) -> Iterable[Place]:
     the minute (pkg/controller/deployment/sync.go, pkg/controller/cronjob/utils.go, 1.28 - 1.37).
     """
     metadata = mapping(pod.get("metadata"))
-    namespace = place_of(pod)[0]
+    namespace = namespaced_name(pod)[0]
     for owner in mappings(metadata.get("ownerReferences")):
         if owner.get("controller") is not True:
             continue

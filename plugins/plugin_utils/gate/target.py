@@ -11,7 +11,7 @@ from typing import Any
 
 from ...module_utils._clients.kube_api import ClusterAccess
 from ...module_utils._input.manifest_options import ManifestInput
-from ...module_utils._input.snapshot import ClusterInput, Given, read_given, with_live
+from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster_options
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, parse_feature_gates
 from .own_pods import without_own_pods
@@ -26,7 +26,7 @@ CLUSTER = "a snapshot, cluster_objects, or access to a cluster beside it"
 _RELEASE = re.compile(r"1\.([0-9]{1,3})(\.[0-9]{1,4})?")
 
 
-def read_target(params: Mapping[str, Any]) -> Given | None:
+def read_target(params: Mapping[str, Any]) -> ClusterInput | None:
     """What is given of the cluster that the input is judged against, without asking it; None where there is none.
 
     That is the one that it is applied to, unless a snapshot was given. All mistakes raise one `InputError`.
@@ -39,7 +39,7 @@ def read_target(params: Mapping[str, Any]) -> Given | None:
     )
     mistakes = ProblemCollector()
     mistakes.problems += _of_options(params, bool(given or live))
-    found = mistakes.collect(lambda: read_given(params if given else {**params, "live": live}), None)
+    found = mistakes.collect(lambda: read_cluster_options(params if given else {**params, "live": live}), None)
     mistakes.raise_if_any()
     return found if given or live else None
 
@@ -52,7 +52,7 @@ def _of_options(params: Mapping[str, Any], has_cluster: bool) -> Iterator[Proble
             yield Problem(name, NO_CLUSTER, CLUSTER)
 
 
-def offline(params: Mapping[str, Any], target: Given | None) -> dict[str, Any]:
+def offline(params: Mapping[str, Any], target: ClusterInput | None) -> dict[str, Any]:
     """The options with the release that a saved cluster tells, where they name none.
 
     Where only the running cluster will tell it, they keep of the feature gates what no release has.
@@ -61,15 +61,17 @@ def offline(params: Mapping[str, Any], target: Given | None) -> dict[str, Any]:
     if version or target is None:
         return {**params}
     if not target.live:
-        return {**params, "kubernetes_version": known_release(target.snapshot.release)}
+        return {**params, "kubernetes_version": known_release(target.snapshot.version)}
     return {**params, "feature_gates": _hopeless(params["feature_gates"])}
 
 
-def asked(params: Mapping[str, Any], target: Given, manifests: ManifestInput) -> tuple[ClusterInput, ManifestInput]:
+def asked(
+    params: Mapping[str, Any], target: ClusterInput, manifests: ManifestInput
+) -> tuple[ClusterInput, ManifestInput]:
     """The cluster as it is, without the pods that the input's own workloads run there, and the input by its release."""
-    cluster = with_live(target, params)
+    cluster = fetch_live(target)
     if target.live and not params["kubernetes_version"]:
-        gates = parse_feature_gates(known_release(cluster.snapshot.release), params["feature_gates"])
+        gates = parse_feature_gates(known_release(cluster.snapshot.version), params["feature_gates"])
         manifests = manifests._replace(gates=gates)
     workloads = [document.value for document in manifests.documents.documents]
     snapshot = without_own_pods(cluster.snapshot, workloads, manifests.namespace)

@@ -1,55 +1,53 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""From loaded manifests to what the module returns."""
+"""Predict the scheduling of all pods in a set of manifests."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import LoadedManifests
+from ..api.documents import LoadedManifests, SourceDocument
 from ..api.errors import InputError, Problem
 from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, TemplatePaths, is_workload, pod_templates
-from ..scheduling.cluster.node_set import numbers_of
+from ..scheduling.cluster.node_set import node_count, node_names, node_numbers
 from ..scheduling.cluster.pod import PodInfo
 from ..scheduling.cluster.snapshot import Snapshot
-from ..scheduling.configuration import Profile
-from ..scheduling.results.scheduler import Scheduler, summary_of
-from ..scheduling.results.suggestions import suggestions_for
-from ..scheduling.scoring import scores_by_node
-from ..scheduling.simulation.rollouts import rollouts_of
+from ..scheduling.framework import Profile
+from ..scheduling.results.details import NodeDetails, details_by_node
+from ..scheduling.results.explain import Failure, Nomination, reasons_by_node
+from ..scheduling.results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
+from ..scheduling.results.suggestions import Suggestion, suggestions_for
+from ..scheduling.scoring import NodeScores, scores_by_node
+from ..scheduling.simulation.rollouts import RolloutResult, simulate_rollouts
 from ..scheduling.simulation.sequence import Simulation
-from ..scheduling.simulation.survival import survival_of
+from ..scheduling.simulation.survival import Survival, simulate_losses
 from .qos import mistakes_of
 
-AROUND_PODS = frozenset(
-    [
-        "LimitRange",
-        "Namespace",
-        "PersistentVolume",
-        "PersistentVolumeClaim",
-        "PodDisruptionBudget",
-        "PriorityClass",
-        "Service",
-        "RuntimeClass",
-        "StorageClass",
-    ]
-)
-"""Kinds of which a manifest says something to scheduling although no pod comes of them."""
+YES, NO, UNKNOWN, WAITING = "yes", "no", "unknown", "waiting"
+STORAGE_KINDS = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
+OTHER_KINDS = ("LimitRange", "Namespace", "PodDisruptionBudget", "PriorityClass", "RuntimeClass", "Service")
+MAX_DETAILS = 1_000_000  # nodes times pods; above it, the nodes of a pod that fits are only counted
+MAX_PODS = 300_000  # twice what Kubernetes supports in a cluster, so more must be a typo
+Workload = tuple[SourceDocument, PodTemplateRef]
 
 
-Refs = list[tuple[PodTemplateRef, dict[str, Any]]]
-LARGEST_DETAIL = 1_000_000
-"""Nodes times pods up to which every node of every pod is told."""
-MOST_PODS = 300_000
-"""Twice as many pods as Kubernetes supports in one cluster; more are a slip of the pen, and are not placed in turn."""
+class ScheduleOptions(NamedTuple):
+    """The options of schedule_info that select what to predict."""
+
+    sequence: bool = False
+    scores: bool = False
+    survive: Optional[int] = None
+    survive_key: str = HOSTNAME
+    rollout: bool = False
 
 
 class ScheduleRequest(NamedTuple):
-    """What is asked: manifests, the cluster they are for, and how."""
+    """Manifests, their target cluster, and the options. `profiles` is None without a scheduler configuration."""
 
     manifests: LoadedManifests
     snapshot: Snapshot
@@ -57,104 +55,163 @@ class ScheduleRequest(NamedTuple):
     template_paths: TemplatePaths
     namespace: str
     profiles: Optional[Mapping[str, Profile]]
-    in_turn: bool = False
-    scores: bool = False
-    survive: Optional[int] = None
-    survive_key: str = HOSTNAME
-    rollout: bool = False
+    options: ScheduleOptions = ScheduleOptions()
 
 
-def is_around_pods(document: Mapping[str, Any]) -> bool:
-    """Whether the object matters to scheduling although no pod comes of it."""
-    return document.get("kind") in AROUND_PODS
+class Placement(NamedTuple):
+    """The prediction for one pod. The module schedule_info documents the fields."""
+
+    document: SourceDocument
+    template: PodTemplateRef
+    pod: str
+    replica: int
+    schedulable: str
+    feasible: list[str]
+    feasible_count: int
+    reasons: dict[str, list[str]]
+    details: dict[str, NodeDetails]
+    message: str
+    preemption: Optional[Nomination]  # set if the pod fits only by preempting others
+    waiting: str
+    missing: list[str]
+    suggestions: Sequence[Suggestion] = ()
+    node: Optional[str] = None  # None unless requested, like `scores`
+    scores: Optional[NodeScores] = None
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `results`."""
+        template = self.template
+        fields = {name: value for name, value in self._asdict().items() if name not in ("document", "preemption")}
+        return {
+            "kind": template.kind,
+            "api_version": template.api_version,
+            "namespace": template.namespace,
+            "name": template.name,
+            **{name: value for name, value in fields.items() if value is not None},
+            "template": template.path,
+            "details": {node: {"plugin": plugin, "lacks": lacks} for node, (plugin, lacks) in self.details.items()},
+            "suggestions": [suggestion.as_dict(template.spec_path) for suggestion in self.suggestions],
+            "source": self.document.source,
+        }
 
 
-def schedule_report(question: ScheduleRequest) -> dict[str, Any]:
-    """The results of all pods, their summary, and what could not be read or is of a wrong type.
+class ScheduleReport(NamedTuple):
+    """All predictions for a request."""
 
-    More replicas than any cluster takes raise one `InputError` where each would have to be placed.
-    """
-    unreadable = list(question.manifests.unreadable)
-    refs = _refs(question, unreadable)
-    if question.in_turn or question.rollout or question.survive is not None:
-        _refuse_masses(refs)
-    around = [found.value for found in question.manifests.documents if is_around_pods(found.value)]
-    judging = Scheduler(question.snapshot, around, question.gates, question.profiles)
-    own = [ref for ref, _source in refs]
-    survival = _survival(question, judging, own)
-    rollouts = list(rollouts_of(judging, own)) if question.rollout else []
-    results = list((_in_turn if question.in_turn else _each)(question, judging, refs))
-    return {
-        "results": results,
-        "summary": summary_of(results),
-        "survival": survival,
-        "rollouts": rollouts,
-        "skipped_kinds": question.manifests.skipped,
-        "unreadable": unreadable,
-        "failed": bool(unreadable),
-    }
+    placements: list[Placement]
+    survival: list[Survival]
+    rollouts: list[RolloutResult]
+    skipped_kinds: dict[str, int]
+    unreadable: list[dict[str, Any]]
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return the result of schedule_info."""
+        counts = Counter(WAITING if placement.waiting else placement.schedulable for placement in self.placements)
+        return {
+            "results": [placement.as_dict() for placement in self.placements],
+            "summary": {state: counts[state] for state in (YES, NO, UNKNOWN, WAITING)},
+            "survival": [loss.as_dict() for loss in self.survival],
+            "rollouts": [rollout.as_dict() for rollout in self.rollouts],
+            "skipped_kinds": self.skipped_kinds,
+            "unreadable": self.unreadable,
+            "failed": bool(self.unreadable),
+        }
 
 
-def _refuse_masses(refs: Refs) -> None:
-    if sum(ref.replicas or 1 for ref, _source in refs) <= MOST_PODS:
-        return
-    most, source = max(refs, key=lambda found: found[0].replicas or 1)
-    place = f"{source['file']}: {most.kind} {most.namespace}/{most.name}"
-    raise InputError([Problem(place, f"{most.replicas} pods", f"at most {MOST_PODS} of the whole input")])
+def affects_scheduling(document: Mapping[str, Any]) -> bool:
+    """Return whether an object affects scheduling, although it creates no pods."""
+    return document.get("kind") in STORAGE_KINDS or document.get("kind") in OTHER_KINDS
 
 
-def _survival(question: ScheduleRequest, judging: Scheduler, refs: list[PodTemplateRef]) -> list[dict[str, Any]]:
-    """Every loss, with the pods of the input placed before."""
-    if question.survive is None:
-        return []
-    with judging.cluster.dry_run():
-        placed = list(Simulation(judging).all(refs))
-        return list(survival_of(judging, placed, question.survive, question.survive_key))
+def schedule_report(request: ScheduleRequest) -> ScheduleReport:
+    """Return all predictions. Raise InputError if the snapshot is unusable or there is too much to simulate."""
+    sequence, with_scores, survive, survive_key, rollout = request.options
+    workloads, unreadable = _workloads(request)
+    templates = [template for _document, template in workloads]
+    if sequence or rollout or survive is not None:
+        _check_pod_count(workloads)
+    objects = [document.value for document in request.manifests.documents if affects_scheduling(document.value)]
+    scheduler = Scheduler(request.snapshot, objects, request.gates, request.profiles)
+    survival = [] if survive is None else simulate_losses(scheduler, templates, survive, survive_key)
+    rollouts = list(simulate_rollouts(scheduler, templates)) if rollout else []
+    placements = list((_predict_sequence if sequence else predict_each)(scheduler, workloads, with_scores))
+    return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)
 
 
-def _each(question: ScheduleRequest, judging: Scheduler, refs: Refs) -> Iterator[dict[str, Any]]:
-    """Every pod as if it came alone."""
-    for ref, source in refs:
-        for judged in judging.each(ref):
-            told = {**judging.told(judged), "source": source}
-            told["suggestions"] = suggestions_for(judging, judged) if told["message"] else []
-            if question.scores:
-                told["scores"] = scores_by_node(judged.ask, list(numbers_of(judged.answer.feasible)))
-            yield told
+def predict_each(scheduler: Scheduler, workloads: list[Workload], with_scores: bool = False) -> Iterator[Placement]:
+    """Yield the prediction for each distinct pod, as if it were the only new one."""
+    for document, template in workloads:
+        for result in scheduler.predict(template):
+            placement = _placement(scheduler, (document, template), result, detailed=True)
+            yield placement._replace(
+                suggestions=suggestions_for(result.cycle) if placement.message else (),
+                scores=scores_by_node(result.cycle, list(node_numbers(result.fit.feasible))) if with_scores else None,
+            )
 
 
-def _in_turn(question: ScheduleRequest, judging: Scheduler, refs: Refs) -> Iterator[dict[str, Any]]:
-    """Every replica in turn, each with its node; on a large scale the nodes of pods that fit are only counted."""
-    run = Simulation(judging, question.scores)
-    nodes = len(judging.cluster.nodes)
-    pods = sum(nodes if ref.replicas is None else max(ref.replicas, 1) for ref, _source in refs)
-    details = pods * nodes <= LARGEST_DETAIL
-    known: dict[PodInfo, list[dict[str, Any]]] = {}
-    for ref, source in refs:
-        for placed in run.all([ref]):
-            told = judging.told(placed.judged, details=details)
-            told["node"] = "" if placed.number is None else judging.cluster.names[placed.number]
-            shape = placed.judged.ask.shape
-            if told["message"] and shape not in known:
-                known[shape] = suggestions_for(judging, placed.judged)
-            told["suggestions"] = known[shape] if told["message"] else []
-            if placed.held_back:
-                told.update(message="", waiting=placed.held_back)
-            if question.scores:
-                told["scores"] = placed.scores
-            yield {**told, "source": source}
+def _predict_sequence(scheduler: Scheduler, workloads: list[Workload], with_scores: bool) -> Iterator[Placement]:
+    simulation, names = Simulation(scheduler, with_scores), scheduler.cluster.names
+    pod_count = sum(len(names) if ref.replicas is None else max(ref.replicas, 1) for _document, ref in workloads)
+    suggestions: dict[PodInfo, list[Suggestion]] = {}
+    for document, template in workloads:
+        for result in simulation.schedule_workload(template):
+            detailed = pod_count * len(names) <= MAX_DETAILS or not result.fit.feasible
+            placement, pod_info = _placement(scheduler, (document, template), result, detailed), result.cycle.pod_info
+            if placement.message and pod_info not in suggestions:
+                suggestions[pod_info] = suggestions_for(result.cycle)
+            placement = placement._replace(
+                suggestions=suggestions[pod_info] if placement.message else (),
+                node="" if result.number is None else names[result.number],
+                scores=(result.scores or {}) if with_scores else None,
+            )
+            yield placement._replace(message="", waiting=result.blocked) if result.blocked else placement
 
 
-def _refs(question: ScheduleRequest, unreadable: list[dict[str, Any]]) -> Refs:
-    """The pods and templates that have the right types, each with its source; the others are told as unreadable."""
-    found = []
-    for document in question.manifests.documents:
-        if not is_workload(document.value, question.template_paths):
-            continue
-        refs = pod_templates(document.value, question.template_paths, question.namespace)
-        mistakes = [mistake for ref in refs for mistake in mistakes_of(ref)]
-        if mistakes:
-            unreadable.append({**document.source, "message": "; ".join(mistakes)})
-        else:
-            found += [(ref, document.source) for ref in refs]
-    return found
+def _placement(scheduler: Scheduler, workload: Workload, result: SchedulingResult, detailed: bool) -> Placement:
+    replica, cycle, fit = result.replica, result.cycle, result.fit
+    waiting, failure = scheduler.waiting_reason(cycle), Failure()
+    missing = [*fit.missing, *replica.missing]
+    if waiting:
+        schedulable = NO
+    elif cycle.profile is UNKNOWN_PROFILE:
+        schedulable = UNKNOWN
+        missing.append(f"the profile of the scheduler {cycle.pod_info.scheduler_name}")
+    elif fit.feasible or fit.unknown:
+        schedulable = YES if fit.feasible else UNKNOWN
+    else:
+        schedulable, failure = NO, scheduler.failure(result)
+    return Placement(
+        *workload,
+        pod=replica.pod.name,
+        replica=replica.number,
+        schedulable=schedulable,
+        feasible=sorted(node_names(fit.feasible, scheduler.cluster.names)) if detailed else [],
+        feasible_count=node_count(fit.feasible),
+        reasons=reasons_by_node(cycle, fit) if detailed else {},
+        details=details_by_node(cycle, fit) if detailed else {},
+        message=failure.message,
+        preemption=failure.preemption,
+        waiting=waiting,
+        missing=missing,
+    )
+
+
+def _workloads(request: ScheduleRequest) -> tuple[list[Workload], list[dict[str, Any]]]:
+    """Return the pod templates, and the unreadable documents, including those with fields of the wrong type."""
+    workloads, unreadable = [], list(request.manifests.unreadable)
+    for document in request.manifests.documents:
+        if is_workload(document.value, request.template_paths):
+            templates = pod_templates(document.value, request.template_paths, request.namespace)
+            errors = [error for template in templates for error in mistakes_of(template)]
+            if errors:
+                unreadable.append({**document.source, "message": "; ".join(errors)})
+            else:
+                workloads += [(document, template) for template in templates]
+    return workloads, unreadable
+
+
+def _check_pod_count(workloads: list[Workload]) -> None:
+    if sum(template.replicas or 1 for _document, template in workloads) > MAX_PODS:
+        document, largest = max(workloads, key=lambda workload: workload[1].replicas or 1)
+        place = f"{document.source['file']}: {largest.kind} {largest.namespace}/{largest.name}"
+        raise InputError([Problem(place, f"{largest.replicas} pods", f"at most {MAX_PODS} in all manifests")])

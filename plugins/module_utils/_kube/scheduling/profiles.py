@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A KubeSchedulerConfiguration as profiles; what it says wrong is told all at once.
-
-KK scheduler/apis/config (v1 defaults and validation), as far as the filters and scores here depend on it.
-"""
+"""Parse a KubeSchedulerConfiguration, as far as filters and scores depend on it (pkg/scheduler/apis/config)."""
 
 from __future__ import annotations
 
@@ -13,182 +10,148 @@ from typing import Any
 
 from ..api.errors import InputError, Problem
 from ..api.objects import int_or_default, items, mapping, mappings, text
-from .cluster.terms import node_terms, preferred_node_terms, spread_constraints
-from .configuration import LEAST, MOST_ALLOCATED, RATIO, Profile, Strategy
-from .filtering import CHECKS
-from .scoring import SCORERS
-
-POST_FILTERS = ("DefaultPreemption", "DynamicResources")
-FILTERS = tuple(check.name for check in CHECKS)
-SCORES = tuple(scorer.name for scorer in SCORERS)
-KNOWN = frozenset((*FILTERS, *SCORES, *POST_FILTERS, "PrioritySort", "SchedulingGates", "DefaultBinder"))
-PLACE = "scheduler_config"
-LARGEST_SHAPE_SCORE = 10
+from .cluster.terms import PREFERRED, REQUIRED, node_terms, preferred_node_terms, spread_constraint
+from .filtering import FILTER_PLUGINS
+from .framework import CAPACITY_RATIO, LEAST_ALLOCATED, MOST_ALLOCATED, FunctionShape, Profile, ScoringStrategy
+from .scoring import SCORE_PLUGINS
 
 Object = Mapping[str, Any]
+OPTION = "scheduler_config"
+PLUGINS = {
+    "filter": frozenset(plugin.name for plugin in FILTER_PLUGINS),
+    "score": frozenset(plugin.name for plugin in SCORE_PLUGINS),
+    "postFilter": frozenset(["DefaultPreemption", "DynamicResources"]),
+}
+IN_TREE_PLUGINS = {"PrioritySort", "SchedulingGates", "DefaultBinder"}.union(*PLUGINS.values())
+TYPE_NAMES: dict[type, str] = {list: "a list", dict: "a mapping", str: "a string"}
+# With a wrong type in these fields, a part of the profile would be silently ignored.
+PROFILE_SCHEMA = {
+    "schedulerName": str,
+    "plugins": {"*": {"enabled": [{"name": str}], "disabled": [{"name": str}]}},
+    "pluginConfig": [{"name": str, "args": {"scoringStrategy": {"type": str, "resources": [{"name": str}]}}}],
+}
 
-_NAMED = {"list": "a list", "dict": "a mapping", "str": "a text"}
-_PLUGINS = [{"name": str}]
-_PROFILES = [
-    {
-        "schedulerName": str,
-        "plugins": {"*": {"enabled": _PLUGINS, "disabled": _PLUGINS}},
-        "pluginConfig": [{"name": str, "args": {"scoringStrategy": {"type": str, "resources": [{"name": str}]}}}],
-    }
-]
-"""What has to have its type lest a part of a profile goes unread."""
 
-
-def profiles_of(configuration: Object) -> dict[str, Profile]:
-    """The profiles by scheduler name; a configuration without profiles has the default one."""
+def parse_profiles(config: Object) -> dict[str, Profile]:
+    """Return the profiles by scheduler name, or the default profile. Raise one InputError with all problems."""
     problems: list[Problem] = []
-    kind = configuration.get("kind", "KubeSchedulerConfiguration")
+    kind = config.get("kind", "KubeSchedulerConfiguration")
     if kind != "KubeSchedulerConfiguration":
-        problems.append(Problem(f"{PLACE}.kind", f'"{kind}"', "KubeSchedulerConfiguration"))
-    problems += _misshapen(configuration.get("profiles"), f"{PLACE}.profiles", _PROFILES)
-    entries = list(mappings(configuration.get("profiles"))) or [{}]
-    common = int_or_default(configuration.get("percentageOfNodesToScore"))
-    profiles = [_profile(entry, f"{PLACE}.profiles[{index}]", common, problems) for index, entry in enumerate(entries)]
+        problems.append(Problem(f"{OPTION}.kind", f'"{kind}"', "KubeSchedulerConfiguration"))
+    place = f"{OPTION}.profiles"
+    problems += _type_problems(config.get("profiles"), place, [PROFILE_SCHEMA])
+    entries = list(mappings(config.get("profiles"))) or [{}]
+    percentage = int_or_default(config.get("percentageOfNodesToScore"))
+    profiles = [_profile(entry, f"{place}[{index}]", percentage, problems) for index, entry in enumerate(entries)]
     names = [profile.scheduler_name for profile in profiles]
     for name in sorted({name for name in names if names.count(name) > 1}):
-        problems.append(Problem(f"{PLACE}.profiles", f'"{name}" twice', "a schedulerName of its own for each"))
+        problems.append(Problem(place, f'"{name}" twice', "a unique schedulerName"))
     if problems:
         raise InputError(problems)
     return dict(zip(names, profiles))
 
 
-def _misshapen(value: object, place: str, shape: Any) -> Iterator[Problem]:
-    """What is of another type than the API reads there; an absent value is none."""
-    if value is None or shape is None:
+def _type_problems(value: object, place: str, schema: Any) -> Iterator[Problem]:
+    if value is None or schema is None:
         return
-    kind = shape if isinstance(shape, type) else type(shape)
-    if not isinstance(value, kind):
-        yield Problem(place, f"{value!r}", _NAMED[kind.__name__])
-    elif isinstance(shape, list):
-        for index, entry in enumerate(items(value)):
-            yield from _misshapen(entry, f"{place}[{index}]", shape[0])
-    elif isinstance(shape, dict):
-        for name, entry in mapping(value).items():
-            yield from _misshapen(entry, f"{place}.{name}", shape.get(name, shape.get("*")))
+    expected = schema if isinstance(schema, type) else type(schema)
+    if not isinstance(value, expected):
+        yield Problem(place, repr(value), TYPE_NAMES[expected])
+        return
+    for index, entry in enumerate(items(value)):
+        yield from _type_problems(entry, f"{place}[{index}]", schema[0])
+    for name, entry in mapping(value).items():
+        yield from _type_problems(entry, f"{place}.{name}", schema.get(name, schema.get("*")))
 
 
 def _profile(entry: Object, place: str, percentage: int, problems: list[Problem]) -> Profile:
-    plugins = mapping(entry.get("plugins"))
     weights: dict[str, int] = {}
-    disabled = {
-        point: _disabled(plugins, point, weights, place, problems) for point in ("filter", "score", "postFilter")
-    }
+    disabled: dict[str, frozenset[str]] = dict.fromkeys(PLUGINS, frozenset())
+    for point, defaults in PLUGINS.items():
+        for level in ("multiPoint", point):  # the extension point overrides multiPoint
+            plugin_set = mapping(mapping(entry.get("plugins")).get(level))
+            for name, _weight in _weighted_names(plugin_set.get("disabled")):
+                disabled[point] |= defaults if name == "*" else {name}
+            for name, weight in _weighted_names(plugin_set.get("enabled")):
+                disabled[point] -= {name}
+                if weight:
+                    weights[name] = weight
+                if name not in IN_TREE_PLUGINS:
+                    problems.append(Problem(f"{place}.plugins.{level}", f'the plugin "{name}"', "an in-tree plugin"))
     profile = Profile(
         scheduler_name=text(entry.get("schedulerName")) or "default-scheduler",
-        no_filter=disabled["filter"],
-        no_score=disabled["score"],
-        no_post_filter=disabled["postFilter"],
+        disabled_filters=disabled["filter"],
+        disabled_scores=disabled["score"],
+        disabled_post_filters=disabled["postFilter"],
         weights=weights,
         percentage_of_nodes=int_or_default(entry.get("percentageOfNodesToScore")) or percentage,
     )
     for index, config in enumerate(mappings(entry.get("pluginConfig"))):
-        read = _ARGUMENTS.get(text(config.get("name")))
-        if read is not None:
-            profile = read(profile, mapping(config.get("args")), f"{place}.pluginConfig[{index}].args", problems)
+        profile = _with_args(profile, config, f"{place}.pluginConfig[{index}].args", problems)
     return profile
 
 
-def _disabled(
-    plugins: Object, point: str, weights: dict[str, int], place: str, problems: list[Problem]
-) -> frozenset[str]:
-    """The plugins that are off at an extension point: there or at multiPoint, unless enabled there again."""
-    known = {"filter": FILTERS, "score": SCORES, "postFilter": POST_FILTERS}[point]
-    off: set[str] = set()
-    for level in ("multiPoint", point):
-        sets = mapping(plugins.get(level))
-        for name, _weight in _named(sets.get("disabled")):
-            off |= set(known) if name == "*" else {name}
-        for name, weight in _named(sets.get("enabled")):
-            off.discard(name)
-            if weight:
-                weights[name] = weight
-            if name not in KNOWN:
-                problems.append(
-                    Problem(f"{place}.plugins.{level}", f'the plugin "{name}"', "a plugin of kube-scheduler itself")
-                )
-    return frozenset(off)
+def _with_args(profile: Profile, config: Object, place: str, problems: list[Problem]) -> Profile:
+    plugin, args = config.get("name"), mapping(config.get("args"))
+    if plugin == "InterPodAffinity":
+        return profile._replace(
+            hard_pod_affinity_weight=int_or_default(args.get("hardPodAffinityWeight"), 1),
+            ignore_existing_preferences=args.get("ignorePreferredTermsOfExistingPods") is True,
+        )
+    if plugin == "NodeAffinity":
+        added = mapping(args.get("addedAffinity"))
+        return profile._replace(
+            added_affinity=node_terms(added.get(REQUIRED)), added_preferences=preferred_node_terms(added.get(PREFERRED))
+        )
+    if plugin == "NodeResourcesBalancedAllocation":
+        resources = _weighted_names(args.get("resources"), default=1)
+        return profile._replace(balanced_resources=resources or profile.balanced_resources)
+    if plugin == "NodeResourcesFit":
+        return _with_fit_args(profile, args, place, problems)
+    if plugin == "PodTopologySpread":
+        return _with_spread_args(profile, args, place, problems)
+    if plugin == "VolumeBinding":
+        return profile._replace(storage_shape=_shape(args.get("shape")) or profile.storage_shape)
+    return profile
 
 
-def _named(value: object) -> Iterator[tuple[str, int]]:
-    return ((text(entry.get("name")), int_or_default(entry.get("weight"))) for entry in mappings(value))
-
-
-def _node_affinity(profile: Profile, args: Object, _place: str, _problems: list[Problem]) -> Profile:
-    added = mapping(args.get("addedAffinity"))
-    required = added.get("requiredDuringSchedulingIgnoredDuringExecution")
-    return profile._replace(
-        added_affinity=None if required is None else node_terms(required),
-        added_preferences=preferred_node_terms(added.get("preferredDuringSchedulingIgnoredDuringExecution")),
-    )
-
-
-def _resources_fit(profile: Profile, args: Object, place: str, problems: list[Problem]) -> Profile:
+def _with_fit_args(profile: Profile, args: Object, place: str, problems: list[Problem]) -> Profile:
     strategy = mapping(args.get("scoringStrategy"))
-    kind = text(strategy.get("type")) or LEAST
-    if kind not in (LEAST, MOST_ALLOCATED, RATIO):
-        expected = f"{LEAST}, {MOST_ALLOCATED} or {RATIO}"
+    kind = text(strategy.get("type")) or LEAST_ALLOCATED
+    if kind not in (LEAST_ALLOCATED, MOST_ALLOCATED, CAPACITY_RATIO):
+        expected = f"{LEAST_ALLOCATED}, {MOST_ALLOCATED} or {CAPACITY_RATIO}"
         problems.append(Problem(f"{place}.scoringStrategy.type", f'"{kind}"', expected))
     shape = _shape(mapping(strategy.get("requestedToCapacityRatio")).get("shape"))
-    if kind == RATIO and not shape:
-        where = f"{place}.scoringStrategy.requestedToCapacityRatio.shape"
-        problems.append(Problem(where, "no points", "at least one point with utilization and score"))
+    if kind == CAPACITY_RATIO and not shape:
+        expected = "at least one point with utilization and score"
+        problems.append(Problem(f"{place}.scoringStrategy.requestedToCapacityRatio.shape", "no points", expected))
+    resources = _weighted_names(strategy.get("resources"), default=1) or profile.strategy.resources
     return profile._replace(
-        ignored_resources=frozenset(text(name) for name in items(args.get("ignoredResources"))),
-        ignored_groups=frozenset(text(name) for name in items(args.get("ignoredResourceGroups"))),
-        strategy=Strategy(kind, _weighted(strategy.get("resources")) or profile.strategy.resources, shape),
+        ignored_resources=frozenset(map(text, items(args.get("ignoredResources")))),
+        ignored_groups=frozenset(map(text, items(args.get("ignoredResourceGroups")))),
+        strategy=ScoringStrategy(kind, resources, shape),
     )
 
 
-def _balanced(profile: Profile, args: Object, _place: str, _problems: list[Problem]) -> Profile:
-    return profile._replace(balanced=_weighted(args.get("resources")) or profile.balanced)
-
-
-def _inter_pod_affinity(profile: Profile, args: Object, _place: str, _problems: list[Problem]) -> Profile:
-    return profile._replace(
-        hard_pod_affinity_weight=int_or_default(args.get("hardPodAffinityWeight"), 1),
-        ignores_preferences_of_others=args.get("ignorePreferredTermsOfExistingPods") is True,
-    )
-
-
-def _spread(profile: Profile, args: Object, place: str, problems: list[Problem]) -> Profile:
-    constraints = spread_constraints(args.get("defaultConstraints"), {}, merge_keys=False, inclusion_policies=True)
-    if any(mapping(entry).get("labelSelector") for entry in items(args.get("defaultConstraints"))):
-        where = f"{place}.defaultConstraints"
-        problems.append(Problem(where, "a labelSelector", "none, as it comes from services and controllers"))
+def _with_spread_args(profile: Profile, args: Object, place: str, problems: list[Problem]) -> Profile:
+    entries = list(mappings(args.get("defaultConstraints")))
+    if any(entry.get("labelSelector") for entry in entries):
+        expected = "none, as it comes from services and controllers"
+        problems.append(Problem(f"{place}.defaultConstraints", "a labelSelector", expected))
     defaulting = text(args.get("defaultingType")) or "System"
     if defaulting not in ("List", "System"):
         problems.append(Problem(f"{place}.defaultingType", f'"{defaulting}"', "List or System"))
+    constraints = tuple(spread_constraint(entry, {}, with_policies=True) for entry in entries)
     return profile._replace(default_constraints=constraints if defaulting == "List" else None)
 
 
-def _volume_binding(profile: Profile, args: Object, _place: str, _problems: list[Problem]) -> Profile:
-    return profile._replace(storage_shape=_shape(args.get("shape")) or profile.storage_shape)
-
-
-def _shape(points: object) -> tuple[tuple[int, int], ...]:
-    """Utilisation in percent, and scores of 0 to 10 brought to percent."""
-    found = (
-        (int_or_default(point.get("utilization")), int_or_default(point.get("score"))) for point in mappings(points)
-    )
-    return tuple((utilization, score * 100 // LARGEST_SHAPE_SCORE) for utilization, score in found)
-
-
-def _weighted(resources: object) -> tuple[tuple[str, int], ...]:
+def _shape(points: object) -> FunctionShape:
+    """Parse UtilizationShapePoints, and scale their scores from 0-10 to 0-100."""
     return tuple(
-        (text(entry.get("name")), int_or_default(entry.get("weight"), 1) or 1) for entry in mappings(resources)
+        (int_or_default(point.get("utilization")), 10 * int_or_default(point.get("score")))
+        for point in mappings(points)
     )
 
 
-_ARGUMENTS = {
-    "InterPodAffinity": _inter_pod_affinity,
-    "NodeAffinity": _node_affinity,
-    "NodeResourcesBalancedAllocation": _balanced,
-    "NodeResourcesFit": _resources_fit,
-    "PodTopologySpread": _spread,
-    "VolumeBinding": _volume_binding,
-}
+def _weighted_names(value: object, default: int = 0) -> tuple[tuple[str, int], ...]:
+    return tuple((text(entry.get("name")), int_or_default(entry.get("weight")) or default) for entry in mappings(value))

@@ -22,7 +22,11 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
+    ScheduleOptions,
+    ScheduleRequest,
+    schedule_report,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
@@ -54,8 +58,10 @@ def gated(
     nodes = cluster if cluster is not None else [each.value for each in load([str(NODES)]).documents]
     snapshot = Snapshot(list(nodes))
     schedule = schedule_report(
-        ScheduleRequest(judged, snapshot, gates, {}, "default", None, in_turn, survive=survive, rollout=rollout)
-    )
+        ScheduleRequest(
+            judged, snapshot, gates, {}, "default", None, ScheduleOptions(in_turn, survive=survive, rollout=rollout)
+        )
+    ).as_dict()
     report = ValidityChecker(gates, {}, "default")
     qos = told_documents(judged, gates, {}, "default", NodeMemory(MEMORY, None))
     result = {

@@ -12,9 +12,9 @@ from ansible._internal._datatag._tags import VaultedValue
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifest_options import ARGUMENT_SPEC
 from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_options import (
     SCHEDULE_ARGUMENT_SPEC,
-    schedule,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.modules import schedule_info
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory_nodes import inventory_nodes, without_capacity
 from ansible_collections.quorum.kube.plugins.plugin_utils.nodes import declared_nodes
@@ -285,7 +285,7 @@ def test_the_gate_judges_before_the_cluster_exists():
         selector = {"nodeSelector": {"kubernetes.io/hostname": node}} if node else {}
         pod = {"kind": "Pod", "metadata": {"name": "p"}, "spec": {"containers": [container], **selector}}
         options = {"definition": pod, "cluster_objects": inventory_nodes(variables, GROUPS)}
-        result = schedule({**SCHEDULE_DEFAULTS, **options})["results"][0]
+        result = schedule_info.work(None, {**SCHEDULE_DEFAULTS, **options})["results"][0]
         return result["schedulable"], result["feasible"], result["message"].partition(" preemption:")[0]
 
     assert ("yes", ["n1"], "") == asked("1")

@@ -18,10 +18,10 @@ from ...api.versions import FeatureGates, default_feature_gates
 from ...api.workloads import WORKLOADS, TemplatePaths, is_workload, pod_templates
 from ...resources.limit_ranges import LimitRange, parse_limit_range
 from ...scheduling.cluster.cache import Cluster
-from ...scheduling.cluster.node import node_of
+from ...scheduling.cluster.node import parse_node
 from ...scheduling.cluster.node_set import NodeSet
-from ...scheduling.cluster.pod import is_over
-from ...scheduling.cluster.snapshot import Snapshot, place_of
+from ...scheduling.cluster.pod import is_terminal
+from ...scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ...scheduling.cluster.terms import pod_selector
 from ...scheduling.results.admission import Admission
 from ...validation.schema.check import SchemaCache
@@ -117,7 +117,7 @@ class CheckContext:
         if kind not in self._existing:
             self._existing[kind] = {}
             for value in () if self.snapshot is None else self.snapshot.of(kind):
-                namespace, name = place_of(value)
+                namespace, name = namespaced_name(value)
                 self._existing[kind]["" if kind in CLUSTER_SCOPED else namespace, name] = value
         return self._existing[kind]
 
@@ -161,7 +161,7 @@ class CheckContext:
         return LabelIndex(
             ExistingPod(namespace, _labels(pod))
             for (namespace, name), pod in self.existing("Pod").items()
-            if (namespace, name) not in replaced and not is_over(pod)
+            if (namespace, name) not in replaced and not is_terminal(pod)
         )
 
     def select(self, namespace: str, selector: Selector) -> list[Workload]:
@@ -209,7 +209,7 @@ class CheckContext:
         """The nodes without their pods, or None if the nodes are unknown or malformed."""
         if self.snapshot is None or not self.snapshot.of("Node"):
             return None
-        nodes = [node_of(value) for value in self.snapshot.of("Node")]
+        nodes = [parse_node(value) for value in self.snapshot.of("Node")]
         if len({node.name for node in nodes}) < len(nodes):
             return None
         try:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ...api.findings import FRAGILE
 from ...scheduling.cluster.terms import pod_selector
-from ...scheduling.simulation.rollout_limits import share_of
+from ...scheduling.simulation.rollout_limits import scaled_value
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.autoscalers import SCALABLE_KINDS, autoscalers_by_target, custom_scale_targets, replica_range
@@ -35,7 +35,7 @@ def check(context: CheckContext) -> Diagnostics:
 
 def _allows_eviction(field: str, value: object, pods: int) -> bool:
     # Percentages round up in both fields (Kubernetes pkg/controller/disruption getExpectedPodCount, 1.28 - 1.37).
-    count = share_of(pods, value, up=True)
+    count = scaled_value(pods, value, up=True)
     return min(count, pods) > 0 if field == "maxUnavailable" else count < pods
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...api.findings import BLOCKED, FRAGILE
 from ...api.objects import HOSTNAME, items, mapping
 from ...api.selectors import selects
-from ...scheduling.simulation.rollout_limits import pace_of
+from ...scheduling.simulation.rollout_limits import deployment_limits
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -33,7 +33,7 @@ def check(context: CheckContext) -> Diagnostics:
             message = f"{pods} share the ReadWriteOnce claim {name}, which only one node can mount"
             fix = "use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim"
             yield Diagnostic(workload, FRAGILE, field, message, fix)
-        elif one_pod and workload.kind == "Deployment" and replicas and not pace_of(workload.ref).unavailable:
+        elif one_pod and workload.kind == "Deployment" and replicas and not deployment_limits(workload.ref).unavailable:
             message = f"a rollout hangs: the new pod cannot start while the old one uses ReadWriteOncePod claim {name}"
             yield Diagnostic(workload, BLOCKED, field, message, "set spec.strategy.type to Recreate")
 

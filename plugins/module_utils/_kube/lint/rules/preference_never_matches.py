@@ -31,7 +31,7 @@ def _why_unmatched(context: CheckContext, workload: Workload, preference: Object
     nodes = selected_nodes(cluster, workload)
     if not nodes or cluster.in_term(term) & nodes:
         return ""
-    return "it matches no node" if nodes == cluster.everyone else "it matches no node that the pod can use"
+    return "it matches no node" if nodes == cluster.all_nodes else "it matches no node that the pod can use"
 
 
 RULE = Rule("preference-never-matches", scope=RELEASE, check=check)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ...api.findings import BLOCKED
 from ...api.quantity import ZERO
-from ...scheduling.simulation.rollout_limits import pace_of
+from ...scheduling.simulation.rollout_limits import deployment_limits
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quotas import PodEvaluator, multiply, quotas
@@ -21,7 +21,7 @@ def check(context: CheckContext) -> Diagnostics:
             for resource, amount in () if usage.workload.is_job else usage.per_pod.items():
                 totals[resource] = totals.get(resource, ZERO) + multiply(amount, usage.min_pods)
         for workload, per_pod, min_pods, _max_pods, _autoscaler in usages:
-            if workload.kind != "Deployment" or not min_pods or pace_of(workload.ref).unavailable:
+            if workload.kind != "Deployment" or not min_pods or deployment_limits(workload.ref).unavailable:
                 continue
             for resource, amount in per_pod.items():
                 # quota-exceeded reports totals that are too high even without a rollout.

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ...api.findings import BLOCKED, FRAGILE
-from ...scheduling.simulation.rollout_limits import pace_of
+from ...scheduling.simulation.rollout_limits import deployment_limits
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.domains import one_per_domain
@@ -16,7 +16,7 @@ def check(context: CheckContext) -> Diagnostics:
     if context.rollouts is not None:  # The simulation is exact, and rollout-stuck reports its result.
         return
     for workload in context.workloads:
-        if workload.kind == "Deployment" and workload.replicas and not pace_of(workload.ref).unavailable:
+        if workload.kind == "Deployment" and workload.replicas and not deployment_limits(workload.ref).unavailable:
             for constraint in one_per_domain(context, workload):
                 if constraint.across_revisions and constraint.domains in (None, workload.replicas):
                     pods, note = workload.replicas + 1, constraint.domains is None

@@ -10,12 +10,11 @@ from typing import NamedTuple, Optional
 
 from ...api.objects import HOSTNAME
 from ...api.selectors import selects
-from ...scheduling.ask import CycleState
 from ...scheduling.cluster.cache import Cluster
 from ...scheduling.cluster.node_set import NodeSet
 from ...scheduling.cluster.terms import REQUIRED
-from ...scheduling.configuration import Profile
-from ...scheduling.results.replicas import HASH, OLD_REVISION
+from ...scheduling.framework import CycleState, Profile
+from ...scheduling.results.replicas import OLD_REVISION, POD_TEMPLATE_HASH
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from .messages import plural
@@ -45,7 +44,9 @@ def one_per_domain(context: CheckContext, workload: Workload) -> Iterator[OnePer
         if selects(term.selector, labels) and workload.namespace in context.term_namespaces(term):
             field = workload.field(f"affinity.podAntiAffinity.{REQUIRED}[{index}]")
             domains = eligible_domains(context, workload, term.topology_key)
-            matches_old = HASH not in labels or selects(term.selector, {**labels, HASH: OLD_REVISION})
+            matches_old = POD_TEMPLATE_HASH not in labels or selects(
+                term.selector, {**labels, POD_TEMPLATE_HASH: OLD_REVISION}
+            )
             yield OnePerDomain(field, "required anti-affinity", term.topology_key, domains, matches_old)
     if workload.has_ports and (ports := workload.pod_info.ports):
         domains = eligible_domains(context, workload, HOSTNAME)
@@ -54,13 +55,13 @@ def one_per_domain(context: CheckContext, workload: Workload) -> Iterator[OnePer
 
 def selected_nodes(cluster: Cluster, workload: Workload) -> NodeSet:
     """Return the nodes that match the nodeSelector and the required node affinity."""
-    return CycleState(workload.pod_info, cluster, Profile()).selected
+    return CycleState(workload.pod_info, cluster, Profile()).selected_nodes
 
 
 def eligible_nodes(cluster: Cluster, workload: Workload) -> NodeSet:
     """Return the selected nodes whose taints the workload tolerates."""
     cycle = CycleState(workload.pod_info, cluster, Profile())
-    return cycle.selected & ~cycle.repelled
+    return cycle.selected_nodes & ~cycle.untolerated_nodes
 
 
 def eligible_domains(context: CheckContext, workload: Workload, key: str) -> Optional[int]:

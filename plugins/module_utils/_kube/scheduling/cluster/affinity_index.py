@@ -1,75 +1,101 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pod terms of placed pods, found by the pods that they select."""
+"""Find the affinity terms of existing pods that select an incoming pod, and the namespaces of a term."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import TYPE_CHECKING, Callable, Generic, NamedTuple, Optional, TypeVar
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple, Optional
 
-from ...api.objects import PodTerm
-from ...api.selectors import selects
-from .domain_counts import DomainCounts, anchors, reaches
+from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
+from ...api.selectors import EVERYTHING, selects
+from ...api.versions import FeatureGates
+from .domain_counts import DomainCounts, index_labels
+from .node_index import NodeIndex
 from .pod import PodInfo
-
-if TYPE_CHECKING:
-    from .cache import Cluster
-
-Owned = TypeVar("Owned")
+from .pod_index import Label
+from .snapshot import Snapshot
 
 
-class Weighted(NamedTuple):
-    """A term with what it is worth; `hard` ones are required, and worth what the profile says."""
+class Namespaces:
+    """The labels of the namespaces, as far as the snapshot contains them."""
 
-    weight: int
+    def __init__(self, snapshot: Snapshot, gates: FeatureGates) -> None:
+        self._complete = snapshot.is_complete("Namespace")
+        self._labels = {
+            name: string_map(mapping(document.get("metadata")).get("labels"))
+            for name, document in snapshot.by_name("Namespace").items()
+        }
+        # In 1.34 to 1.36, a selector with only exclusions matches all namespaces (kubernetes/kubernetes#141526).
+        is_fixed = gates.has("namespace exclusions apply again")
+        self._ignores_exclusions = gates.has("namespace exclusions match all") and not is_fixed
+
+    def labels(self, namespace: str) -> Mapping[str, str]:
+        """Return the labels of a namespace. An unknown namespace has at least the label with its name."""
+        return self._labels.get(namespace, {} if self._complete else {NAMESPACE_NAME: namespace})
+
+    def selected_by(self, term: PodTerm, in_use: Iterable[str]) -> Optional[frozenset[str]]:
+        """Return the namespaces of a term of the incoming pod, or None for all (mergeAffinityTermNamespaces)."""
+        selector = term.namespace_selector
+        if selector is None:
+            return term.namespaces
+        only_excludes = all(entry.operator in ("NotIn", "DoesNotExist") for entry in selector)
+        if selector == EVERYTHING or (only_excludes and self._ignores_exclusions):
+            return None
+        names = self._labels if self._complete else [*self._labels, *in_use]
+        return term.namespaces | {name for name in names if selects(selector, self.labels(name))}
+
+    def is_undecided(self, term: PodTerm, namespace: str) -> bool:
+        """Return whether unknown labels decide if the term applies to the namespace."""
+        if self._complete or namespace in term.namespaces or namespace in self._labels:
+            return False
+        selector = term.namespace_selector or ()
+        by_name = tuple(entry for entry in selector if entry.key == NAMESPACE_NAME)
+        return len(by_name) < len(selector) and selects(by_name, self.labels(namespace))
+
+
+class IndexedTerm(NamedTuple):
+    """A term of existing pods. The weight is None for a required term, and negative for anti-affinity."""
+
     term: PodTerm
-    hard: bool = False
+    weight: Optional[int]
 
 
-class AffinityTermIndex(Generic[Owned]):
-    """Where the owners of each term are; a term is found by a label pair that whatever it selects must have."""
+class AffinityTermIndex:
+    """The domains of the pods that have each term, indexed by a label that the term requires."""
 
-    def __init__(self, cluster: Cluster, term_of: Callable[[Owned], PodTerm]) -> None:
-        self._cluster = cluster
-        self._term_of = term_of
-        self._tallies: dict[Owned, DomainCounts] = {}
-        self._by_pair: dict[Optional[tuple[str, str]], dict[Owned, None]] = {}
+    def __init__(self, nodes: NodeIndex, namespaces: Namespaces) -> None:
+        self._nodes = nodes
+        self._namespaces = namespaces
+        self._counts: dict[IndexedTerm, DomainCounts] = {}
+        self._by_label: dict[Label, list[IndexedTerm]] = {}
 
-    def add(self, owned: Owned, number: int, sign: int) -> None:
-        """Counts an owner on a node in or out."""
-        tally = self._tallies.get(owned)
-        if tally is None:
-            term, cluster = self._term_of(owned), self._cluster
-            key = term.topology_key
-            tally = self._tallies[owned] = DomainCounts(cluster.domains(key), cluster.values(key))
-            for pair in anchors(term.selector):
-                self._by_pair.setdefault(pair, {})[owned] = None
-        tally.add(number, sign)
+    def add(self, term: PodTerm, number: int, delta: int, weight: Optional[int] = None) -> None:
+        """Change the number of pods with this term on a node."""
+        entry = IndexedTerm(term, weight)
+        counts = self._counts.get(entry)
+        if counts is None:
+            counts = self._counts[entry] = DomainCounts(self._nodes, term.topology_key)
+            for label in index_labels(term.selector):
+                self._by_label.setdefault(label, []).append(entry)
+        counts.add(number, delta)
 
-    def selecting(self, shape: PodInfo) -> Iterator[tuple[Owned, DomainCounts]]:
-        """The terms that select the incoming pod, with where their owners are."""
-        labels = self._cluster.namespace_labels(shape.namespace)
-        for pair in (None, *shape.labels.items()):
-            for owned in self._by_pair.get(pair, ()):
-                if reaches(self._term_of(owned), shape, labels):
-                    yield owned, self._tallies[owned]
+    def selecting(self, pod_info: PodInfo) -> Iterator[tuple[IndexedTerm, DomainCounts]]:
+        """Yield the terms that select a pod, with the domains of their pods (AffinityTerm.Matches)."""
+        namespace = pod_info.namespace
+        for entry in self._matching(pod_info.labels):
+            term = entry.term
+            if namespace in term.namespaces or selects(term.namespace_selector, self._namespaces.labels(namespace)):
+                yield entry, self._counts[entry]
 
-    def undecided(self, shape: PodInfo) -> bool:
-        """Whether labels of the pod's namespace that weren't given decide if one of the terms selects it."""
-        return any(
-            self._cluster.undecided(self._term_of(owned), shape.namespace)
-            and selects(self._term_of(owned).selector, shape.labels)
-            for pair in (None, *shape.labels.items())
-            for owned in self._by_pair.get(pair, ())
-        )
+    def is_undecided(self, pod_info: PodInfo) -> bool:
+        """Return whether unknown labels of its namespace decide if a term selects the pod."""
+        entries = self._matching(pod_info.labels)
+        return any(self._namespaces.is_undecided(entry.term, pod_info.namespace) for entry in entries)
 
-
-def soft_terms(shape: PodInfo) -> Iterator[Weighted]:
-    """What a placed pod is worth to others: its preferences, and its required affinity."""
-    for preferred in shape.preferred_affinity:
-        yield Weighted(preferred.weight, preferred.term)
-    for preferred in shape.preferred_anti_affinity:
-        yield Weighted(-preferred.weight, preferred.term)
-    for term in shape.affinity:
-        yield Weighted(0, term, hard=True)
+    def _matching(self, labels: Mapping[str, str]) -> Iterator[IndexedTerm]:
+        for label in (None, *labels.items()):
+            for entry in self._by_label.get(label, ()):
+                if selects(entry.term.selector, labels):
+                    yield entry

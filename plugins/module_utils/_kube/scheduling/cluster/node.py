@@ -13,55 +13,46 @@ from ...api.quantity import QuantityError, parse_quantity
 
 
 class NodeInfo(NamedTuple):
-    """A node's name, labels, taints and what it offers: cpu in thousandths, everything else in whole units."""
+    """The fields of a Node that affect scheduling."""
 
     name: str
     labels: Mapping[str, str]
     taints: tuple[Taint, ...]
     unschedulable: bool
     allocatable: Mapping[str, int]
-    images: Mapping[str, int]
+    images: Mapping[str, int]  # sizes in bytes
     features: Optional[frozenset[str]]
 
 
-def amounts(resources: object) -> dict[str, int]:
-    """A resource list as integers in the scheduler's units (KK scheduler/framework/types.go Resource.Add)."""
-    found = {}
+def parse_amounts(resources: object) -> dict[str, int]:
+    """Return the valid quantities of a resource list: cpu in millicores, the rest in units (Resource.Add)."""
+    amounts = {}
     for name, value in mapping(resources).items():
         try:
             quantity = parse_quantity(value)
         except QuantityError:
             continue
-        found[name] = quantity.milli_value() if name == "cpu" else quantity.value()
-    return found
+        amounts[name] = quantity.milli_value() if name == "cpu" else quantity.value()
+    return amounts
 
 
-def node_of(document: Mapping[str, Any]) -> NodeInfo:
-    """The view of a Node object; `allocatable` defaults to `capacity` (KK pkg/apis/core/v1/defaults.go)."""
+def parse_node(document: Mapping[str, Any]) -> NodeInfo:
+    """Parse a Node. `allocatable` defaults to `capacity` (pkg/apis/core/v1/defaults.go)."""
     metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
-    taints = tuple(
-        Taint(text(taint.get("key")), text(taint.get("value")), text(taint.get("effect")))
-        for taint in mappings(spec.get("taints"))
-    )
-    allocatable = status.get("allocatable")
+    allocatable, features = status.get("allocatable"), status.get("declaredFeatures")
     return NodeInfo(
         name=text(metadata.get("name")),
         labels=string_map(metadata.get("labels")),
-        taints=taints,
+        taints=tuple(
+            Taint(text(taint.get("key")), text(taint.get("value")), text(taint.get("effect")))
+            for taint in mappings(spec.get("taints"))
+        ),
         unschedulable=spec.get("unschedulable") is True,
-        allocatable=amounts(status.get("capacity") if allocatable is None else allocatable),
-        images=_images(status.get("images")),
-        features=_features(status.get("declaredFeatures")),
+        allocatable=parse_amounts(status.get("capacity") if allocatable is None else allocatable),
+        images={
+            text(name): int_or_default(image.get("sizeBytes"))
+            for image in mappings(status.get("images"))
+            for name in items(image.get("names"))
+        },
+        features=None if features is None else frozenset(map(text, items(features))),
     )
-
-
-def _features(value: object) -> Optional[frozenset[str]]:
-    return None if value is None else frozenset(text(feature) for feature in items(value))
-
-
-def _images(value: object) -> dict[str, int]:
-    return {
-        text(name): int_or_default(image.get("sizeBytes"))
-        for image in mappings(value)
-        for name in items(image.get("names"))
-    }

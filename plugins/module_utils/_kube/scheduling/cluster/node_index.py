@@ -1,124 +1,114 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What never changes about the nodes while pods are placed, indexed for questions."""
+"""Indexes of the node properties that do not change while pods are placed."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
 from typing import Optional
 
-from ...api.objects import NodeTerm, Taint
+from ...api.objects import NodeTerm
 from ...api.selectors import Requirement, Selector
+from .columns import Column
 from .node import NodeInfo
-from .node_set import NodeSet, bits_of
+from .node_set import NodeSet, group_nodes, node_set, union
 
-NODE_ITSELF = "metadata.name"
-"""A topology key of which every node is a domain of its own."""
+NODE_NAME = "metadata.name"  # as a topology key, it makes each node a domain
 
 
 class NodeIndex:
-    """Nodes by number, by label, by taints: every question is answered with the set of nodes it holds for."""
+    """Finds nodes by name, label and taint. The number of a node is its position in `nodes`."""
 
     def __init__(self, nodes: Sequence[NodeInfo]) -> None:
         self.nodes = tuple(nodes)
         self.names = tuple(node.name for node in nodes)
         self.number = {name: number for number, name in enumerate(self.names)}
-        self.everyone: NodeSet = (1 << len(self.nodes)) - 1
-        self.cordoned = bits_of(number for number, node in enumerate(nodes) if node.unschedulable)
-        self.tainted = self._grouped_taints()
+        self.all_nodes: NodeSet = (1 << len(nodes)) - 1
+        self.cordoned = node_set(number for number, node in enumerate(nodes) if node.unschedulable)
+        self.tainted = group_nodes((number, node.taints) for number, node in enumerate(nodes) if node.taints)
+        self._allocatable: dict[str, Column] = {}
         self._domains: dict[str, dict[str, NodeSet]] = {}
-        self._values: dict[str, list[Optional[str]]] = {}
-        self._selected: dict[object, NodeSet] = {}
+        self._values: dict[str, list[Optional[str]]] = {NODE_NAME: list(self.names)}
+        self._matches: dict[object, NodeSet] = {}
 
-    def _grouped_taints(self) -> dict[tuple[Taint, ...], NodeSet]:
-        members: dict[tuple[Taint, ...], list[int]] = {}
+    @cached_property
+    def images(self) -> dict[str, tuple[int, NodeSet]]:
+        """For each image, its size on the first node and the nodes that have it."""
+        images: dict[str, tuple[int, NodeSet]] = {}
         for number, node in enumerate(self.nodes):
-            if node.taints:
-                members.setdefault(node.taints, []).append(number)
-        return {taints: bits_of(numbers) for taints, numbers in members.items()}
+            for image, size in node.images.items():
+                first_size, nodes = images.get(image, (size, 0))
+                images[image] = first_size, nodes | 1 << number
+        return images
+
+    def allocatable(self, resource: str) -> Column:
+        """Return the allocatable amount of each node."""
+        if resource not in self._allocatable:
+            self._allocatable[resource] = Column([node.allocatable.get(resource, 0) for node in self.nodes])
+        return self._allocatable[resource]
 
     def values(self, key: str) -> list[Optional[str]]:
-        """The label's value by node number, None where the node has no such label."""
-        found = self._values.get(key)
-        if found is None:
-            found = list(self.names) if key == NODE_ITSELF else [node.labels.get(key) for node in self.nodes]
-            self._values[key] = found
-        return found
+        """Return the value of a label for each node, or None where it is missing."""
+        if key not in self._values:
+            self._values[key] = [node.labels.get(key) for node in self.nodes]
+        return self._values[key]
 
     def domains(self, key: str) -> Mapping[str, NodeSet]:
-        """The label's values, each with the nodes that have it."""
-        found = self._domains.get(key)
-        if found is None:
-            members: dict[str, list[int]] = {}
-            for number, value in enumerate(self.values(key)):
-                if value is not None:
-                    members.setdefault(value, []).append(number)
-            found = self._domains[key] = {value: bits_of(numbers) for value, numbers in members.items()}
-        return found
+        """Return the nodes for each value of a label."""
+        if key not in self._domains:
+            values = enumerate(self.values(key))
+            self._domains[key] = group_nodes((number, value) for number, value in values if value is not None)
+        return self._domains[key]
 
     def having(self, key: str) -> NodeSet:
-        """The nodes that have the label, whatever its value."""
-        question = ("having", key)
-        found = self._selected.get(question)
-        if found is None:
-            found = bits_of(number for number, value in enumerate(self.values(key)) if value is not None)
-            self._selected[question] = found
-        return found
+        """Return the nodes that have a label, with any value."""
+        if key not in self._matches:
+            self._matches[key] = node_set(number for number, value in enumerate(self.values(key)) if value is not None)
+        return self._matches[key]
 
-    def meeting(self, requirement: Requirement) -> NodeSet:
-        """The nodes whose labels meet the requirement."""
-        found = self._selected.get(requirement)
-        if found is None:
-            found = self._selected[requirement] = self._meeting(requirement)
-        return found
+    def with_names(self, names: Iterable[str]) -> NodeSet:
+        """Return the nodes with these names, as far as they exist."""
+        return node_set(self.number[name] for name in names if name in self.number)
 
-    def _meeting(self, requirement: Requirement) -> NodeSet:
-        key, operator, values = requirement
-        if operator == "Exists":
-            return self.having(key)
-        if operator == "DoesNotExist":
-            return self.everyone ^ self.having(key)
-        domains = self.domains(key)
-        nodes = 0
-        if operator in ("In", "NotIn", "="):
-            for value in values:
-                nodes |= domains.get(value, 0)
-            return self.everyone ^ nodes if operator == "NotIn" else nodes
-        for value, members in domains.items():
-            if requirement.compares(value):
-                nodes |= members
-        return nodes
-
-    def selected(self, selector: Selector) -> NodeSet:
-        """The nodes whose labels a selector matches."""
-        if selector is None:
-            return 0
-        nodes = self.everyone
-        for requirement in selector:
-            nodes &= self.meeting(requirement)
-        return nodes
-
-    def in_term(self, term: NodeTerm, with_fields: bool = True) -> NodeSet:
-        """The nodes that a node selector term matches; without fields, `matchFields` count as met."""
-        if not term.valid or not (term.expressions or term.fields):
-            return 0
-        nodes = self.selected(term.expressions)
-        for field in term.fields if with_fields else ():
-            named = bits_of(self.number[name] for name in field.values if name in self.number)
-            nodes &= named if field.operator == "In" else self.everyone ^ named
-        return nodes
-
-    def in_any_term(self, terms: Sequence[NodeTerm], with_fields: bool = True) -> NodeSet:
-        """The nodes that any of the terms matches; no term matches no node."""
-        nodes = 0
-        for term in terms:
-            nodes |= self.in_term(term, with_fields)
-        return nodes
+    def with_values(self, key: str, values: Iterable[str]) -> NodeSet:
+        """Return the nodes whose label has one of the values."""
+        return union(self.domains(key).get(value, 0) for value in values)
 
     def with_labels(self, labels: Mapping[str, str]) -> NodeSet:
-        """The nodes that carry every one of the labels (nodeSelector)."""
-        nodes = self.everyone
+        """Return the nodes that match a nodeSelector."""
+        nodes = self.all_nodes
         for key, value in labels.items():
             nodes &= self.domains(key).get(value, 0)
         return nodes
+
+    def matching(self, selector: Selector) -> NodeSet:
+        """Return the nodes that match a label selector."""
+        nodes = 0 if selector is None else self.all_nodes
+        for requirement in selector or ():
+            if requirement not in self._matches:
+                self._matches[requirement] = self._evaluate(requirement)
+            nodes &= self._matches[requirement]
+        return nodes
+
+    def _evaluate(self, requirement: Requirement) -> NodeSet:
+        key, operator, values = requirement
+        if operator in ("Gt", "Lt"):
+            return self.with_values(key, filter(requirement.compares, self.domains(key)))
+        nodes = self.having(key) if operator in ("Exists", "DoesNotExist") else self.with_values(key, values)
+        return self.all_nodes ^ nodes if operator in ("NotIn", "DoesNotExist") else nodes
+
+    def in_term(self, term: NodeTerm, with_fields: bool = True) -> NodeSet:
+        """Return the nodes that match a NodeSelectorTerm. An empty or invalid term matches none."""
+        if not term.valid or not (term.expressions or term.fields):
+            return 0
+        nodes = self.matching(term.expressions)
+        for field in term.fields if with_fields else ():
+            named = self.with_names(field.values)
+            nodes &= named if field.operator == "In" else ~named
+        return nodes
+
+    def in_any_term(self, terms: Sequence[NodeTerm], with_fields: bool = True) -> NodeSet:
+        """Return the nodes that match at least one of the terms."""
+        return union(self.in_term(term, with_fields) for term in terms)

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
+from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, Optional
 
@@ -30,60 +31,46 @@ from ...api.selectors import EVERYTHING, Selector
 from ...api.versions import FeatureGates
 from ...resources.requests import effective_requests
 from ...resources.resource_names import CPU, MEMORY
-from . import terms
+from .terms import PREFERRED, REQUIRED, affinity_of, node_terms, pod_term, preferred_node_terms, spread_constraint
 
 AFFINITY, ANTI_AFFINITY = "podAffinity", "podAntiAffinity"
-ASSUMED = {CPU: 100, MEMORY: 200 << 20}
+DEFAULT_REQUESTS = {CPU: 100, MEMORY: 200 << 20}  # for scoring only (pkg/scheduler/util/pod_resources.go)
+# The fields that identify an in-tree disk, with their defaults.
+DISK_FIELDS = {
+    "gcePersistentDisk": {"pdName": ""},
+    "awsElasticBlockStore": {"volumeID": ""},
+    "iscsi": {"iqn": ""},
+    "rbd": {"pool": "rbd", "image": ""},
+}
 
 
+@dataclass(eq=False)
 class PodInfo:
-    """Everything of a pod that scheduling depends on but its name; replicas of one template share one shape.
+    """The fields of a pod that affect scheduling, parsed on first use. Equal replicas share one instance."""
 
-    Each field is read from the specification when it is first asked for, and once. `owner` is the selector of the
-    controller that the pod comes from.
-    """
-
-    def __init__(
-        self,
-        namespace: str,
-        labels: Mapping[str, str],
-        spec: Mapping[str, Any],
-        gates: FeatureGates,
-        status: Optional[Mapping[str, Any]] = None,
-        owner: Selector = EVERYTHING,
-    ) -> None:
-        self.namespace = namespace
-        self.labels = labels
-        self.spec = spec
-        self.status = status
-        self.owner = owner
-        self._gates = gates
-
-    def varied(self, **changes: Any) -> PodInfo:
-        """The same but for the given arguments of a shape."""
-        own = {name: getattr(self, name) for name in ("namespace", "labels", "spec", "status", "owner")}
-        return PodInfo(**{**own, **changes}, gates=self._gates)
+    namespace: str
+    labels: Mapping[str, str]
+    spec: Mapping[str, Any]
+    gates: FeatureGates
+    status: Optional[Mapping[str, Any]] = None
+    controller_selector: Selector = EVERYTHING
 
     @cached_property
     def requests(self) -> dict[str, int]:
-        """What the pod takes of a node."""
-        return effective_requests(self.spec, self.status, self._gates)
+        return effective_requests(self.spec, self.status, self.gates)
 
     @cached_property
-    def assumed(self) -> dict[str, int]:
-        """What a placed pod counts for in scores: containers that request nothing count for something.
-
-        Where the pod level says requests, only what the whole pod leaves unset is assumed (PodInfo.CalculateResource).
-        """
-        stated = bool(mapping(mapping(self.spec.get("resources")).get("requests")))
-        pod_level = stated and self._gates.enabled("PodLevelResources")
-        missing = {name: amount for name, amount in ASSUMED.items() if not (pod_level and name in self.requests)}
-        return effective_requests(self.spec, self.status, self._gates, missing=missing)
+    def non_zero_requests(self) -> dict[str, int]:
+        """The requests that score an existing pod. With pod-level requests, only unset totals get a default."""
+        pod_level = mapping(mapping(self.spec.get("resources")).get("requests"))
+        explicit = self.requests if pod_level and self.gates.enabled("PodLevelResources") else {}
+        defaults = {name: amount for name, amount in DEFAULT_REQUESTS.items() if name not in explicit}
+        return effective_requests(self.spec, self.status, self.gates, missing=defaults)  # PodInfo.CalculateResource
 
     @cached_property
-    def assumed_alone(self) -> dict[str, int]:
-        """What the pod that is asked about counts for in scores; NodeResourcesFit doesn't see the pod level there."""
-        return effective_requests(self.spec, self.status, self._gates, use_pod_level=False, missing=ASSUMED)
+    def non_zero_container_requests(self) -> dict[str, int]:
+        """The requests that score the incoming pod. NodeResourcesFit ignores its pod-level requests."""
+        return effective_requests(self.spec, self.status, self.gates, use_pod_level=False, missing=DEFAULT_REQUESTS)
 
     @cached_property
     def node_selector(self) -> dict[str, str]:
@@ -91,92 +78,76 @@ class PodInfo:
 
     @cached_property
     def required_nodes(self) -> Optional[tuple[NodeTerm, ...]]:
-        return terms.required_node_terms(self.spec)
+        return node_terms(affinity_of(self.spec, "nodeAffinity").get(REQUIRED))
 
     @cached_property
     def preferred_nodes(self) -> tuple[WeightedNodeTerm, ...]:
-        return terms.preferred_nodes(self.spec)
+        return preferred_node_terms(affinity_of(self.spec, "nodeAffinity").get(PREFERRED))
 
     @cached_property
     def tolerations(self) -> tuple[Toleration, ...]:
-        return terms.tolerations(self.spec.get("tolerations"))
+        entries = mappings(self.spec.get("tolerations"))
+        return tuple(Toleration(*[text(entry.get(field)) for field in Toleration._fields]) for entry in entries)
 
     @cached_property
     def affinity(self) -> tuple[PodTerm, ...]:
-        return self._pod_terms(AFFINITY)
+        return tuple(map(self._term, mappings(affinity_of(self.spec, AFFINITY).get(REQUIRED))))
 
     @cached_property
     def anti_affinity(self) -> tuple[PodTerm, ...]:
-        return self._pod_terms(ANTI_AFFINITY)
+        return tuple(map(self._term, mappings(affinity_of(self.spec, ANTI_AFFINITY).get(REQUIRED))))
 
     @cached_property
     def preferred_affinity(self) -> tuple[WeightedPodTerm, ...]:
-        return self._preferred_pods(AFFINITY)
+        return tuple(map(self._weighted_term, mappings(affinity_of(self.spec, AFFINITY).get(PREFERRED))))
 
     @cached_property
     def preferred_anti_affinity(self) -> tuple[WeightedPodTerm, ...]:
-        return self._preferred_pods(ANTI_AFFINITY)
+        return tuple(map(self._weighted_term, mappings(affinity_of(self.spec, ANTI_AFFINITY).get(PREFERRED))))
 
-    def _pod_terms(self, side: str) -> tuple[PodTerm, ...]:
-        if not self.spec.get("affinity"):
-            return ()
-        return terms.pod_terms(self.spec, side, self.namespace, self.labels, self._merges)
+    def _term(self, term: Mapping[str, Any]) -> PodTerm:
+        return pod_term(term, self.namespace, self.labels if self.gates.enabled("MatchLabelKeysInPodAffinity") else {})
 
-    def _preferred_pods(self, side: str) -> tuple[WeightedPodTerm, ...]:
-        if not self.spec.get("affinity"):
-            return ()
-        return terms.preferred_pods(self.spec, side, self.namespace, self.labels, self._merges)
-
-    @property
-    def _merges(self) -> bool:
-        return self._gates.enabled("MatchLabelKeysInPodAffinity")
+    def _weighted_term(self, entry: Mapping[str, Any]) -> WeightedPodTerm:
+        return WeightedPodTerm(int_or_default(entry.get("weight")), self._term(mapping(entry.get("podAffinityTerm"))))
 
     @cached_property
     def spread(self) -> tuple[SpreadConstraint, ...]:
-        constraints = self.spec.get("topologySpreadConstraints")
-        return terms.spread_constraints(
-            constraints,
-            self.labels,
-            self._gates.enabled("MatchLabelKeysInPodTopologySpread"),
-            self._gates.enabled("NodeInclusionPolicyInPodTopologySpread"),
-        )
+        labels = self.labels if self.gates.enabled("MatchLabelKeysInPodTopologySpread") else {}
+        with_policies = self.gates.enabled("NodeInclusionPolicyInPodTopologySpread")
+        entries = mappings(self.spec.get("topologySpreadConstraints"))
+        return tuple(spread_constraint(entry, labels, with_policies) for entry in entries)
 
     @cached_property
     def ports(self) -> tuple[HostPort, ...]:
-        """Host ports in order, each once; from 1.34 on sidecars' ports count (KK plugins/nodeports)."""
-        host_network = self.spec.get("hostNetwork") is True
-        found = {
-            HostPort(
-                text(port.get("protocol")) or "TCP", text(port.get("hostIP")), _host_port(port, host_network)
-            ): None
-            for container in self._port_owners()
-            for port in mappings(container.get("ports"))
-        }
-        return tuple(port for port in found if port.number > 0)
-
-    def _port_owners(self) -> Iterator[Mapping[str, Any]]:
-        if self._gates.has("host ports of sidecars count"):
-            for container in mappings(self.spec.get("initContainers")):
-                if container.get("restartPolicy") == "Always":
-                    yield container
-        yield from mappings(self.spec.get("containers"))
+        """The distinct host ports. Those of sidecars count since 1.34."""
+        init = mappings(self.spec.get("initContainers")) if self.gates.has("host ports of sidecars count") else ()
+        sidecars = [container for container in init if container.get("restartPolicy") == "Always"]
+        ports = []
+        for container in (*sidecars, *mappings(self.spec.get("containers"))):
+            for port in mappings(container.get("ports")):
+                number = int_or_default(port.get("hostPort"))
+                if not number and self.spec.get("hostNetwork") is True:
+                    number = int_or_default(port.get("containerPort"))
+                if number > 0:
+                    ports.append(HostPort(text(port.get("protocol")) or "TCP", text(port.get("hostIP")), number))
+        return tuple(dict.fromkeys(ports))
 
     @cached_property
     def volumes(self) -> tuple[Volume, ...]:
-        return tuple(_volume(volume) for volume in mappings(self.spec.get("volumes")))
+        return tuple(map(_parse_volume, mappings(self.spec.get("volumes"))))
+
+    @cached_property
+    def claim_names(self) -> list[str]:
+        return [volume.claim for volume in self.volumes if volume.claim]
 
     @cached_property
     def priority(self) -> int:
         return int_or_default(self.spec.get("priority"))
 
-    @property
-    def never_preempts(self) -> bool:
-        return self.spec.get("preemptionPolicy") == "Never"
-
     @cached_property
-    def gates(self) -> tuple[str, ...]:
-        """The names of spec.schedulingGates."""
-        return tuple(text(gate.get("name")) for gate in mappings(self.spec.get("schedulingGates")))
+    def scheduling_gates(self) -> list[str]:
+        return [text(gate.get("name")) for gate in mappings(self.spec.get("schedulingGates"))]
 
     @property
     def node_name(self) -> str:
@@ -186,67 +157,38 @@ class PodInfo:
     def scheduler_name(self) -> str:
         return text(self.spec.get("schedulerName")) or "default-scheduler"
 
-    @cached_property
-    def images(self) -> tuple[str, ...]:
-        """The images of init and regular containers and of image volumes, one entry for each use."""
+    @property
+    def images(self) -> list[str]:
         containers = [*mappings(self.spec.get("initContainers")), *mappings(self.spec.get("containers"))]
-        return tuple(text(container.get("image")) for container in containers)
+        return [text(container.get("image")) for container in containers]
 
     @cached_property
-    def resource_claims(self) -> tuple[str, ...]:
-        return tuple(text(claim.get("name")) for claim in mappings(self.spec.get("resourceClaims")))
+    def resource_claims(self) -> list[str]:
+        return [text(claim.get("name")) for claim in mappings(self.spec.get("resourceClaims"))]
 
 
 class Pod:
-    """A pod with a name, maybe on a node."""
+    """One pod, compared by identity. `node_name` is its node in the snapshot."""
 
-    __slots__ = ("name", "node_name", "shape", "start", "terminating")
+    __slots__ = ("name", "namespace", "node_name", "pod_info", "start_time", "terminating")
 
     def __init__(
-        self,
-        name: str,
-        shape: PodInfo,
-        node_name: str = "",
-        terminating: bool = False,
-        start: str = "",
+        self, name: str, pod_info: PodInfo, node_name: str = "", terminating: bool = False, start_time: str = ""
     ) -> None:
         self.name = name
-        self.shape = shape
+        self.namespace = pod_info.namespace
+        self.pod_info = pod_info
         self.node_name = node_name
         self.terminating = terminating
-        self.start = start
-
-    @property
-    def namespace(self) -> str:
-        return self.shape.namespace
-
-    def __repr__(self) -> str:
-        return f"Pod({self.shape.namespace}/{self.name})"
+        self.start_time = start_time
 
 
-def pod_of(document: Mapping[str, Any], shape: PodInfo) -> Pod:
-    """The view of a Pod object whose shape has been read."""
-    metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
-    return Pod(
-        text(metadata.get("name")),
-        shape,
-        node_name=text(spec.get("nodeName")),
-        terminating=metadata.get("deletionTimestamp") is not None,
-        start=str(status.get("startTime") or ""),
-    )
-
-
-def is_over(document: Mapping[str, Any]) -> bool:
-    """A pod in phase Succeeded or Failed holds nothing of its node."""
+def is_terminal(document: Mapping[str, Any]) -> bool:
+    """Return whether a pod has finished, and so uses no resources of its node."""
     return mapping(document.get("status")).get("phase") in ("Succeeded", "Failed")
 
 
-def _host_port(port: Mapping[str, Any], host_network: bool) -> int:
-    number = int_or_default(port.get("hostPort"))
-    return int_or_default(port.get("containerPort")) if host_network and not number else number
-
-
-def _volume(volume: Mapping[str, Any]) -> Volume:
+def _parse_volume(volume: Mapping[str, Any]) -> Volume:
     name = text(volume.get("name"))
     if isinstance(volume.get("persistentVolumeClaim"), dict):
         return Volume(name, claim=text(volume["persistentVolumeClaim"].get("claimName")))
@@ -254,22 +196,10 @@ def _volume(volume: Mapping[str, Any]) -> Volume:
         return Volume(name, ephemeral=True)
     if isinstance(volume.get("image"), dict):
         return Volume(name, image=text(volume["image"].get("reference")))
-    return Volume(name, disk=_disk(volume))
-
-
-def _disk(volume: Mapping[str, Any]) -> Optional[Disk]:
-    for kind, fields in _DISKS.items():
+    for kind, fields in DISK_FIELDS.items():
         source = volume.get(kind)
         if isinstance(source, dict):
-            identity = tuple(text(source.get(field)) or default for field, default in fields)
-            monitors = frozenset(text(monitor) for monitor in items(source.get("monitors")))
-            return Disk(kind, identity, source.get("readOnly") is True, monitors)
-    return None
-
-
-_DISKS: dict[str, tuple[tuple[str, str], ...]] = {
-    "gcePersistentDisk": (("pdName", ""),),
-    "awsElasticBlockStore": (("volumeID", ""),),
-    "iscsi": (("iqn", ""),),
-    "rbd": (("pool", "rbd"), ("image", "")),
-}
+            identity = tuple(text(source.get(field)) or default for field, default in fields.items())
+            monitors = frozenset(map(text, items(source.get("monitors"))))
+            return Volume(name, disk=Disk(kind, identity, source.get("readOnly") is True, monitors))
+    return Volume(name)

@@ -1,18 +1,19 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Volumes, claims and what provisions them, as the volume filters see them."""
+"""The storage objects that the volume plugins read. Sizes are in bytes."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
 from ...api.objects import NodeTerm, int_or_default, items, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse_quantity
-from ...api.selectors import Requirement, Selector
-from .snapshot import Document, Snapshot, place_of
+from ...api.selectors import EVERYTHING, Requirement, Selector
+from .pod import PodInfo
+from .snapshot import Document, Snapshot, namespaced_name
 from .terms import node_terms, pod_selector
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
@@ -22,7 +23,7 @@ DEFAULT_CLASS = ("storageclass.kubernetes.io/is-default-class", "storageclass.be
 
 
 class Claim(NamedTuple):
-    """A PersistentVolumeClaim."""
+    """A PersistentVolumeClaim. A `future` claim is created together with the pod."""
 
     namespace: str
     name: str
@@ -35,17 +36,13 @@ class Claim(NamedTuple):
     request: Optional[int]
     access_modes: frozenset[str]
     volume_mode: str
-    selector: Optional[tuple[Requirement, ...]]
-    selective: bool
+    selector: Selector
     attributes_class: str
     selected_node: Optional[str]
-    future: bool
-    names_class: bool
+    future: bool = False
 
 
 class PersistentVolume(NamedTuple):
-    """A PersistentVolume; `affinity` is None where any node will do."""
-
     name: str
     labels: Mapping[str, str]
     capacity: int
@@ -53,156 +50,152 @@ class PersistentVolume(NamedTuple):
     access_modes: frozenset[str]
     volume_mode: str
     affinity: Optional[tuple[NodeTerm, ...]]
-    claim: Optional[tuple[str, str, str]]
+    claim_ref: tuple[str, ...]  # namespace, name and UID, or empty
     available: bool
     deleting: bool
     driver: str
     handle: str
     attributes_class: str
 
-    def belongs_to(self, claim: Claim) -> bool:
-        """Whether it is reserved for this claim (CH storage/volume IsVolumeBoundToClaim)."""
-        if self.claim is None:
-            return False
-        namespace, name, uid = self.claim
-        return (namespace, name) == (claim.namespace, claim.name) and (not uid or uid == claim.uid)
-
 
 class StorageClass(NamedTuple):
-    """A StorageClass; each of `topologies` is enough, and none means any node."""
-
-    name: str
     provisioner: str
-    waits: bool
-    topologies: tuple[tuple[Requirement, ...], ...]
+    waits_for_consumer: bool
+    allowed_topologies: list[Selector]
 
 
-class StorageCapacity(NamedTuple):
-    """A CSIStorageCapacity: the largest volume it still holds for the nodes that its topology selects."""
-
+class CSIStorageCapacity(NamedTuple):
     storage_class: str
-    limit: Optional[int]
+    max_volume_size: Optional[int]
     capacity: int
     topology: Selector
 
-    def serves(self, claim: Claim) -> bool:
-        """Whether it is of the claim's class and large enough."""
-        enough = self.limit is not None and self.limit >= (claim.request or 0)
-        return enough and self.storage_class == claim.storage_class
+    def fits(self, claim: Claim) -> bool:
+        """Return whether the driver can provision the claim from this capacity."""
+        is_enough = self.max_volume_size is not None and self.max_volume_size >= (claim.request or 0)
+        return is_enough and self.storage_class == claim.storage_class
 
 
 class Storage:
-    """The storage objects of a snapshot, each kind read when it is first asked for."""
+    """The storage objects of a snapshot. Each kind is parsed on first use."""
 
     def __init__(self, snapshot: Snapshot) -> None:
         self.snapshot = snapshot
 
     @cached_property
     def claims(self) -> dict[tuple[str, str], Claim]:
-        return {
-            place: claim_of(document) for place, document in self.snapshot.by_place("PersistentVolumeClaim").items()
-        }
+        return {namespaced_name(claim): _parse_claim(claim) for claim in self.snapshot.of("PersistentVolumeClaim")}
 
     @cached_property
     def volumes(self) -> dict[str, PersistentVolume]:
-        return {name: _volume(document) for name, document in self.snapshot.by_name("PersistentVolume").items()}
+        return {name: _parse_volume(document) for name, document in self.snapshot.by_name("PersistentVolume").items()}
 
     @cached_property
     def classes(self) -> dict[str, StorageClass]:
-        return {name: _class(document) for name, document in self.snapshot.by_name("StorageClass").items()}
+        return {name: _parse_class(document) for name, document in self.snapshot.by_name("StorageClass").items()}
 
     @cached_property
     def limits(self) -> dict[str, dict[str, Optional[int]]]:
-        """The CSI drivers of each node with the number of volumes each may attach, None for no limit."""
-        return {name: _drivers(document) for name, document in self.snapshot.by_name("CSINode").items()}
+        """The maximum number of volumes by node and CSI driver. None means unlimited."""
+        return {name: _parse_limits(document) for name, document in self.snapshot.by_name("CSINode").items()}
 
     @cached_property
     def drivers(self) -> dict[str, Mapping[str, Any]]:
-        """The specification of each CSIDriver."""
-        return {name: mapping(found.get("spec")) for name, found in self.snapshot.by_name("CSIDriver").items()}
+        return {name: mapping(document.get("spec")) for name, document in self.snapshot.by_name("CSIDriver").items()}
 
     @cached_property
-    def capacities(self) -> tuple[StorageCapacity, ...]:
-        return tuple(_capacity(document) for document in self.snapshot.of("CSIStorageCapacity"))
-
-    def tracks_capacity(self, storage_class: str) -> bool:
-        """Whether the driver behind a class tells how much it can still provision."""
-        found = self.classes.get(storage_class)
-        return found is not None and self.drivers.get(found.provisioner, {}).get("storageCapacity") is True
+    def capacities(self) -> list[CSIStorageCapacity]:
+        return [_parse_capacity(document) for document in self.snapshot.of("CSIStorageCapacity")]
 
     @cached_property
     def attachments(self) -> dict[str, dict[str, str]]:
-        """The attached CSI volumes of each node that a VolumeAttachment names, with their driver."""
-        found: dict[str, dict[str, str]] = {}
+        """The driver of each attached CSI volume, by node and volume."""
+        by_node: dict[str, dict[str, str]] = {}
         for document in self.snapshot.of("VolumeAttachment"):
             spec = mapping(document.get("spec"))
             volume = self.volumes.get(text(mapping(spec.get("source")).get("persistentVolumeName")))
             attacher = text(spec.get("attacher"))
             if volume is not None and volume.driver and attacher:
-                found.setdefault(text(spec.get("nodeName")), {})[f"{attacher}/{volume.handle}"] = attacher
-        return found
+                by_node.setdefault(text(spec.get("nodeName")), {})[f"{attacher}/{volume.handle}"] = attacher
+        return by_node
 
     @cached_property
     def default_class(self) -> str:
-        """The class of claims that name none: the newest of those that are marked as default."""
-        marked = [
-            (str(mapping(document.get("metadata")).get("creationTimestamp") or ""), name)
-            for name, document in self.snapshot.by_name("StorageClass").items()
-            if any(
-                string_map(mapping(document.get("metadata")).get("annotations")).get(key) == "true"
-                for key in DEFAULT_CLASS
-            )
-        ]
-        newest = max((created for created, name in marked), default="")
-        return min((name for created, name in marked if created == newest), default="")
+        """The newest default StorageClass; the first by name if several are equally new."""
+        created = {}
+        for name, document in self.snapshot.by_name("StorageClass").items():
+            metadata = mapping(document.get("metadata"))
+            if any(mapping(metadata.get("annotations")).get(key) == "true" for key in DEFAULT_CLASS):
+                created[name] = str(metadata.get("creationTimestamp") or "")
+        return max(sorted(created), key=created.__getitem__, default="")
+
+    def add_future_claims(self, documents: Iterable[Document]) -> None:
+        """Add claims that are created together with the pods, unless they exist."""
+        for document in documents:
+            claim = _parse_claim(document, self.default_class)._replace(future=True)
+            self.claims.setdefault((claim.namespace, claim.name), claim)
+
+    def claims_of(self, pod_info: PodInfo) -> list[Claim]:
+        """Return the known claims of a pod, in the order of its volumes."""
+        namespace = pod_info.namespace
+        return [self.claims[namespace, name] for name in pod_info.claim_names if (namespace, name) in self.claims]
+
+    def missing_claims(self, pod_info: PodInfo) -> list[str]:
+        """Return the names of the unknown claims of a pod."""
+        return [name for name in pod_info.claim_names if (pod_info.namespace, name) not in self.claims]
+
+    def claim_lookup_error(self, pod_info: PodInfo) -> str:
+        """Return upstream's error for the first claim that is known not to exist, if any."""
+        absent = self.missing_claims(pod_info) if self.snapshot.is_complete("PersistentVolumeClaim") else []
+        return f'persistentvolumeclaim "{absent[0]}" not found' if absent else ""
+
+    def delayed_claims(self, pod_info: PodInfo) -> list[Claim]:
+        """Return the claims that are bound when the pod is scheduled."""
+        return [claim for claim in self.claims_of(pod_info) if self.is_delayed(claim)]
+
+    def is_delayed(self, claim: Claim) -> bool:
+        """Return whether a claim is unbound and has a WaitForFirstConsumer class."""
+        storage_class = self.classes.get(claim.storage_class)
+        return not (claim.bound or claim.volume) and storage_class is not None and storage_class.waits_for_consumer
+
+    def tracks_capacity(self, class_name: str) -> bool:
+        """Return whether the driver of a known class publishes CSIStorageCapacity objects."""
+        return self.drivers.get(self.classes[class_name].provisioner, {}).get("storageCapacity") is True
 
 
-def claim_of(document: Document, future: bool = False) -> Claim:
-    """The view of a PersistentVolumeClaim; a `future` one is only about to be created."""
+def _parse_claim(document: Document, default_class: str = "") -> Claim:
     metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
-    annotations = string_map(metadata.get("annotations"))
-    namespace, name = place_of(document)
+    annotations, class_name = string_map(metadata.get("annotations")), spec.get("storageClassName")
     requests = mapping(mapping(spec.get("resources")).get("requests"))
     return Claim(
-        namespace=namespace,
-        name=name,
+        *namespaced_name(document),
         uid=text(metadata.get("uid")),
         volume=text(spec.get("volumeName")),
-        storage_class=annotations.get(BETA_CLASS, text(spec.get("storageClassName"))),
+        storage_class=annotations.get(BETA_CLASS, default_class if class_name is None else text(class_name)),
         bound=bool(spec.get("volumeName")) and BIND_COMPLETED in annotations,
         lost=status.get("phase") == "Lost",
         deleting=metadata.get("deletionTimestamp") is not None,
         request=_bytes(requests["storage"]) if "storage" in requests else None,
-        access_modes=_modes(spec),
+        access_modes=frozenset(map(text, items(spec.get("accessModes")))),
         volume_mode=text(spec.get("volumeMode")) or "Filesystem",
-        selector=pod_selector(spec.get("selector")),
-        selective=spec.get("selector") is not None,
+        selector=EVERYTHING if spec.get("selector") is None else pod_selector(spec["selector"]),
         attributes_class=text(spec.get("volumeAttributesClassName")),
         selected_node=annotations.get(SELECTED_NODE),
-        future=future,
-        names_class=BETA_CLASS in annotations or spec.get("storageClassName") is not None,
     )
 
 
-def _volume(document: Document) -> PersistentVolume:
+def _parse_volume(document: Document) -> PersistentVolume:
     metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
-    required = mapping(spec.get("nodeAffinity")).get("required")
-    reference = spec.get("claimRef")
-    claim = None
-    if isinstance(reference, dict):
-        claim = (text(reference.get("namespace")), text(reference.get("name")), text(reference.get("uid")))
-    csi = mapping(spec.get("csi"))
-    labels = string_map(metadata.get("labels"))
-    annotations = string_map(metadata.get("annotations"))
+    ref, csi = spec.get("claimRef"), mapping(spec.get("csi"))
     return PersistentVolume(
         name=text(metadata.get("name")),
-        labels=labels,
+        labels=string_map(metadata.get("labels")),
         capacity=_bytes(mapping(spec.get("capacity")).get("storage")),
-        storage_class=annotations.get(BETA_CLASS, text(spec.get("storageClassName"))),
-        access_modes=_modes(spec),
+        storage_class=string_map(metadata.get("annotations")).get(BETA_CLASS, text(spec.get("storageClassName"))),
+        access_modes=frozenset(map(text, items(spec.get("accessModes")))),
         volume_mode=text(spec.get("volumeMode")) or "Filesystem",
-        affinity=None if required is None else node_terms(required),
-        claim=claim,
+        affinity=node_terms(mapping(spec.get("nodeAffinity")).get("required")),
+        claim_ref=tuple(text(ref.get(key)) for key in ("namespace", "name", "uid")) if isinstance(ref, dict) else (),
         available=status.get("phase") == "Available",
         deleting=metadata.get("deletionTimestamp") is not None,
         driver=text(csi.get("driver")),
@@ -211,42 +204,34 @@ def _volume(document: Document) -> PersistentVolume:
     )
 
 
-def _class(document: Document) -> StorageClass:
-    topologies = tuple(
+def _parse_class(document: Document) -> StorageClass:
+    topologies: list[Selector] = [
         tuple(
-            Requirement(text(entry.get("key")), "In", tuple(text(value) for value in items(entry.get("values"))))
+            Requirement(text(entry.get("key")), "In", tuple(map(text, items(entry.get("values")))))
             for entry in mappings(term.get("matchLabelExpressions"))
         )
         for term in mappings(document.get("allowedTopologies"))
-    )
-    return StorageClass(
-        name=text(mapping(document.get("metadata")).get("name")),
-        provisioner=text(document.get("provisioner")),
-        waits=document.get("volumeBindingMode") == "WaitForFirstConsumer",
-        topologies=topologies,
-    )
+    ]
+    waits_for_consumer = document.get("volumeBindingMode") == "WaitForFirstConsumer"
+    return StorageClass(text(document.get("provisioner")), waits_for_consumer, topologies)
 
 
-def _drivers(document: Document) -> dict[str, Optional[int]]:
-    found: dict[str, Optional[int]] = {}
-    for driver in mappings(mapping(document.get("spec")).get("drivers")):
+def _parse_limits(csi_node: Document) -> dict[str, Optional[int]]:
+    limits = {}
+    for driver in mappings(mapping(csi_node.get("spec")).get("drivers")):
         count = mapping(driver.get("allocatable")).get("count")
-        found[text(driver.get("name"))] = None if count is None else int_or_default(count)
-    return found
+        limits[text(driver.get("name"))] = None if count is None else int_or_default(count)
+    return limits
 
 
-def _capacity(document: Document) -> StorageCapacity:
+def _parse_capacity(document: Document) -> CSIStorageCapacity:
     limit = document.get("maximumVolumeSize", document.get("capacity"))
-    return StorageCapacity(
+    return CSIStorageCapacity(
         storage_class=text(document.get("storageClassName")),
-        limit=None if limit is None else _bytes(limit),
+        max_volume_size=None if limit is None else _bytes(limit),
         capacity=_bytes(document.get("capacity")),
         topology=pod_selector(document.get("nodeTopology")),
     )
-
-
-def _modes(spec: Mapping[str, Any]) -> frozenset[str]:
-    return frozenset(text(mode) for mode in items(spec.get("accessModes")))
 
 
 def _bytes(value: object) -> int:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Affinity, spread and toleration fields of a pod specification, read once."""
+"""Parse selectors, affinity terms and spread constraints. Whatever is invalid matches nothing."""
 
 from __future__ import annotations
 
@@ -12,9 +12,7 @@ from ...api.objects import (
     NodeTerm,
     PodTerm,
     SpreadConstraint,
-    Toleration,
     WeightedNodeTerm,
-    WeightedPodTerm,
     int_or_default,
     items,
     mapping,
@@ -31,130 +29,81 @@ from ...api.selectors import (
     parse_requirement,
 )
 
-_UNREADABLE = (SelectorError, AttributeError, TypeError)
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
+_PARSE_ERRORS = (SelectorError, AttributeError, TypeError)
+
+
+def affinity_of(spec: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
+    """Return the nodeAffinity, podAffinity or podAntiAffinity of a pod spec."""
+    return mapping(mapping(spec.get("affinity")).get(kind))
 
 
 def pod_selector(value: object) -> Selector:
-    """A LabelSelector; one that the API would refuse selects nothing."""
+    """Parse a LabelSelector."""
     try:
-        found = label_selector(value)
-    except _UNREADABLE:
+        selector = label_selector(value)
+    except _PARSE_ERRORS:
         return NOTHING
-    is_text = all(isinstance(entry, str) for each in found or () for entry in (each.key, *each.values))
-    return found if is_text else NOTHING
+    is_valid = all(isinstance(part, str) for entry in selector or () for part in (entry.key, *entry.values))
+    return selector if is_valid else NOTHING
 
 
 def node_term(value: object) -> NodeTerm:
-    """A NodeSelectorTerm; one that upstream cannot parse is marked (CH nodeaffinity.go newNodeSelectorTerm)."""
+    """Parse a NodeSelectorTerm (nodeaffinity.go newNodeSelectorTerm)."""
     term = mapping(value)
     try:
         expressions = tuple(
             parse_requirement(entry, NODE_OPERATORS) for entry in mappings(term.get("matchExpressions"))
         )
         fields = tuple(parse_requirement(entry, ("In", "NotIn")) for entry in mappings(term.get("matchFields")))
-    except _UNREADABLE:
+    except _PARSE_ERRORS:
         return NodeTerm((), (), valid=False)
     valid = all(field.key == "metadata.name" and len(field.values) == 1 for field in fields)
     return NodeTerm(expressions, fields, valid)
 
 
-def node_terms(value: object) -> tuple[NodeTerm, ...]:
-    """The terms of a NodeSelector, any of which is enough."""
-    return tuple(node_term(term) for term in mappings(mapping(value).get("nodeSelectorTerms")))
-
-
-def required_node_terms(spec: Mapping[str, Any]) -> Optional[tuple[NodeTerm, ...]]:
-    """The pod's required node affinity, or None where it has none."""
-    selector = mapping(mapping(spec.get("affinity")).get("nodeAffinity")).get(REQUIRED)
-    return None if selector is None else node_terms(selector)
-
-
-def preferred_nodes(spec: Mapping[str, Any]) -> tuple[WeightedNodeTerm, ...]:
-    """The pod's preferred node affinity without what never scores: weight 0 and empty preferences."""
-    affinity = mapping(mapping(spec.get("affinity")).get("nodeAffinity"))
-    return preferred_node_terms(affinity.get(PREFERRED))
+def node_terms(value: object) -> Optional[tuple[NodeTerm, ...]]:
+    """Parse a NodeSelector. Return None if it is absent, which allows all nodes."""
+    return None if value is None else tuple(map(node_term, mappings(mapping(value).get("nodeSelectorTerms"))))
 
 
 def preferred_node_terms(value: object) -> tuple[WeightedNodeTerm, ...]:
-    found = (
-        WeightedNodeTerm(int_or_default(entry.get("weight")), node_term(entry.get("preference")))
-        for entry in mappings(value)
-    )
-    return tuple(entry for entry in found if entry.weight and (entry.term.expressions or entry.term.fields))
-
-
-def pod_terms(
-    spec: Mapping[str, Any], side: str, namespace: str, labels: Mapping[str, str], merge_keys: bool
-) -> tuple[PodTerm, ...]:
-    """The required terms of `podAffinity` or `podAntiAffinity`."""
-    affinity = mapping(mapping(spec.get("affinity")).get(side))
-    return tuple(_pod_term(term, namespace, labels, merge_keys) for term in mappings(affinity.get(REQUIRED)))
-
-
-def preferred_pods(
-    spec: Mapping[str, Any], side: str, namespace: str, labels: Mapping[str, str], merge_keys: bool
-) -> tuple[WeightedPodTerm, ...]:
-    """The preferred terms of `podAffinity` or `podAntiAffinity`."""
-    affinity = mapping(mapping(spec.get("affinity")).get(side))
+    """Parse PreferredSchedulingTerms, without those that are empty or have no weight."""
+    terms = ((int_or_default(entry.get("weight")), node_term(entry.get("preference"))) for entry in mappings(value))
     return tuple(
-        WeightedPodTerm(
-            int_or_default(entry.get("weight")),
-            _pod_term(mapping(entry.get("podAffinityTerm")), namespace, labels, merge_keys),
-        )
-        for entry in mappings(affinity.get(PREFERRED))
+        WeightedNodeTerm(weight, term) for weight, term in terms if weight and (term.expressions or term.fields)
     )
 
 
-def _pod_term(term: Mapping[str, Any], namespace: str, labels: Mapping[str, str], merge_keys: bool) -> PodTerm:
-    """A term with its owner's namespace where it names none, and with matchLabelKeys merged as the API server does
-    (KK pkg/registry/core/pod/strategy.go applyMatchLabelKeysAndMismatchLabelKeys)."""
+def pod_term(term: Mapping[str, Any], namespace: str, labels: Mapping[str, str]) -> PodTerm:
+    """Parse a PodAffinityTerm of a pod with this namespace and these labels."""
     selector = pod_selector(term.get("labelSelector"))
-    if merge_keys and selector is not None:
-        selector += _merged(term.get("matchLabelKeys"), "In", labels)
-        selector += _merged(term.get("mismatchLabelKeys"), "NotIn", labels)
-    namespaces = frozenset(text(name) for name in items(term.get("namespaces")))
-    namespace_selector = pod_selector(term.get("namespaceSelector"))
+    if selector is not None:  # pkg/registry/core/pod/strategy.go applyMatchLabelKeysAndMismatchLabelKeys
+        selector += _from_label_keys(term.get("matchLabelKeys"), "In", labels)
+        selector += _from_label_keys(term.get("mismatchLabelKeys"), "NotIn", labels)
+    namespaces = frozenset(map(text, items(term.get("namespaces"))))
     if not namespaces and term.get("namespaceSelector") is None:
         namespaces = frozenset([namespace])
-    return PodTerm(text(term.get("topologyKey")), selector, namespaces, namespace_selector)
+    return PodTerm(text(term.get("topologyKey")), selector, namespaces, pod_selector(term.get("namespaceSelector")))
 
 
-def _merged(keys: object, operator: str, labels: Mapping[str, str]) -> tuple[Requirement, ...]:
-    return tuple(
-        Requirement(key, operator, (labels[key],)) for key in items(keys) if isinstance(key, str) and key in labels
+def spread_constraint(entry: Mapping[str, Any], labels: Mapping[str, str], with_policies: bool) -> SpreadConstraint:
+    """Parse a TopologySpreadConstraint of a pod with these labels (podtopologyspread/common.go)."""
+    selector = pod_selector(entry.get("labelSelector"))
+    if selector is not None:
+        selector += _from_label_keys(entry.get("matchLabelKeys"), "In", labels)
+    return SpreadConstraint(
+        topology_key=text(entry.get("topologyKey")),
+        max_skew=int_or_default(entry.get("maxSkew")),
+        min_domains=int_or_default(entry.get("minDomains"), 1),
+        hard=entry.get("whenUnsatisfiable") == "DoNotSchedule",
+        selector=selector,
+        honor_affinity=not (with_policies and entry.get("nodeAffinityPolicy") == "Ignore"),
+        honor_taints=with_policies and entry.get("nodeTaintsPolicy") == "Honor",
     )
 
 
-def spread_constraints(
-    constraints: object, labels: Mapping[str, str], merge_keys: bool, inclusion_policies: bool
-) -> tuple[SpreadConstraint, ...]:
-    """topologySpreadConstraints with their defaults (KK plugins/podtopologyspread/common.go)."""
-    found = []
-    for constraint in mappings(constraints):
-        selector = pod_selector(constraint.get("labelSelector"))
-        if merge_keys and selector is not None:
-            selector += _merged(constraint.get("matchLabelKeys"), "In", labels)
-        found.append(
-            SpreadConstraint(
-                topology_key=text(constraint.get("topologyKey")),
-                max_skew=int_or_default(constraint.get("maxSkew")),
-                min_domains=int_or_default(constraint.get("minDomains"), 1),
-                hard=constraint.get("whenUnsatisfiable") == "DoNotSchedule",
-                selector=selector,
-                honor_affinity=not (inclusion_policies and constraint.get("nodeAffinityPolicy") == "Ignore"),
-                honor_taints=inclusion_policies and constraint.get("nodeTaintsPolicy") == "Honor",
-            )
-        )
-    return tuple(found)
-
-
-def tolerations(value: object) -> tuple[Toleration, ...]:
-    """A pod's tolerations."""
-    return tuple(
-        Toleration(
-            text(entry.get("key")), text(entry.get("operator")), text(entry.get("value")), text(entry.get("effect"))
-        )
-        for entry in mappings(value)
-    )
+def _from_label_keys(keys: object, operator: str, labels: Mapping[str, str]) -> tuple[Requirement, ...]:
+    present = (key for key in items(keys) if isinstance(key, str) and key in labels)
+    return tuple(Requirement(key, operator, (labels[key],)) for key in present)

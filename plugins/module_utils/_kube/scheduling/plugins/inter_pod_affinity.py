@@ -1,91 +1,119 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""InterPodAffinity: required (anti-)affinity to placed pods, and theirs to this one (KK plugins/interpodaffinity)."""
+"""InterPodAffinity: the affinity and anti-affinity of the incoming and the existing pods (plugins/interpodaffinity)."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
+
 from ...api.objects import PodTerm
 from ...api.selectors import selects
-from ..ask import CycleState
-from ..cluster.domain_counts import anchors
+from ..cluster.domain_counts import DomainCounts, index_labels
 from ..cluster.node_set import NodeSet
-from ..framework import SUCCESS, FilterPlugin, FilterResult, Status
+from ..framework import (
+    MAX_NODE_SCORE,
+    SUCCESS,
+    CycleState,
+    FilterPlugin,
+    FilterResult,
+    PluginScores,
+    ScorePlugin,
+    Status,
+    unschedulable,
+)
 
 REASON_AFFINITY = "node(s) didn't match pod affinity rules"
 REASON_ANTI_AFFINITY = "node(s) didn't match pod anti-affinity rules"
 REASON_EXISTING = "node(s) didn't satisfy existing pods anti-affinity rules"
 
 
-def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
-    """Affinity first, then anti-affinity, then that of placed pods; only the first failure of a node is told."""
-    missing = _missing_namespaces(ask)
-    far = nodes & ~_near(ask) if ask.shape.affinity and not missing else 0
-    nodes &= ~far
-    close = 0
-    for term in ask.shape.anti_affinity:
-        close |= ask.cluster.tally([term], term.topology_key).occupied
-    close &= nodes
-    nodes &= ~close
-    unwelcome = 0
-    for _term, tally in ask.cluster.refusing.selecting(ask.shape):
-        unwelcome |= tally.occupied
-    unwelcome &= nodes
-    if not (far or close or unwelcome or missing):
+def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
+    """Report the first failure of each node: affinity, anti-affinity, then the anti-affinity of existing pods."""
+    missing = _missing_namespaces(cycle)
+    unmatched = nodes & ~_affinity_nodes(cycle) if cycle.pod_info.affinity and not missing else 0
+    nodes &= ~unmatched
+    avoided = blocked = 0
+    for term in cycle.pod_info.anti_affinity:
+        avoided |= nodes & cycle.cluster.affinity_counts([term], term.topology_key).occupied
+    nodes &= ~avoided
+    for _term, counts in cycle.cluster.anti_affinity_terms.selecting(cycle.pod_info):
+        blocked |= nodes & counts.occupied
+    if not (unmatched or avoided or blocked or missing):
         return SUCCESS
-    refusals = (
-        Status(REASON_AFFINITY, far),
-        Status(REASON_ANTI_AFFINITY, close, close),
-        Status(REASON_EXISTING, unwelcome, unwelcome),
+    result = unschedulable(
+        Status(REASON_AFFINITY, unmatched),
+        Status(REASON_ANTI_AFFINITY, avoided, resolvable=avoided),
+        Status(REASON_EXISTING, blocked, resolvable=blocked),
     )
-    unknown = nodes & ~unwelcome if missing else 0
-    return FilterResult(tuple(refusal for refusal in refusals if refusal.nodes), unknown, missing)
+    return result._replace(unknown=nodes & ~blocked, missing=missing) if missing else result
 
 
-def _missing_namespaces(ask: CycleState) -> tuple[str, ...]:
-    """The namespaces whose labels decide whether a required term meets a pod, and weren't given."""
-    cluster, shape = ask.cluster, ask.shape
-    found: dict[str, None] = {}
-    for term in (*shape.affinity, *shape.anti_affinity):
-        if term.namespace_selector:
-            for namespace in {shape.namespace, *cluster.population.namespaces}:
-                if cluster.undecided(term, namespace) and _meets(ask, term, namespace):
-                    found[namespace] = None
-    if cluster.refusing.undecided(shape):
-        found[shape.namespace] = None
-    return tuple(f"Namespace {name}" for name in sorted(found))
+def _missing_namespaces(cycle: CycleState) -> list[str]:
+    """Return the namespaces whose unknown labels decide whether a required term selects a pod."""
+    cluster, pod_info = cycle.cluster, cycle.pod_info
+    names = {pod_info.namespace} if cluster.anti_affinity_terms.is_undecided(pod_info) else set()
+    for term in (*pod_info.affinity, *pod_info.anti_affinity):
+        for namespace in {pod_info.namespace, *cluster.pods.namespaces} if term.namespace_selector else ():
+            if cluster.namespaces.is_undecided(term, namespace) and _selects_any_pod(cycle, term, namespace):
+                names.add(namespace)
+    return [f"Namespace {name}" for name in sorted(names)]
 
 
-def _meets(ask: CycleState, term: PodTerm, namespace: str) -> bool:
-    """Whether the term would select a placed pod of the namespace, or the pod itself."""
-    if namespace == ask.shape.namespace and selects(term.selector, ask.shape.labels):
+def _selects_any_pod(cycle: CycleState, term: PodTerm, namespace: str) -> bool:
+    if namespace == cycle.pod_info.namespace and selects(term.selector, cycle.pod_info.labels):
         return True
-    placed = ask.cluster.population.with_labels(anchors(term.selector))
-    return any(pod.namespace == namespace and selects(term.selector, pod.shape.labels) for pod, _number in placed)
+    existing = cycle.cluster.pods.with_labels(index_labels(term.selector))
+    return any(pod.namespace == namespace and selects(term.selector, pod.pod_info.labels) for pod, _number in existing)
 
 
-def _near(ask: CycleState) -> NodeSet:
-    """The nodes that satisfy the pod's affinity.
+def _affinity_nodes(cycle: CycleState) -> NodeSet:
+    """Return the nodes that satisfy the required affinity (satisfyPodAffinity).
 
-    A placed pod counts only if it matches all terms, then for the domain of each. Where none counts anywhere, a pod
-    that matches its own terms may be the first wherever all the topology keys exist (satisfiesSelfAffinityCheck).
+    An existing pod counts only if it matches all terms. If there is none, a pod that matches its own terms can be
+    the first on any node that has all topology keys.
     """
-    cluster, terms = ask.cluster, ask.shape.affinity
-    labelled = near = cluster.everyone
-    counted = False
+    cluster, terms = cycle.cluster, cycle.pod_info.affinity
+    labeled = occupied = cluster.all_nodes
+    is_first = True
     for term in terms:
-        tally = cluster.tally(terms, term.topology_key)
-        labelled &= cluster.having(term.topology_key)
-        near &= tally.occupied
-        counted = counted or bool(tally.counts)
-    if counted or not all(_matches_itself(ask, term) for term in terms):
-        return near & labelled
-    return labelled
+        counts = cluster.affinity_counts(terms, term.topology_key)
+        labeled &= cluster.having(term.topology_key)
+        occupied &= counts.occupied
+        is_first = is_first and not counts.by_domain
+    return labeled if is_first and cluster.matcher(terms).selects(cycle.pod_info) else labeled & occupied
 
 
-def _matches_itself(ask: CycleState, term: PodTerm) -> bool:
-    shape = ask.shape
-    return ask.cluster.scope(term).holds(shape.namespace) and selects(term.selector, shape.labels)
+def score(cycle: CycleState, numbers: Sequence[int]) -> PluginScores:
+    """Add up the weights of the matching pods in the domains of each node. Skip if no term matches a pod."""
+    by_key: dict[str, dict[str, int]] = {}
+    for weight, term, counts in _scored_terms(cycle):
+        if weight and counts.by_domain:
+            by_domain = by_key.setdefault(term.topology_key, {})
+            for domain, count in counts.by_domain.items():
+                by_domain[domain] = by_domain.get(domain, 0) + weight * count
+    if not by_key:
+        return None
+    columns = [(cycle.cluster.values(key), by_domain) for key, by_domain in by_key.items()]
+    return [sum(by_domain.get(domains[number] or "", 0) for domains, by_domain in columns) for number in numbers]
 
 
-CHECK = FilterPlugin("InterPodAffinity", judge)
+def _scored_terms(cycle: CycleState) -> Iterator[tuple[int, PodTerm, DomainCounts]]:
+    pod_info, cluster, profile = cycle.pod_info, cycle.cluster, cycle.profile
+    for sign, terms in ((1, pod_info.preferred_affinity), (-1, pod_info.preferred_anti_affinity)):
+        for weight, term in terms:
+            yield sign * weight, term, cluster.affinity_counts([term], term.topology_key)
+    if pod_info.preferred_affinity or pod_info.preferred_anti_affinity or not profile.ignore_existing_preferences:
+        for entry, counts in cluster.scored_terms.selecting(pod_info):
+            yield profile.hard_pod_affinity_weight if entry.weight is None else entry.weight, entry.term, counts
+
+
+def normalize(scores: list[int]) -> list[int]:
+    lowest, highest = min(scores), max(scores)
+    if lowest == highest:
+        return [0] * len(scores)
+    return [int(MAX_NODE_SCORE * (float(raw - lowest) / float(highest - lowest))) for raw in scores]
+
+
+FILTER = FilterPlugin("InterPodAffinity", filter_nodes)
+SCORE = ScorePlugin("InterPodAffinity", 2, score, normalize)

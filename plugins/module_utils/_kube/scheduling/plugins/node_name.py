@@ -1,32 +1,36 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""NodeName: a pod that names its node goes there and nowhere else (KK plugins/nodename)."""
+"""NodeName: a pod with spec.nodeName runs only on that node (plugins/nodename)."""
 
 from __future__ import annotations
 
-from ..ask import CycleState
 from ..cluster.node_set import NodeSet
-from ..framework import ALL_NODES, FilterPlugin, FilterResult, PreFilterResult, unschedulable
+from ..framework import (
+    ALL_NODES,
+    SUCCESS,
+    CycleState,
+    FilterPlugin,
+    FilterResult,
+    PreFilterResult,
+    Status,
+    unschedulable,
+)
 
 REASON = "node(s) didn't match the requested node name"
 
 
-def before(ask: CycleState) -> PreFilterResult:
-    """From 1.37 on the named node is the only one that is examined."""
-    name = ask.shape.node_name
-    if not name or not ask.gates.has("filter order starts with the node name"):
+def pre_filter(cycle: CycleState) -> PreFilterResult:
+    """Since 1.37, evaluate only the named node."""
+    name = cycle.pod_info.node_name
+    if not name or not cycle.gates.has("filter order starts with the node name"):
         return ALL_NODES
-    return PreFilterResult(only=_named(ask))
+    return PreFilterResult(nodes=cycle.cluster.with_names([name]))
 
 
-def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
-    return unschedulable(REASON, nodes & ~_named(ask)) if ask.shape.node_name else FilterResult()
+def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
+    name = cycle.pod_info.node_name
+    return unschedulable(Status(REASON, nodes & ~cycle.cluster.with_names([name]))) if name else SUCCESS
 
 
-def _named(ask: CycleState) -> NodeSet:
-    number = ask.cluster.number.get(ask.shape.node_name)
-    return 0 if number is None else 1 << number
-
-
-CHECK = FilterPlugin("NodeName", judge, before)
+FILTER = FilterPlugin("NodeName", filter_nodes, pre_filter)

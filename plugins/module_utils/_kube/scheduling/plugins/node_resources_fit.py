@@ -1,77 +1,108 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""NodeResourcesFit: a pod slot and every requested resource must be left (plugins/noderesources/fit.go fitsRequest)."""
+"""NodeResourcesFit: the node needs room for one more pod and for all its requests (plugins/noderesources)."""
 
 from __future__ import annotations
 
-from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY, is_extended, is_hugepages, is_native
-from ..ask import CycleState
-from ..cluster.node_set import NodeSet
-from ..framework import FilterPlugin, FilterResult, Status
+from collections.abc import Sequence
+from math import floor
 
-TOO_MANY_PODS = "Too many pods"
-INSUFFICIENT = "Insufficient {resource}"
+from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY, is_extended, is_hugepages, is_native
+from ..cluster.node_set import NodeSet, node_set
+from ..framework import (
+    CAPACITY_RATIO,
+    LEAST_ALLOCATED,
+    MAX_NODE_SCORE,
+    MOST_ALLOCATED,
+    CycleState,
+    FilterPlugin,
+    FilterResult,
+    PluginScores,
+    ScorePlugin,
+    Status,
+    utilization_score,
+)
+
+REASON_PODS = "Too many pods"
+REASON_INSUFFICIENT = "Insufficient {resource}"
 DEVICE_CLASS_PREFIX = "deviceclass.resource.kubernetes.io/"
 
 
-def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
-    """All shortages of a node are told; from 1.34 on a request above what the node has altogether can't be cured."""
-    shortages = [(TOO_MANY_PODS, ask.cluster.slots.below(1) & nodes)]
-    final = 0
-    unknown = 0
+def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
+    """Report all shortages of a node (fitsRequest). Since 1.34, a request above allocatable is unresolvable."""
+    cluster = cycle.cluster
+    shortages = [(REASON_PODS, cluster.free_slots.below(1) & nodes)]
+    unresolvable = unknown = 0
     missing = []
-    for resource, amount in ask.shape.requests.items():
-        if amount <= 0 or not _is_counted(ask, resource):
+    for resource, amount in cycle.pod_info.requests.items():
+        if amount <= 0 or not _is_counted(cycle, resource):
             continue
-        short = ask.cluster.free(resource).below(amount) & nodes
-        if ask.profile.is_kubelet and is_extended(resource, ask.gates):
-            short &= _telling(ask, resource)
+        short = cluster.free(resource).below(amount) & nodes
+        if cycle.profile.is_kubelet and is_extended(resource, cycle.gates):
+            # The kubelet ignores extended resources that its node does not advertise (lifecycle/predicate.go).
+            short &= node_set(number for number, node in enumerate(cluster.nodes) if resource in node.allocatable)
         if not short:
             continue
-        devices = _device_classes(ask, resource)
-        if devices:
-            left_to_devices = short & ask.cluster.total(resource).below(1)
-            unknown |= left_to_devices
-            missing += devices if left_to_devices else []
-            short &= ~left_to_devices
-        shortages.append((INSUFFICIENT.format(resource=resource), short))
-        if ask.gates.has("requests above the node are unresolvable"):
-            final |= short & ask.cluster.total(resource).below(amount)
-    refusals = tuple(Status(reason, short, short & ~final) for reason, short in shortages if short)
-    refused = 0
-    for refusal in refusals:
-        refused |= refusal.nodes
-    return FilterResult(refusals, unknown & ~refused, tuple(missing) if unknown & ~refused else ())
+        device_classes = _device_classes(cycle, resource)
+        delegated = short & cluster.allocatable(resource).below(1) if device_classes else 0
+        if delegated:
+            unknown |= delegated
+            missing += [f"devices of DeviceClass {name}" for name in device_classes]
+            short &= ~delegated
+        shortages.append((REASON_INSUFFICIENT.format(resource=resource), short))
+        if cycle.gates.has("requests above the node are unresolvable"):
+            unresolvable |= short & cluster.allocatable(resource).below(amount)
+    result = FilterResult([Status(reason, short, short & ~unresolvable) for reason, short in shortages if short])
+    unknown &= ~result.rejected
+    return result._replace(unknown=unknown, missing=missing) if unknown else result
 
 
-def _is_counted(ask: CycleState, resource: str) -> bool:
-    """Names that aren't scalar resources to the scheduler are passed over (KK scheduler/util IsScalarResourceName)."""
+def _is_counted(cycle: CycleState, resource: str) -> bool:
+    """Return whether the scheduler tracks a resource (IsScalarResourceName) and the profile does not ignore it."""
     if resource in (CPU, MEMORY, EPHEMERAL_STORAGE):
         return True
-    if is_extended(resource, ask.gates):
+    if is_extended(resource, cycle.gates):
         group = resource.split("/", maxsplit=1)[0]
-        return resource not in ask.profile.ignored_resources and group not in ask.profile.ignored_groups
-    return (
-        is_hugepages(resource)
-        or resource.startswith("attachable-volumes-")
-        or ("/" in resource and is_native(resource))
-    )
+        return resource not in cycle.profile.ignored_resources and group not in cycle.profile.ignored_groups
+    is_prefixed_native = "/" in resource and is_native(resource)
+    return is_prefixed_native or is_hugepages(resource) or resource.startswith("attachable-volumes-")
 
 
-def _telling(ask: CycleState, resource: str) -> NodeSet:
-    """The nodes that say how much they have: a kubelet passes over what its node does not know (predicate.go)."""
-    return sum(1 << number for number, node in enumerate(ask.cluster.nodes) if resource in node.allocatable)
-
-
-def _device_classes(ask: CycleState, resource: str) -> list[str]:
-    """The DeviceClasses that stand for an extended resource; a node without it is left to the DRA driver (KEP-5004)."""
-    if not ask.gates.enabled("DRAExtendedResource"):
+def _device_classes(cycle: CycleState, resource: str) -> list[str]:
+    """Return the DeviceClasses whose DRA driver can provide an extended resource (KEP-5004)."""
+    if not cycle.gates.enabled("DRAExtendedResource"):
         return []
-    found = ask.cluster.device_classes.get(resource, [])
-    if resource.startswith(DEVICE_CLASS_PREFIX):
-        found = [*found, resource[len(DEVICE_CLASS_PREFIX) :]]
-    return [f"devices of DeviceClass {name}" for name in found]
+    implicit = [resource.removeprefix(DEVICE_CLASS_PREFIX)] if resource.startswith(DEVICE_CLASS_PREFIX) else []
+    return cycle.cluster.device_classes.get(resource, []) + implicit
 
 
-CHECK = FilterPlugin("NodeResourcesFit", judge)
+def score(cycle: CycleState, numbers: Sequence[int]) -> PluginScores:
+    """Return the weighted mean over the resources that a node has. Scalar resources count only if requested."""
+    kind, resources, shape = cycle.profile.strategy
+    totals, weights = [0] * len(numbers), [0] * len(numbers)
+    for resource, weight in resources:
+        request = cycle.pod_info.non_zero_container_requests.get(resource, 0)
+        if not request and resource not in (CPU, MEMORY, EPHEMERAL_STORAGE):
+            continue
+        allocatable, requested = cycle.cluster.allocatable(resource).amounts, cycle.cluster.non_zero_requested(resource)
+        for index, number in enumerate(numbers):
+            capacity, used = allocatable[number], requested[number] + request
+            if not capacity:
+                continue
+            if kind == LEAST_ALLOCATED:
+                value = (capacity - used) * MAX_NODE_SCORE // capacity if used <= capacity else 0
+            elif kind == MOST_ALLOCATED:
+                value = min(used, capacity) * MAX_NODE_SCORE // capacity
+            else:
+                value = utilization_score(shape, used, capacity)
+            if value > 0 or kind != CAPACITY_RATIO:
+                totals[index] += value * weight
+                weights[index] += weight
+    if kind == CAPACITY_RATIO:
+        return [floor(total / weight + 0.5) if weight else 0 for total, weight in zip(totals, weights)]
+    return [total // weight if weight else 0 for total, weight in zip(totals, weights)]
+
+
+FILTER = FilterPlugin("NodeResourcesFit", filter_nodes)
+SCORE = ScorePlugin("NodeResourcesFit", 1, score, is_local=True)

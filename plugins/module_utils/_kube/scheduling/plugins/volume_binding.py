@@ -1,102 +1,122 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""VolumeBinding: bound volumes must be reachable, unbound claims must find a volume (KK plugins/volumebinding)."""
+"""VolumeBinding: the node must reach the bound volumes, and unbound claims must get one (plugins/volumebinding)."""
 
 from __future__ import annotations
 
-from ..ask import CycleState
-from ..cluster.node_set import NodeSet
-from ..cluster.storage import Claim
-from ..framework import ALL_NODES, SUCCESS, FilterPlugin, FilterResult, PreFilterResult, Status
-from .support.volume_matching import Matching
-from .support.volumes import claim_not_found, claims_of, missing_claims, waits
+from collections.abc import Iterator, Sequence
+from math import floor
+
+from ..cluster.node_set import NodeSet, node_numbers, node_set
+from ..cluster.storage import Claim, Storage
+from ..cluster.volume_binder import PodVolumes, VolumeBinder, reachable_nodes
+from ..framework import (
+    ALL_NODES,
+    SUCCESS,
+    CycleState,
+    FilterPlugin,
+    FilterResult,
+    PluginScores,
+    PreFilterResult,
+    ScorePlugin,
+    Status,
+    unschedulable,
+    utilization_score,
+)
 
 REASON_AFFINITY = "node(s) didn't match PersistentVolume's node affinity"
 REASON_AFFINITY_1_32 = "node(s) had volume node affinity conflict"
 REASON_BIND = "node(s) didn't find available persistent volumes to bind"
 REASON_SPACE = "node(s) did not have enough free storage"
-UNBOUND_IMMEDIATE = "pod has unbound immediate PersistentVolumeClaims"
-LOST = 'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
-DELETED = 'persistentvolumeclaim "{name}" is being deleted'
+REASON_IMMEDIATE = "pod has unbound immediate PersistentVolumeClaims"
+REASON_LOST = 'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
+REASON_DELETED = 'persistentvolumeclaim "{name}" is being deleted'
 
 
-def before(ask: CycleState) -> PreFilterResult:
-    """A claim that can't be used, or that its class should have bound already, rejects the pod."""
-    for name in missing_claims(ask):
-        rejected = claim_not_found(ask, name)
-        if rejected:
-            return PreFilterResult(rejected=rejected)
-    claims = claims_of(ask)
+def pre_filter(cycle: CycleState) -> PreFilterResult:
+    """Reject the pod if a claim is unusable, or should already be bound."""
+    storage = cycle.cluster.storage
+    error = storage.claim_lookup_error(cycle.pod_info)
+    if error:
+        return PreFilterResult(error)
+    claims = storage.claims_of(cycle.pod_info)
     for claim in claims:
         if claim.lost:
-            return PreFilterResult(rejected=LOST.format(name=claim.name, volume=claim.volume))
+            return PreFilterResult(REASON_LOST.format(name=claim.name, volume=claim.volume))
         if claim.deleting:
-            return PreFilterResult(rejected=DELETED.format(name=claim.name))
-    if any(_is_late(ask, claim) for claim in claims):
-        return PreFilterResult(rejected=UNBOUND_IMMEDIATE)
+            return PreFilterResult(REASON_DELETED.format(name=claim.name))
+    if any(_is_immediate(storage, claim) for claim in claims if not claim.bound):
+        return PreFilterResult(REASON_IMMEDIATE)
     return ALL_NODES
 
 
-def _is_late(ask: CycleState, claim: Claim) -> bool:
-    """An unbound claim that doesn't wait for a pod; one that is only about to be created is given its time."""
-    if claim.bound:
-        return False
-    if claim.volume or not claim.storage_class:
-        return not claim.future
-    found = ask.cluster.storage.classes.get(claim.storage_class)
-    if found is None:
-        return ask.cluster.snapshot.is_complete("StorageClass")
-    return not found.waits and not claim.future
+def _is_immediate(storage: Storage, claim: Claim) -> bool:
+    """Return whether the claim must be bound before scheduling. A future claim is assumed to bind in time."""
+    if not claim.volume and claim.storage_class and claim.storage_class not in storage.classes:
+        return storage.snapshot.is_complete("StorageClass")
+    return not claim.future and not (claim.storage_class and storage.is_delayed(claim))
 
 
-def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
-    missing = [f"PersistentVolumeClaim {ask.shape.namespace}/{name}" for name in missing_claims(ask)]
-    claims = claims_of(ask)
-    if not (claims or missing):
+def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
+    cluster, pod_info = cycle.cluster, cycle.pod_info
+    if not pod_info.claim_names:
         return SUCCESS
-    missing += _undecided(ask, claims)
-    outside = nodes & ~_reachable(ask, claims)
-    matching = Matching(ask, [claim for claim in claims if waits(ask, claim)], nodes)
-    names_volume = ask.gates.has("volume affinity failures name the volume")
-    refusals = (
-        Status(REASON_AFFINITY if names_volume else REASON_AFFINITY_1_32, outside),
-        Status(REASON_BIND, matching.unbound),
-        Status(REASON_SPACE, matching.short),
+    unreachable = 0
+    for claim in cluster.storage.claims_of(pod_info):
+        if (claim.bound or claim.future) and claim.volume in cluster.storage.volumes:
+            unreachable |= nodes & ~reachable_nodes(cluster, cluster.storage.volumes[claim.volume])
+    binder = VolumeBinder(cluster, pod_info, nodes)
+    reason = REASON_AFFINITY if cycle.gates.has("volume affinity failures name the volume") else REASON_AFFINITY_1_32
+    result = unschedulable(
+        Status(reason, unreachable), Status(REASON_BIND, binder.no_volume), Status(REASON_SPACE, binder.no_space)
     )
-    verdict = FilterResult(tuple(refusal for refusal in refusals if refusal.nodes))
-    return verdict._replace(unknown=nodes & ~verdict.refused, missing=tuple(missing)) if missing else verdict
+    missing = list(_missing_objects(cycle))
+    return result._replace(unknown=nodes & ~result.rejected, missing=missing) if missing else result
 
 
-def _reachable(ask: CycleState, claims: list[Claim]) -> NodeSet:
-    """The nodes that every bound volume's affinity allows; a term's matchFields count as met (CheckNodeAffinity).
-
-    A claim that is only about to be created will be bound to the volume that it names.
-    """
-    nodes = ask.cluster.everyone
-    for claim in claims:
-        volume = ask.cluster.storage.volumes.get(claim.volume) if claim.bound or claim.future else None
-        if volume is not None and volume.affinity is not None:
-            nodes &= ask.cluster.in_any_term(volume.affinity, with_fields=False)
-    return nodes
-
-
-def _undecided(ask: CycleState, claims: list[Claim]) -> list[str]:
-    """What would have to be known of the claims to say where they can go."""
-    storage = ask.cluster.storage
-    missing = []
-    for claim in claims:
-        place = f"{claim.namespace}/{claim.name}"
+def _missing_objects(cycle: CycleState) -> Iterator[str]:
+    storage, namespace = cycle.cluster.storage, cycle.pod_info.namespace
+    for name in storage.missing_claims(cycle.pod_info):
+        yield f"PersistentVolumeClaim {namespace}/{name}"
+    for claim in storage.claims_of(cycle.pod_info):
         if claim.bound or claim.volume:
             if claim.volume not in storage.volumes:
-                missing.append(f"PersistentVolume {claim.volume}")
-        elif not claim.storage_class:
-            missing.append(f"the PersistentVolume of PersistentVolumeClaim {place}")
-        elif claim.storage_class not in storage.classes:
-            missing.append(f"StorageClass {claim.storage_class}")
-        elif not waits(ask, claim):
-            missing.append(f"the PersistentVolume of PersistentVolumeClaim {place}")
-    return missing
+                yield f"PersistentVolume {claim.volume}"
+        elif claim.storage_class and claim.storage_class not in storage.classes:
+            yield f"StorageClass {claim.storage_class}"
+        elif not (claim.storage_class and storage.is_delayed(claim)):
+            yield f"the PersistentVolume of PersistentVolumeClaim {namespace}/{claim.name}"
 
 
-CHECK = FilterPlugin("VolumeBinding", judge, before)
+def score(cycle: CycleState, numbers: Sequence[int]) -> PluginScores:
+    """Score the utilization of the storage. By default, the emptiest wins."""
+    if not cycle.gates.enabled("StorageCapacityScoring"):
+        return None
+    if not cycle.cluster.storage.delayed_claims(cycle.pod_info):
+        return 0
+    groups = VolumeBinder(cycle.cluster, cycle.pod_info, node_set(numbers)).groups
+    scores = {number: _score_node(cycle, group, number) for group in groups for number in node_numbers(group.nodes)}
+    return [scores.get(number, 0) for number in numbers]
+
+
+def _score_node(cycle: CycleState, volumes: PodVolumes, number: int) -> int:
+    """Return the mean over the storage classes. Dynamic provisions count only without static bindings."""
+    storage = cycle.cluster.storage
+    requested: dict[str, int] = {}
+    capacity: dict[str, int] = {}
+    for claim, volume in volumes.bindings:
+        requested[volume.storage_class] = requested.get(volume.storage_class, 0) + (claim.request or 0)
+        capacity[volume.storage_class] = capacity.get(volume.storage_class, 0) + volume.capacity
+    for claim in () if volumes.bindings else volumes.provisions:
+        for entry in storage.capacities if storage.tracks_capacity(claim.storage_class) else ():
+            if entry.fits(claim) and cycle.cluster.matching(entry.topology) >> number & 1:
+                requested[claim.storage_class] = requested.get(claim.storage_class, 0) + (claim.request or 0)
+                capacity[claim.storage_class] = entry.capacity
+                break
+    scores = [utilization_score(cycle.profile.storage_shape, requested[name], capacity[name]) for name in requested]
+    return floor(sum(scores) / len(scores) + 0.5) if scores else 0
+
+
+FILTER = FilterPlugin("VolumeBinding", filter_nodes, pre_filter)
+SCORE = ScorePlugin("VolumeBinding", 1, score)

@@ -1,65 +1,43 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""VolumeRestrictions: in-tree disks of one writer, and ReadWriteOncePod claims (KK plugins/volumerestrictions)."""
+"""VolumeRestrictions: in-tree disks with a single writer, and ReadWriteOncePod claims (plugins/volumerestrictions)."""
 
 from __future__ import annotations
 
-from ..ask import CycleState
-from ..cluster.node_set import NodeSet, numbers_of
-from ..framework import ALL_NODES, SUCCESS, FilterPlugin, FilterResult, PreFilterResult, Status
-from .support.volumes import claim_not_found
+from ..cluster.node_set import NodeSet, node_numbers
+from ..framework import SUCCESS, CycleState, FilterPlugin, FilterResult, PreFilterResult, Status, unschedulable
 
 REASON_DISK = "node(s) had no available disk"
-REASON_ONE_POD = (
+REASON_IN_USE = (
     "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod"
 )
 
 
-def before(ask: CycleState) -> PreFilterResult:
-    """A claim that is known not to exist rejects the pod."""
-    for volume in ask.shape.volumes:
-        rejected = claim_not_found(ask, volume.claim) if volume.claim else ""
-        if rejected:
-            return PreFilterResult(rejected=rejected)
-    return ALL_NODES
+def pre_filter(cycle: CycleState) -> PreFilterResult:
+    return PreFilterResult(cycle.cluster.storage.claim_lookup_error(cycle.pod_info))
 
 
-def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
-    """A disk that is mounted on the node, then a claim for one pod alone that is in use anywhere."""
-    disks = [volume.disk for volume in ask.shape.volumes if volume.disk is not None]
-    mounted = 0
-    for number in numbers_of(nodes) if disks else ():
-        for pod in ask.cluster.pods_on(number):
-            others = [volume.disk for volume in pod.shape.volumes if volume.disk is not None]
-            if any(disk.conflicts(other) for disk in disks for other in others):
-                mounted |= 1 << number
-                break
-    taken = nodes & ~mounted if _is_taken(ask) else 0
-    if not (mounted or taken):
+def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
+    if not cycle.pod_info.volumes:
         return SUCCESS
-    refusals = (Status(REASON_DISK, mounted, mounted), Status(REASON_ONE_POD, taken, taken))
-    return FilterResult(tuple(refusal for refusal in refusals if refusal.nodes))
+    disks = [volume.disk for volume in cycle.pod_info.volumes if volume.disk]
+    conflicts = 0
+    for number in node_numbers(nodes) if disks else ():
+        mounted = (volume.disk for pod in cycle.cluster.pods.by_node[number] for volume in pod.pod_info.volumes)
+        if any(other and disk.conflicts(other) for other in mounted for disk in disks):
+            conflicts |= 1 << number
+    in_use = nodes & ~conflicts if _is_exclusive_claim_in_use(cycle) else 0
+    return unschedulable(Status(REASON_DISK, conflicts, conflicts), Status(REASON_IN_USE, in_use, in_use))
 
 
-def _is_taken(ask: CycleState) -> bool:
-    """Whether another pod uses such a claim.
-
-    Preemption subtracts every victim that names a claim so, in whatever namespace (volume_restrictions.go RemovePod).
-    """
-    cluster, namespace = ask.cluster, ask.shape.namespace
-    names = {volume.claim for volume in ask.shape.volumes if volume.claim and _is_for_one(ask, volume.claim)}
-    if not names:
-        return False
-    removed = [(pod.namespace, each.claim) for pod, _node in cluster.removed for each in pod.shape.volumes]
-    gone = [place for place in removed if place[1] in names]
-    used = sum(cluster.claim_is_used(namespace, name) or (namespace, name) in gone for name in names)
-    return used > len(gone)
+def _is_exclusive_claim_in_use(cycle: CycleState) -> bool:
+    claims = cycle.cluster.storage.claims_of(cycle.pod_info)
+    names = {claim.name for claim in claims if "ReadWriteOncePod" in claim.access_modes}
+    # Upstream's RemovePod subtracts every victim with a claim of that name, in any namespace.
+    released = [(pod.namespace, name) for pod in cycle.victims for name in pod.pod_info.claim_names if name in names]
+    keys = [(cycle.pod_info.namespace, name) for name in names]
+    return sum(cycle.cluster.claim_users[key] > 0 or key in released for key in keys) > len(released)
 
 
-def _is_for_one(ask: CycleState, name: str) -> bool:
-    claim = ask.cluster.claims.get((ask.shape.namespace, name))
-    return claim is not None and "ReadWriteOncePod" in claim.access_modes
-
-
-CHECK = FilterPlugin("VolumeRestrictions", judge, before)
+FILTER = FilterPlugin("VolumeRestrictions", filter_nodes, pre_filter)

@@ -1,19 +1,25 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""VolumeZone: zone and region labels of bound volumes must suit the node (KK plugins/volumezone)."""
+"""VolumeZone: the zone and region labels of bound volumes must match the node (plugins/volumezone)."""
 
 from __future__ import annotations
 
-from ..ask import CycleState
-from ..cluster.node_set import NodeSet
-from ..framework import ALL_NODES, SUCCESS, FilterPlugin, FilterResult, PreFilterResult, unschedulable
-from .support.volumes import claim_not_found, claims_of
+from ..cluster.cache import Cluster
+from ..cluster.node_set import NodeSet, union
+from ..cluster.storage import Claim, Storage
+from ..framework import (
+    ALL_NODES,
+    SUCCESS,
+    CycleState,
+    FilterPlugin,
+    FilterResult,
+    PreFilterResult,
+    Status,
+    unschedulable,
+)
 
 REASON = "node(s) had no available volume zone"
-NO_VOLUME_NAME = "PersistentVolume had no name"
-NO_NAME_AND_CLASS = "PersistentVolumeClaim had no pv name and storageClass name"
-
 GA_LABELS = {
     "failure-domain.beta.kubernetes.io/zone": "topology.kubernetes.io/zone",
     "failure-domain.beta.kubernetes.io/region": "topology.kubernetes.io/region",
@@ -21,65 +27,49 @@ GA_LABELS = {
 LABELS = (*GA_LABELS, *GA_LABELS.values())
 
 
-def before(ask: CycleState) -> PreFilterResult:
-    """What leads neither to a volume nor to a class that waits rejects, unless it just wasn't given (getPVbyPod)."""
-    storage = ask.cluster.storage
-    gives = storage.snapshot.is_complete
-    for volume in ask.shape.volumes:
-        if not volume.claim:
-            continue
-        claim = ask.cluster.claims.get((ask.shape.namespace, volume.claim))
+def pre_filter(cycle: CycleState) -> PreFilterResult:
+    """Reject the pod if a claim has neither a volume nor a WaitForFirstConsumer class (getPVbyPod)."""
+    storage = cycle.cluster.storage
+    for name in cycle.pod_info.claim_names:
+        claim = storage.claims.get((cycle.pod_info.namespace, name))
         if claim is None:
-            return PreFilterResult(rejected=claim_not_found(ask, volume.claim))
-        if claim.future:
-            continue
-        if claim.volume:
-            if claim.volume not in storage.volumes and gives("PersistentVolume"):
-                return PreFilterResult(rejected=f'persistentvolume "{claim.volume}" not found')
-            continue
-        if not claim.storage_class:
-            return PreFilterResult(rejected=NO_NAME_AND_CLASS)
-        found = storage.classes.get(claim.storage_class)
-        if found is None and gives("StorageClass"):
-            return PreFilterResult(rejected=f'storageclass.storage.k8s.io "{claim.storage_class}" not found')
-        if found is not None and not found.waits:
-            return PreFilterResult(rejected=NO_VOLUME_NAME)
+            return PreFilterResult(storage.claim_lookup_error(cycle.pod_info))
+        error = "" if claim.future else _volume_error(storage, claim)
+        if error:
+            return PreFilterResult(error)
     return ALL_NODES
 
 
-def judge(ask: CycleState, nodes: NodeSet) -> FilterResult:
-    """A node with none of the four labels takes any volume; values of a volume's label are separated by `__`."""
-    cluster = ask.cluster
-    zoned = 0
-    for label in LABELS:
-        zoned |= cluster.having(label)
-    zoned &= nodes
-    refused = 0
-    for claim in claims_of(ask) if zoned else ():
+def _volume_error(storage: Storage, claim: Claim) -> str:
+    if claim.volume:
+        is_absent = claim.volume not in storage.volumes and storage.snapshot.is_complete("PersistentVolume")
+        return f'persistentvolume "{claim.volume}" not found' if is_absent else ""
+    if not claim.storage_class:
+        return "PersistentVolumeClaim had no pv name and storageClass name"
+    if claim.storage_class not in storage.classes:
+        is_absent = storage.snapshot.is_complete("StorageClass")
+        return f'storageclass.storage.k8s.io "{claim.storage_class}" not found' if is_absent else ""
+    return "" if storage.classes[claim.storage_class].waits_for_consumer else "PersistentVolume had no name"
+
+
+def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
+    """Reject the nodes in other zones. A node without any of the labels accepts every volume."""
+    cluster, rejected = cycle.cluster, 0
+    for claim in cluster.storage.claims_of(cycle.pod_info):
         volume = cluster.storage.volumes.get(claim.volume) if claim.volume else None
-        for label in LABELS if volume else ():
-            values = volume.labels.get(label) if volume else None
-            if values is not None:
-                refused |= zoned & ~_suited(ask, label, _zones(values)) if _zones(values) else 0
-    return unschedulable(REASON, refused) if refused else SUCCESS
+        for label, value in volume.labels.items() if volume else ():
+            if label in LABELS:
+                rejected |= nodes & ~_matching_nodes(cluster, label, value)
+    return unschedulable(Status(REASON, rejected & union(map(cluster.having, LABELS)))) if rejected else SUCCESS
 
 
-def _zones(value: str) -> frozenset[str]:
-    """The zones of a label; an empty one between separators makes the label count for nothing (LabelZonesToSet)."""
-    zones = frozenset(zone.strip() for zone in value.split("__"))
-    return frozenset() if "" in zones else zones
+def _matching_nodes(cluster: Cluster, label: str, value: str) -> NodeSet:
+    """Return the nodes in one of the zones. The GA label counts on nodes without the beta label."""
+    zones = [zone.strip() for zone in value.split("__")]
+    if "" in zones:  # LabelZonesToSet fails, and upstream ignores the label
+        return cluster.all_nodes
+    by_ga_label = cluster.with_values(GA_LABELS.get(label, label), zones)
+    return cluster.with_values(label, zones) | (by_ga_label & ~cluster.having(label))
 
 
-def _suited(ask: CycleState, label: str, zones: frozenset[str]) -> NodeSet:
-    """The nodes whose label, or the GA label where they lack the beta one, has one of the values."""
-    cluster = ask.cluster
-    having = cluster.having(label)
-    suited = 0
-    for zone in zones:
-        suited |= cluster.domains(label).get(zone, 0)
-        if label in GA_LABELS:
-            suited |= cluster.domains(GA_LABELS[label]).get(zone, 0) & ~having
-    return suited
-
-
-CHECK = FilterPlugin("VolumeZone", judge, before)
+FILTER = FilterPlugin("VolumeZone", filter_nodes, pre_filter)

@@ -1,124 +1,133 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Why exactly a node is refused: how much is missing, which taint, which expression."""
+"""Explain a rejected node in more detail than kube-scheduler: which amount, taint or expression fails."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, Callable
+from typing import NamedTuple
 
-from ...api.objects import HOSTNAME, NO_EXECUTE, NO_SCHEDULE, NodeTerm
+from ...api.objects import HOSTNAME, NO_EXECUTE, NO_SCHEDULE, NodeTerm, PodTerm, Taint
 from ...api.quantity import BINARY_SI, DECIMAL_SI, Quantity
 from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
-from ..ask import CycleState
-from ..cluster.node_set import numbers_of
+from ..cluster.node import NodeInfo
+from ..cluster.node_set import node_numbers
 from ..filtering import FitResult
-from ..plugins.node_resources_fit import TOO_MANY_PODS
+from ..framework import CycleState
+from ..plugins.node_resources_fit import REASON_PODS
 
 
-def details_by_node(ask: CycleState, answer: FitResult) -> dict[str, dict[str, Any]]:
-    """For every refused node the filter that refuses it and what it lacks, in words of our own."""
-    found: dict[str, dict[str, Any]] = {}
-    names = ask.cluster.names
-    for plugin, refusal in answer.found:
-        tell = _TELLERS.get(plugin)
-        for number in numbers_of(refusal.nodes):
-            if names[number] not in found:
-                lacks = list(tell(ask, number)) if tell else []
-                found[names[number]] = {"plugin": plugin, "lacks": lacks}
-    return found
+class NodeDetails(NamedTuple):
+    """The plugin that rejects a node, and the requirements that the node fails."""
+
+    plugin: str
+    lacks: list[str]
 
 
-def amount_text(resource: str, amount: int) -> str:
-    """An amount in the scheduler's units as a quantity."""
-    if resource == CPU:
-        return Quantity(amount, -3, DECIMAL_SI).canonical()
-    return Quantity(amount, 0, BINARY_SI if resource in (MEMORY, EPHEMERAL_STORAGE) else DECIMAL_SI).canonical()
+def details_by_node(cycle: CycleState, fit: FitResult) -> dict[str, NodeDetails]:
+    """Return the details of each node that a filter rejects."""
+    plugins = {number: plugin for plugin, status in fit.failures for number in node_numbers(status.nodes)}
+    return {
+        cycle.cluster.names[number]: NodeDetails(name, list(_DETAILS[name](cycle, number)) if name in _DETAILS else [])
+        for number, name in plugins.items()
+    }
 
 
-def _fit(ask: CycleState, number: int) -> Iterator[str]:
-    if ask.cluster.slots.amounts[number] < 1:
-        yield f"{TOO_MANY_PODS}: {len(list(ask.cluster.pods_on(number)))} are there"
-    for resource, amount in ask.shape.requests.items():
-        left = ask.cluster.free(resource).amounts[number]
-        if 0 < amount and left < amount:
-            offer = ask.cluster.total(resource).amounts[number]
-            short, free, whole = (amount_text(resource, each) for each in (amount - left, max(left, 0), offer))
-            yield f"{resource}: {short} short ({free} of {whole} free)"
+def shortages(cycle: CycleState, number: int) -> dict[str, int]:
+    """Return the free amount of each resource of which a node has too little."""
+    requests = cycle.pod_info.requests
+    free = {resource: cycle.cluster.free(resource).amounts[number] for resource in requests if requests[resource] > 0}
+    return {resource: amount for resource, amount in free.items() if amount < requests[resource]}
 
 
-def _taints(ask: CycleState, number: int) -> Iterator[str]:
-    for taint in ask.cluster.nodes[number].taints:
-        if taint.effect in (NO_SCHEDULE, NO_EXECUTE) and not ask.tolerates(taint):
-            yield f"taint {taint.key}{'=' if taint.value else ''}{taint.value}:{taint.effect}"
+def untolerated_taints(cycle: CycleState, number: int) -> list[Taint]:
+    """Return the NoSchedule and NoExecute taints of a node that the pod does not tolerate."""
+    taints = cycle.cluster.nodes[number].taints
+    return [taint for taint in taints if taint.effect in (NO_SCHEDULE, NO_EXECUTE) and not cycle.tolerates(taint)]
 
 
-def _affinity(ask: CycleState, number: int) -> Iterator[str]:
-    labels = ask.cluster.nodes[number].labels
-    for key, value in ask.shape.node_selector.items():
-        if labels.get(key) != value:
-            yield f"nodeSelector {key}={value} (the node has {_label(labels.get(key))})"
-    terms = ask.shape.required_nodes
-    if terms is not None and not ask.cluster.in_any_term(terms) >> number & 1:
+def format_amount(resource: str, amount: int) -> str:
+    """Format an amount in the scheduler's units as a quantity."""
+    notation = BINARY_SI if resource in (MEMORY, EPHEMERAL_STORAGE) else DECIMAL_SI
+    return Quantity(amount, -3 if resource == CPU else 0, notation).canonical()
+
+
+def format_taint(taint: Taint) -> str:
+    """Format a taint like kubectl."""
+    return f"{taint.key}{'=' if taint.value else ''}{taint.value}:{taint.effect}"
+
+
+def _resources(cycle: CycleState, number: int) -> Iterator[str]:
+    if cycle.cluster.free_slots.amounts[number] < 1:
+        yield f"{REASON_PODS}: the node has {len(cycle.cluster.pods.by_node[number])}"
+    for resource, free in shortages(cycle, number).items():
+        shortage = format_amount(resource, cycle.pod_info.requests[resource] - free)
+        allocatable = format_amount(resource, cycle.cluster.allocatable(resource).amounts[number])
+        yield f"{resource}: {shortage} short ({format_amount(resource, max(free, 0))} of {allocatable} free)"
+
+
+def _taints(cycle: CycleState, number: int) -> Iterator[str]:
+    return (f"taint {format_taint(taint)}" for taint in untolerated_taints(cycle, number))
+
+
+def _node_affinity(cycle: CycleState, number: int) -> Iterator[str]:
+    node, terms = cycle.cluster.nodes[number], cycle.pod_info.required_nodes
+    for key, value in cycle.pod_info.node_selector.items():
+        if node.labels.get(key) != value:
+            yield f"nodeSelector {key}={value} {_actual(node, key)}"
+    if terms is not None and not cycle.cluster.in_any_term(terms) >> number & 1:
         for index, term in enumerate(terms):
-            yield f"nodeSelectorTerms[{index}]: {_unmet(ask, term, number)}"
+            yield f"nodeSelectorTerms[{index}]: {_unmet(term, node)}"
 
 
-def _unmet(ask: CycleState, term: NodeTerm, number: int) -> str:
+def _unmet(term: NodeTerm, node: NodeInfo) -> str:
     if not term.valid or not (term.expressions or term.fields):
         return "matches no node"
-    labels = ask.cluster.nodes[number].labels
-    unmet = [
-        f"{entry} (the node has {_label(labels.get(entry.key))})"
-        for entry in term.expressions
-        if not entry.matches(labels)
-    ]
-    name = {"metadata.name": ask.cluster.names[number]}
-    unmet += [str(field) for field in term.fields if not field.matches(name)]
+    unmet = [f"{entry} {_actual(node, entry.key)}" for entry in term.expressions if not entry.matches(node.labels)]
+    unmet += [str(field) for field in term.fields if not field.matches({"metadata.name": node.name})]
     return ", ".join(unmet)
 
 
-def _label(value: object) -> str:
-    return "none" if value is None else f'"{value}"'
+def _actual(node: NodeInfo, key: str) -> str:
+    return f'(the node has "{node.labels[key]}")' if key in node.labels else "(the node has none)"
 
 
-def _ports(ask: CycleState, number: int) -> Iterator[str]:
-    for port in ask.shape.ports:
-        if ask.cluster.users_of(port) >> number & 1:
+def _ports(cycle: CycleState, number: int) -> Iterator[str]:
+    for port in cycle.pod_info.ports:
+        if cycle.cluster.using_port(port) >> number & 1:
             yield f"host port {port.address}{':' if port.address else ''}{port.number}/{port.protocol}"
 
 
-def _spread(ask: CycleState, number: int) -> Iterator[str]:
-    labels = ask.cluster.nodes[number].labels
-    for constraint in ask.shape.spread:
+def _spread(cycle: CycleState, number: int) -> Iterator[str]:
+    for constraint in cycle.pod_info.spread:
         if constraint.hard:
-            value = labels.get(constraint.topology_key)
-            yield f"maxSkew {constraint.max_skew} over {constraint.topology_key} (the node has {_label(value)})"
+            key = constraint.topology_key
+            yield f"maxSkew {constraint.max_skew} over {key} {_actual(cycle.cluster.nodes[number], key)}"
 
 
-def _relations(ask: CycleState, number: int) -> Iterator[str]:
-    bit = 1 << number
-    for term in ask.shape.affinity:
-        if not ask.cluster.tally(ask.shape.affinity, term.topology_key).occupied & bit:
-            yield f"no pod that its affinity selects in the same {_domain(term.topology_key)}"
-    for term in ask.shape.anti_affinity:
-        if ask.cluster.tally([term], term.topology_key).occupied & bit:
-            yield f"a pod that its anti-affinity selects in the same {_domain(term.topology_key)}"
-    for term, tally in ask.cluster.refusing.selecting(ask.shape):
-        if tally.occupied & bit:
-            yield f"a pod whose anti-affinity selects it in the same {_domain(term.topology_key)}"
+def _pod_affinity(cycle: CycleState, number: int) -> Iterator[str]:
+    cluster, pod_info, node = cycle.cluster, cycle.pod_info, 1 << number
+    for term in pod_info.affinity:
+        if not cluster.affinity_counts(pod_info.affinity, term.topology_key).occupied & node:
+            yield f"no pod that its affinity selects in the same {_domain(term)}"
+    for term in pod_info.anti_affinity:
+        if cluster.affinity_counts([term], term.topology_key).occupied & node:
+            yield f"a pod that its anti-affinity selects in the same {_domain(term)}"
+    for entry, counts in cluster.anti_affinity_terms.selecting(pod_info):
+        if counts.occupied & node:
+            yield f"a pod whose anti-affinity selects it in the same {_domain(entry.term)}"
 
 
-def _domain(key: str) -> str:
-    return "host" if key == HOSTNAME else key
+def _domain(term: PodTerm) -> str:
+    return "host" if term.topology_key == HOSTNAME else term.topology_key
 
 
-_TELLERS: dict[str, Callable[[CycleState, int], Iterator[str]]] = {
-    "InterPodAffinity": _relations,
-    "NodeAffinity": _affinity,
+_DETAILS = {
+    "InterPodAffinity": _pod_affinity,
+    "NodeAffinity": _node_affinity,
     "NodePorts": _ports,
-    "NodeResourcesFit": _fit,
+    "NodeResourcesFit": _resources,
     "PodTopologySpread": _spread,
     "TaintToleration": _taints,
 }

@@ -1,109 +1,88 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Answers in the scheduler's own words: the FailedScheduling sentence.
-
-KK scheduler/framework/types.go `FitError`, scheduler/schedule_one.go, framework/runtime RunPostFilterPlugins.
-"""
+"""The reasons and the FailedScheduling message in kube-scheduler's words (FitError, RunPostFilterPlugins)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple, Optional
 
-from ..ask import CycleState
-from ..cluster.node_set import count_of, numbers_of
+from ..cluster.node_set import node_count, node_numbers
 from ..filtering import FitResult
-from .preemption import DisruptionBudget, Preemption, preempt
+from ..framework import CycleState
+from .preemption import DisruptionBudget, preempt
 
-NO_NODES = "no nodes available to schedule pods"
-WAITING = "waiting for scheduling gates: [{gates}]"
-PREEMPTING = "found a potential placement for pod on node {node}, preempting {count} victims"
-DRA_FOUND_NO_STATE = "not found"
-NO_NEW_CLAIMS = "no new claims to deallocate"
-
-
-def waiting_sentence(gates: Sequence[str]) -> str:
-    """What the queue says of a pod with scheduling gates (KK plugins/schedulinggates); empty without any."""
-    return WAITING.format(gates=" ".join(gates)) if gates else ""
+NO_NODE_AVAILABLE = "0/{count} nodes are available:"
+NOT_ELIGIBLE = "preemption: not eligible due to preemptionPolicy=Never."
+PREEMPTING = "preemption: found a potential placement for pod on node {node}, preempting {victims} victims"
+DRA_NO_STATE = "not found"
+DRA_NO_CLAIMS = "no new claims to deallocate"
 
 
-def reasons_by_node(ask: CycleState, answer: FitResult) -> dict[str, list[str]]:
-    """The reasons of every refused node, in the order in which its check gives them."""
-    names = ask.cluster.names
-    found: dict[str, list[str]] = {}
-    for _plugin, refusal in answer.found:
-        for number in numbers_of(refusal.nodes):
-            found.setdefault(names[number], []).append(refusal.reason)
-    if answer.left_out and answer.left_out_reason:
-        for number in numbers_of(answer.left_out):
-            found[names[number]] = [answer.left_out_reason]
-    if answer.rejected:
-        found = {name: [answer.rejected] for name in names}
-    return found
+class Nomination(NamedTuple):
+    """The node on which a pod fits after preemption, and the number of victims."""
+
+    node: str
+    victims: int
 
 
-def scheduling_failure_messages(ask: CycleState, answer: FitResult, budgets: Sequence[DisruptionBudget]) -> list[str]:
-    """The whole FailedScheduling sentence; several where preemption may take any of several equally good nodes."""
-    if answer.feasible:
-        return [""]
-    if not ask.cluster.nodes:
-        return [NO_NODES]
-    gates = ask.gates
-    told = _headline(len(ask.cluster.nodes))
-    if answer.rejected:
-        told += f" {answer.rejected}."
-    if not (answer.rejected and gates.has("prefilter failures hide node reasons")):
-        told += _listed(_histogram(ask, answer))
-    end = "" if gates.has("fit errors end with one period") else "."
-    return [f"{told} {after}{end}" if after else told for after in _post_filter(ask, answer, budgets)]
+class Failure(NamedTuple):
+    """The message for a pod without a feasible node, and the result of a successful preemption."""
+
+    message: str = ""
+    preemption: Optional[Nomination] = None
 
 
-def _post_filter(ask: CycleState, answer: FitResult, budgets: Sequence[DisruptionBudget]) -> list[str]:
-    """What the PostFilter plugins add: DynamicResources first where it is on, then preemption."""
-    gates = ask.gates
-    dynamic = gates.enabled("DynamicResourceAllocation") and "DynamicResources" not in ask.profile.no_post_filter
-    if dynamic and answer.rejected:
-        return [DRA_FOUND_NO_STATE]
-    reasons = [NO_NEW_CLAIMS] if dynamic and not gates.has("dra without claims is silent") else []
-    if "DefaultPreemption" not in ask.profile.no_post_filter:
-        preemption = preempt(ask, answer, budgets)
-        if preemption.candidate:
-            return _preemption_sentences(ask, preemption) if gates.has("preemption message names the node") else [""]
-        reasons += _preemption_sentences(ask, preemption)
-    return [", ".join(reasons)]
+def reasons_by_node(cycle: CycleState, fit: FitResult) -> dict[str, list[str]]:
+    """Return the reasons of each rejected node, in the order of its plugin."""
+    names = cycle.cluster.names
+    reasons = {name: [fit.rejection] for name in names} if fit.rejection else {}
+    for status in fit.statuses:
+        for number in node_numbers(status.nodes):
+            reasons.setdefault(names[number], []).append(status.reason)
+    return reasons
 
 
-def _preemption_sentences(ask: CycleState, preemption: Preemption) -> list[str]:
-    """The preemption part; one sentence for each of several equally good nodes, of which the scheduler takes any."""
-    if preemption.verdict:
-        return [f"preemption: {preemption.verdict}"]
-    if preemption.candidate:
-        return [
-            "preemption: " + PREEMPTING.format(node=ask.cluster.names[number], count=len(victims))
-            for number, victims, _violations in preemption.candidate
-        ]
-    return ["preemption: " + _headline(len(ask.cluster.nodes)) + _listed(preemption.reasons)]
+def scheduling_failures(cycle: CycleState, fit: FitResult, budgets: Sequence[DisruptionBudget]) -> list[Failure]:
+    """Return the possible failures: several if preemption finds equally good nodes, an empty one if the pod fits."""
+    if fit.feasible:
+        return [Failure()]
+    message = NO_NODE_AVAILABLE.format(count=len(cycle.cluster.nodes))
+    counts: Counter[str] = Counter()
+    for status in fit.statuses:
+        counts[status.reason] += node_count(status.nodes)
+    if fit.rejection:
+        message += f" {fit.rejection}."
+        if not cycle.gates.has("prefilter failures hide node reasons"):
+            counts[fit.rejection] = len(cycle.cluster.nodes)
+    message += _histogram(counts)
+    end = "" if cycle.gates.has("fit errors end with one period") else "."
+    outcomes = _run_post_filters(cycle, fit, budgets)
+    return [Failure(f"{message} {suffix}{end}" if suffix else message, nomination) for suffix, nomination in outcomes]
 
 
-def _headline(nodes: int) -> str:
-    return f"0/{nodes} nodes are available:"
+def _run_post_filters(cycle: CycleState, fit: FitResult, budgets: Sequence[DisruptionBudget]) -> list[Failure]:
+    gates, disabled = cycle.gates, cycle.profile.disabled_post_filters
+    has_dra = gates.enabled("DynamicResourceAllocation") and "DynamicResources" not in disabled
+    if has_dra and fit.rejection:
+        return [Failure(DRA_NO_STATE)]
+    parts = [DRA_NO_CLAIMS] if has_dra and not gates.has("dra without claims is silent") else []
+    if "DefaultPreemption" in disabled:
+        return [Failure(", ".join(parts))]
+    if cycle.pod_info.spec.get("preemptionPolicy") == "Never":
+        return [Failure(", ".join([*parts, NOT_ELIGIBLE]))]
+    candidates, reasons = preempt(cycle, fit, budgets)
+    if not candidates:
+        parts.append(f"preemption: {NO_NODE_AVAILABLE.format(count=len(cycle.cluster.nodes))}{_histogram(reasons)}")
+        return [Failure(", ".join(parts))]
+    text = PREEMPTING if gates.has("preemption message names the node") else ""
+    nominations = [Nomination(cycle.cluster.names[number], len(victims)) for number, victims, _violations in candidates]
+    return [Failure(text.format(**nomination._asdict()), nomination) for nomination in nominations]
 
 
-def _histogram(ask: CycleState, answer: FitResult) -> Mapping[str, int]:
-    """How many nodes have each reason."""
-    if answer.rejected:
-        return {answer.rejected: len(ask.cluster.nodes)}
-    counts: dict[str, int] = {}
-    for _plugin, refusal in answer.found:
-        counts[refusal.reason] = counts.get(refusal.reason, 0) + count_of(refusal.nodes)
-    if answer.left_out and answer.left_out_reason:
-        reason = answer.left_out_reason
-        counts[reason] = counts.get(reason, 0) + count_of(answer.left_out)
-    return counts
-
-
-def _listed(counts: Mapping[str, int]) -> str:
-    """Counted reasons, sorted as text and not by number: `10 …` comes before `2 …`."""
-    told: Iterable[str] = sorted(f"{count} {reason}" for reason, count in counts.items())
-    joined = ", ".join(told)
-    return f" {joined}." if joined else ""
+def _histogram(counts: Mapping[str, int]) -> str:
+    """Format the number of nodes for each reason. Upstream sorts strings, so 10 comes before 2."""
+    entries = sorted(f"{count} {reason}" for reason, count in counts.items())
+    return f" {', '.join(entries)}." if entries else ""

@@ -1,167 +1,140 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether removing less important pods would make room.
-
-KK scheduler/framework/preemption/preemption.go and plugins/defaultpreemption: each node on which a removal could help
-is tried with all its less important pods gone; as many as possible are then put back, budgets and importance first.
-"""
+"""Find the nodes on which a pod fits without some pods of lower priority (plugins/defaultpreemption)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from ...api.objects import int_or_default, mapping, text
 from ...api.selectors import Selector, selects
-from ..ask import CycleState
-from ..cluster.node_set import numbers_of
+from ..cluster.node_set import node_numbers
 from ..cluster.pod import Pod
-from ..cluster.snapshot import Document, place_of
+from ..cluster.snapshot import Document, namespaced_name
 from ..cluster.terms import pod_selector
-from ..filtering import FitResult, refusals_on
+from ..filtering import FitResult, filter_node
+from ..framework import CycleState
 
-NEVER = "not eligible due to preemptionPolicy=Never."
-NO_VICTIMS = "No preemption victims found for incoming pod"
-NOT_HELPFUL = "Preemption is not helpful for scheduling"
-_CANDIDATES_AT_LEAST, _CANDIDATES_PERCENT = 100, 10
-_NOT_STARTED = "~"
+REASON_NO_VICTIMS = "No preemption victims found for incoming pod"
+REASON_NOT_HELPFUL = "Preemption is not helpful for scheduling"
+MIN_CANDIDATES, MIN_CANDIDATES_PERCENT = 100, 10
+NOT_STARTED = "~"  # sorts after every timestamp
 
 
 class DisruptionBudget(NamedTuple):
-    """A PodDisruptionBudget with the number of pods that it still lets go."""
+    """A PodDisruptionBudget with its status."""
 
     namespace: str
     selector: Selector
-    allowed: int
-    disrupted: frozenset[str]
+    disruptions_allowed: int
+    disrupted_pods: frozenset[str]
 
     def covers(self, pod: Pod) -> bool:
-        """An empty selector covers nothing here, and a pod that is already being disrupted isn't charged again."""
-        if self.namespace != pod.namespace or not self.selector or not pod.shape.labels:
+        """Return whether evicting the pod counts against the budget. An empty selector matches nothing here."""
+        if self.namespace != pod.namespace or not self.selector or not pod.pod_info.labels:
             return False
-        return pod.name not in self.disrupted and selects(self.selector, pod.shape.labels)
+        return pod.name not in self.disrupted_pods and selects(self.selector, pod.pod_info.labels)
 
 
 class Candidate(NamedTuple):
-    """A node that would fit once its victims, most important first, are gone."""
+    """A node with its victims, the most important first, and the number of victims that violate a budget."""
 
     number: int
-    victims: tuple[Pod, ...]
+    victims: list[Pod]
     violations: int
 
 
-class Preemption(NamedTuple):
-    """What preemption comes to: equally good candidates, or the reasons against it; `verdict` where none was tried."""
+class PreemptionResult(NamedTuple):
+    """The best candidates, which are equally good, and the number of nodes that fail for each reason."""
 
-    candidate: tuple[Candidate, ...] = ()
-    reasons: Mapping[str, int] = {}
-    verdict: str = ""
+    candidates: list[Candidate]
+    reasons: Mapping[str, int]
 
 
-def budget_of(document: Document) -> DisruptionBudget:
-    """The view of a PodDisruptionBudget."""
+def parse_budget(document: Document) -> DisruptionBudget:
+    """Parse a PodDisruptionBudget."""
     spec, status = mapping(document.get("spec")), mapping(document.get("status"))
-    return DisruptionBudget(
-        place_of(document)[0],
-        pod_selector(spec.get("selector")),
-        int_or_default(status.get("disruptionsAllowed")),
-        frozenset(text(name) for name in mapping(status.get("disruptedPods"))),
-    )
+    allowed = int_or_default(status.get("disruptionsAllowed"))
+    disrupted = frozenset(map(text, mapping(status.get("disruptedPods"))))
+    return DisruptionBudget(namespaced_name(document)[0], pod_selector(spec.get("selector")), allowed, disrupted)
 
 
-def preempt(ask: CycleState, answer: FitResult, budgets: Sequence[DisruptionBudget]) -> Preemption:
-    """Tries every node on which removing pods could help; the best candidates, equally good ones included, are told."""
-    if ask.shape.never_preempts:
-        return Preemption(verdict=NEVER)
-    possible = list(numbers_of(answer.curable))
-    enough = max(len(possible) * _CANDIDATES_PERCENT // 100, _CANDIDATES_AT_LEAST)
+def preempt(cycle: CycleState, fit: FitResult, budgets: Sequence[DisruptionBudget]) -> PreemptionResult:
+    """Try the resolvable nodes until there are enough candidates (DryRunPreemption). The cluster keeps its pods."""
+    numbers = list(node_numbers(fit.resolvable))
+    enough = max(len(numbers) * MIN_CANDIDATES_PERCENT // 100, MIN_CANDIDATES)
     candidates: list[Candidate] = []
-    reasons: dict[str, int] = {}
-    for number in possible:
-        found = _try(ask, number, budgets)
-        if isinstance(found, Candidate):
-            candidates.append(found)
+    reasons = [REASON_NOT_HELPFUL] * (len(cycle.cluster.nodes) - len(numbers))
+    for number in numbers:
+        outcome = _select_victims(cycle, number, budgets)
+        if isinstance(outcome, Candidate):
+            candidates.append(outcome)
             if len(candidates) >= enough and any(not candidate.violations for candidate in candidates):
                 break
         else:
-            for reason in found:
-                reasons[reason] = reasons.get(reason, 0) + 1
-    if candidates:
-        return Preemption(candidate=tuple(_best(candidates)))
-    others = len(ask.cluster.nodes) - len(possible)
-    if others:
-        reasons[NOT_HELPFUL] = others
-    return Preemption(reasons=reasons)
+            reasons += outcome
+    return PreemptionResult(_best(candidates) if candidates else [], Counter(reasons))
 
 
-def _try(ask: CycleState, number: int, budgets: Sequence[DisruptionBudget]) -> Candidate | list[str]:
-    """The node as a candidate, or the reasons that remain on it."""
-    cluster, priority = ask.cluster, ask.shape.priority
-    victims = [pod for pod in cluster.pods_on(number) if pod.shape.priority < priority]
-    if not victims:
-        return [NO_VICTIMS]
-    with cluster.trial():
-        for pod in victims:
-            cluster.take_away(pod, number)
-        remaining = refusals_on(ask, number)
-        if remaining:
-            return remaining
-        victims.sort(key=_importance)
-        violating, others = _by_budget(victims, budgets, ask)
-        gone = [pod for pod in violating if not _spared(ask, pod, number)]
-        violations = len(gone)
-        gone += [pod for pod in others if not _spared(ask, pod, number)]
-    return Candidate(number, tuple(sorted(gone, key=_importance)), violations)
+def _select_victims(cycle: CycleState, number: int, budgets: Sequence[DisruptionBudget]) -> Candidate | list[str]:
+    """Remove all pods of lower priority, then reprieve as many as possible. Return the reasons if that fails."""
+    pods = [pod for pod in cycle.cluster.pods.by_node[number] if pod.pod_info.priority < cycle.pod_info.priority]
+    if not pods:
+        return [REASON_NO_VICTIMS]
+    try:
+        for pod in pods:
+            _remove(cycle, pod, number)
+        reasons = filter_node(cycle, number)
+        if reasons:
+            return reasons
+        pods.sort(key=_importance)
+        violating = _violating_pods(cycle, pods, budgets)
+        for pod in sorted(pods, key=lambda pod: pod not in violating):
+            cycle.cluster.place(pod, cycle.victims.pop(pod))
+            if filter_node(cycle, number):
+                _remove(cycle, pod, number)
+        return Candidate(number, sorted(cycle.victims, key=_importance), len(violating.intersection(cycle.victims)))
+    finally:
+        for pod in list(cycle.victims):
+            cycle.cluster.place(pod, cycle.victims.pop(pod))
 
 
-def _spared(ask: CycleState, pod: Pod, number: int) -> bool:
-    """Puts the pod back and leaves it there if the incoming one still fits."""
-    ask.cluster.put_back(pod, number)
-    if not refusals_on(ask, number):
-        return True
-    ask.cluster.take_away(pod, number)
-    return False
+def _remove(cycle: CycleState, pod: Pod, number: int) -> None:
+    cycle.cluster.remove(pod, number)
+    cycle.victims[pod] = number
 
 
 def _importance(pod: Pod) -> tuple[int, str]:
-    return -pod.shape.priority, pod.start or _NOT_STARTED
+    return -pod.pod_info.priority, pod.start_time or NOT_STARTED
 
 
-def _by_budget(
-    pods: Iterable[Pod], budgets: Sequence[DisruptionBudget], ask: CycleState
-) -> tuple[list[Pod], list[Pod]]:
-    """The pods whose loss would break a budget, and the others; up to 1.36 a pod is charged to all its budgets."""
-    allowed = [budget.allowed for budget in budgets]
-    stops = ask.gates.has("budgets are charged until one is exhausted")
-    violating: list[Pod] = []
-    others: list[Pod] = []
+def _violating_pods(cycle: CycleState, pods: list[Pod], budgets: Sequence[DisruptionBudget]) -> set[Pod]:
+    """Return the pods whose eviction violates a budget. Up to 1.36, a pod counts against all its budgets."""
+    allowed = [budget.disruptions_allowed for budget in budgets]
+    stop_at_violation = cycle.gates.has("budgets are charged until one is exhausted")
+    violating = set()
     for pod in pods:
-        breaks = False
-        for position, budget in enumerate(budgets):
+        for index, budget in enumerate(budgets):
             if budget.covers(pod):
-                allowed[position] -= 1
-                breaks = breaks or allowed[position] < 0
-                if breaks and stops:
-                    break
-        (violating if breaks else others).append(pod)
-    return violating, others
+                allowed[index] -= 1
+                if allowed[index] < 0:
+                    violating.add(pod)
+                    if stop_at_violation:
+                        break
+    return violating
 
 
-def _best(candidates: Sequence[Candidate]) -> Sequence[Candidate]:
-    """The candidates that no criterion tells apart (pickOneNodeForPreemption)."""
-    fewest = min(_cost(candidate) for candidate in candidates)
-    equal = [candidate for candidate in candidates if _cost(candidate) == fewest]
-    latest = max(_started(candidate) for candidate in equal)
-    return [candidate for candidate in equal if _started(candidate) == latest]
+def _best(candidates: list[Candidate]) -> list[Candidate]:
+    """Return the cheapest candidates whose most important victim started last (pickOneNodeForPreemption)."""
+    lowest = min(map(_cost, candidates))
+    cheapest = [candidate for candidate in candidates if _cost(candidate) == lowest]
+    latest = max(_importance(candidate.victims[0]) for candidate in cheapest)
+    return [candidate for candidate in cheapest if _importance(candidate.victims[0]) == latest]
 
 
 def _cost(candidate: Candidate) -> tuple[int, int, int, int]:
-    priorities = [pod.shape.priority for pod in candidate.victims]
+    priorities = [pod.pod_info.priority for pod in candidate.victims]
     return candidate.violations, priorities[0], sum(priorities) + (1 << 31) * len(priorities), len(priorities)
-
-
-def _started(candidate: Candidate) -> str:
-    """The earliest start among the most important victims."""
-    highest = candidate.victims[0].shape.priority
-    return min(pod.start or _NOT_STARTED for pod in candidate.victims if pod.shape.priority == highest)

@@ -1,65 +1,50 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pods of an input against one cluster: what each is told."""
+"""Predict the scheduling of single pods in a cluster."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
-from typing import Any, NamedTuple, Optional
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import nullcontext
+from itertools import islice
+from typing import NamedTuple, Optional
 
 from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
-from ..ask import CycleState
-from ..cluster.cache import Cluster
-from ..cluster.loader import cluster_of
-from ..cluster.node_set import count_of, names_of
+from ..cluster.loader import load_cluster
 from ..cluster.pod import PodInfo
 from ..cluster.snapshot import Document, Snapshot
-from ..cluster.storage import claim_of
-from ..configuration import Profile
-from ..filtering import CHECKS, FitResult, find_feasible_nodes
+from ..filtering import FitResult, find_feasible_nodes
+from ..framework import CycleState, Profile
+from ..profiles import PLUGINS
+from ..scoring import NodeScores
 from .admission import Admission
-from .details import details_by_node
-from .explain import reasons_by_node, scheduling_failure_messages, waiting_sentence
-from .preemption import DisruptionBudget, budget_of
-from .replicas import Replica, ReplicaSource
+from .explain import Failure, scheduling_failures
+from .preemption import parse_budget
+from .replicas import Replica, create_replicas
 
-NO_PROFILE = "no scheduler answers to the name {name}"
-DEFAULT = Profile()
-NOBODY = Profile(scheduler_name="")
-ASKED_BY_KUBELET = frozenset(["NodeName", "TaintToleration", "NodeAffinity", "NodePorts", "NodeResourcesFit"])
-KUBELET = Profile(
-    scheduler_name="kubelet",
-    no_filter=frozenset(check.name for check in CHECKS) - ASKED_BY_KUBELET,
-    no_post_filter=frozenset(["DefaultPreemption", "DynamicResources"]),
-    is_kubelet=True,
+UNKNOWN_PROFILE = Profile(scheduler_name="")
+# A pod with spec.nodeName bypasses the scheduler, but the kubelet runs some filters (lifecycle/predicate.go).
+KUBELET_FILTERS = {"NodeName", "TaintToleration", "NodeAffinity", "NodePorts", "NodeResourcesFit"}
+KUBELET_PROFILE = Profile(
+    disabled_filters=PLUGINS["filter"] - KUBELET_FILTERS, disabled_post_filters=PLUGINS["postFilter"], is_kubelet=True
 )
-YES, NO, UNKNOWN, WAITING = "yes", "no", "unknown", "waiting"
 
 
 class SchedulingResult(NamedTuple):
-    """One pod with its question and what the checks say of it."""
+    """The scheduling cycle of one pod. Explain it before the cluster changes again."""
 
-    ref: PodTemplateRef
     replica: Replica
-    ask: CycleState
-    answer: FitResult
-
-    @property
-    def schedulable(self) -> str:
-        """`unknown` where only what hasn't been given stands between the pod and a node."""
-        if self.answer.feasible:
-            return YES
-        return UNKNOWN if self.answer.unknown else NO
+    cycle: CycleState
+    fit: FitResult
+    number: Optional[int] = None  # the node on which a simulation has placed the pod
+    scores: Optional[NodeScores] = None
+    blocked: str = ""  # why the controller does not create the pod
 
 
 class Scheduler:
-    """One cluster, and everything around it that the pods of an input are asked against.
-
-    `manifests` are objects that are applied together with the pods: they exist by then, and their claims are new.
-    """
+    """A cluster with its scheduler profiles. `manifests` are the objects that are applied together with the pods."""
 
     def __init__(
         self,
@@ -68,99 +53,48 @@ class Scheduler:
         gates: FeatureGates,
         profiles: Optional[Mapping[str, Profile]] = None,
     ) -> None:
-        self.snapshot = snapshot
-        self.gates = gates
-        self.profiles = {DEFAULT.scheduler_name: DEFAULT} if profiles is None else profiles
-        self._knows_profiles = profiles is not None
-        claims = []
+        self._profiles = {"default-scheduler": Profile()} if profiles is None else profiles
+        self._has_config = profiles is not None
+        snapshot, claims = snapshot.copy(), []
         for document in manifests:
             if document.get("kind") == "PersistentVolumeClaim":
-                claims.append(claim_of(document, future=True))
+                claims.append(document)
             else:
                 snapshot.add(document)
-        self.cluster: Cluster = cluster_of(snapshot, gates)
-        self.cluster.expect(claims)
-        self.budgets: Sequence[DisruptionBudget] = [budget_of(found) for found in snapshot.of("PodDisruptionBudget")]
+        self.cluster = load_cluster(snapshot, gates)
+        self.cluster.storage.add_future_claims(claims)
+        self.budgets = [parse_budget(document) for document in snapshot.of("PodDisruptionBudget")]
         self._admission = Admission(snapshot, gates)
 
-    def workload(self, ref: PodTemplateRef) -> ReplicaSource:
-        return ReplicaSource(ref, self._admission, self.gates)
+    def replicas(self, template: PodTemplateRef) -> Iterator[Replica]:
+        """Yield the pods of a template."""
+        return create_replicas(template, self._admission, self.cluster)
 
-    def each(self, ref: PodTemplateRef) -> Iterator[SchedulingResult]:
-        """The pods of a workload that differ, each as if it came alone."""
-        for replica in self.workload(ref).one(self.cluster):
-            with self._without(replica):
-                yield self.judged(ref, replica)
+    def predict(self, template: PodTemplateRef) -> Iterator[SchedulingResult]:
+        """Yield the result of the first replica, or of each pod of a DaemonSet, without placing it."""
+        cluster = self.cluster
+        for replica in islice(self.replicas(template), None if template.kind == "DaemonSet" else 1):
+            pod = replica.pod
+            cluster.storage.add_future_claims(replica.claims)
+            with cluster.dry_run() if (pod.namespace, pod.name) in cluster.pods.by_name else nullcontext():
+                cluster.remove_existing(pod)
+                cycle = self.new_cycle(pod.pod_info)
+                yield SchedulingResult(replica, cycle, find_feasible_nodes(cycle))
 
-    @contextmanager
-    def _without(self, replica: Replica) -> Iterator[None]:
-        """The cluster without the pod itself, where it runs already."""
-        with self.cluster.trial():
-            self.cluster.take_away_named(replica.pod.namespace, replica.pod.name)
-            yield
+    def new_cycle(self, pod_info: PodInfo) -> CycleState:
+        """Start a scheduling cycle with the profile that is responsible for the pod."""
+        profile = self._profiles.get(pod_info.scheduler_name, UNKNOWN_PROFILE)
+        return CycleState(pod_info, self.cluster, KUBELET_PROFILE if pod_info.node_name else profile)
 
-    def judged(self, ref: PodTemplateRef, replica: Replica) -> SchedulingResult:
-        """What the checks say of the pod as the cluster is now."""
-        self.cluster.expect(replica.claims)
-        ask = self.ask(replica.pod.shape)
-        return SchedulingResult(ref, replica, ask, find_feasible_nodes(ask))
+    def failure(self, result: SchedulingResult) -> Failure:
+        """Run preemption, and return why the pod has no feasible node."""
+        if result.fit.unknown:
+            return Failure("unknown without " + ", ".join(result.fit.missing))
+        return scheduling_failures(result.cycle, result.fit, self.budgets)[0]
 
-    def ask(self, shape: PodInfo) -> CycleState:
-        """The question of a pod to the profile that its scheduler name picks, or to one that answers to no name.
-
-        A pod that names its node passes every scheduler by, and only the kubelet looks at it (lifecycle/predicate.go).
-        """
-        if shape.node_name:
-            return CycleState(shape, self.cluster, KUBELET)
-        profile = self.profiles.get(shape.scheduler_name)
-        return CycleState(shape, self.cluster, profile or NOBODY)
-
-    def told(self, judged: SchedulingResult, details: bool = True) -> dict[str, Any]:
-        """The verdict in the contract's shape; without `details` no node is told of a pod that fits."""
-        ref, replica, ask, answer = judged
-        waiting = self.waiting(ask)
-        stranger = ask.profile is NOBODY and not waiting
-        schedulable = UNKNOWN if stranger else NO if waiting else judged.schedulable
-        refused = schedulable == NO and not waiting
-        shown = details or not answer.feasible
-        return {
-            "kind": ref.kind,
-            "api_version": ref.api_version,
-            "namespace": ref.namespace,
-            "name": ref.name,
-            "template": ref.path,
-            "pod": replica.pod.name,
-            "replica": replica.number,
-            "schedulable": schedulable,
-            "feasible": sorted(names_of(answer.feasible, self.cluster.names)) if shown else [],
-            "feasible_count": count_of(answer.feasible),
-            "reasons": reasons_by_node(ask, answer) if shown else {},
-            "details": details_by_node(ask, answer) if shown else {},
-            "message": self.message(ask, answer) if refused else "",
-            "waiting": waiting,
-            "missing": list(dict.fromkeys([*answer.missing, *replica.missing, *_stranger(ask, stranger)])),
-        }
-
-    def message(self, ask: CycleState, answer: FitResult) -> str:
-        """The scheduler's sentence; what is unknown has none."""
-        if answer.unknown:
-            return "unknown without " + ", ".join(answer.missing)
-        return scheduling_failure_messages(ask, answer, self.budgets)[0]
-
-    def waiting(self, ask: CycleState) -> str:
-        """Why the scheduler doesn't even try: scheduling gates, or a scheduler name that no profile answers to."""
-        if ask.profile is NOBODY and self._knows_profiles:
-            return NO_PROFILE.format(name=ask.shape.scheduler_name)
-        return waiting_sentence(ask.shape.gates)
-
-
-def _stranger(ask: CycleState, is_one: bool) -> list[str]:
-    return [f"the profile of the scheduler {ask.shape.scheduler_name}"] if is_one else []
-
-
-def summary_of(results: Iterable[Mapping[str, Any]]) -> dict[str, int]:
-    """How many pods are schedulable, aren't, stay unknown, or wait behind their scheduling gates."""
-    counts = {YES: 0, NO: 0, UNKNOWN: 0, WAITING: 0}
-    for result in results:
-        counts[WAITING if result["waiting"] else result["schedulable"]] += 1
-    return counts
+    def waiting_reason(self, cycle: CycleState) -> str:
+        """Return why no scheduler tries the pod, or an empty string."""
+        if cycle.profile is UNKNOWN_PROFILE and self._has_config:
+            return f"no scheduler profile is named {cycle.pod_info.scheduler_name}"
+        names = cycle.pod_info.scheduling_gates
+        return f"waiting for scheduling gates: [{' '.join(names)}]" if names else ""  # plugins/schedulinggates

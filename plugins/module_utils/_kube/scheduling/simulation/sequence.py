@@ -1,133 +1,78 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Many pods in turn: each is put where the scheduler would put it before the next is asked about.
-
-KK scheduler/schedule_one.go. On a large cluster the scheduler looks for some feasible nodes only, and of equally good
-ones it takes any; here it is the first of both, so that a run can be repeated.
-"""
+"""Schedule pods one after another, each on its best node (pkg/scheduler/schedule_one.go)."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
-from typing import NamedTuple, Optional
+from collections.abc import Iterator
+from functools import lru_cache
 
 from ...api.objects import mapping
 from ...api.workloads import PodTemplateRef
-from ..ask import CycleState
-from ..cluster.node_set import NodeSet, count_of, first_of, numbers_of
-from ..cluster.pod import Pod, PodInfo
+from ..cluster.node_set import NodeSet, first_numbers, node_count, node_numbers
+from ..cluster.volume_binder import assume_volumes
 from ..filtering import FitResult, find_feasible_nodes
-from ..plugins.support.volume_matching import Matching
-from ..plugins.support.volumes import claims_of, waits
+from ..framework import Profile
 from ..results.replicas import Replica
 from ..results.scheduler import Scheduler, SchedulingResult
-from ..scoring import best_of, scores_by_node
+from ..scoring import scores_by_node, select_node
 
-_ASKS_KEPT = 100
-ORDERED = "{pod} isn't created before {earlier} is ready (podManagementPolicy OrderedReady)"
-
-
-class Placement(NamedTuple):
-    """One pod of a run: what the checks said, and the node it was put on, if any.
-
-    `held_back` says why a pod is not even created.
-    """
-
-    judged: SchedulingResult
-    number: Optional[int] = None
-    held_back: str = ""
-    scores: Mapping[str, Mapping[str, int]] = {}
+MIN_FEASIBLE_NODES = 100
+BLOCKED = "{pod} isn't created before {pending} is ready (podManagementPolicy OrderedReady)"
 
 
 class Simulation:
-    """Places pods one after another; equal pods are asked about through one `Ask`."""
+    """Places pods in the cluster of a scheduler."""
 
-    def __init__(self, judging: Scheduler, scores: bool = False) -> None:
-        self._judging = judging
-        self._scores = scores
-        self._cluster = judging.cluster
-        self._asks: dict[int, tuple[PodInfo, CycleState]] = {}
-        self._start = 0
+    def __init__(self, scheduler: Scheduler, with_scores: bool = False) -> None:
+        self._scheduler = scheduler
+        self._cluster = scheduler.cluster
+        self._with_scores = with_scores
+        self._cycle_for = lru_cache(maxsize=100)(scheduler.new_cycle)  # equal replicas share a cycle and its caches
+        self._next_start = 0
 
-    def all(self, refs: Iterable[PodTemplateRef]) -> Iterator[Placement]:
-        """Every replica of every workload, in the order of the input; pods that run already give way first."""
-        for ref in refs:
-            blocked: Optional[Replica] = None
-            for replica in self._judging.workload(ref).replicas(self._cluster):
-                if blocked is not None:
-                    ask = self._ask(replica.pod.shape)
-                    text = ORDERED.format(pod=replica.pod.name, earlier=blocked.pod.name)
-                    yield Placement(SchedulingResult(ref, replica, ask, FitResult(0)), held_back=text)
-                    continue
-                placed = self.one(ref, replica)
-                yield placed
-                if placed.number is None and _is_ordered(ref):
-                    blocked = replica
+    def schedule_workload(self, template: PodTemplateRef) -> Iterator[SchedulingResult]:
+        """Schedule every replica. A pending pod of an OrderedReady StatefulSet blocks its successors."""
+        policy = mapping(template.owner.get("spec")).get("podManagementPolicy", "OrderedReady")
+        pending = ""
+        for replica in self._scheduler.replicas(template):
+            if pending:
+                reason = BLOCKED.format(pod=replica.pod.name, pending=pending)
+                yield SchedulingResult(replica, self._cycle_for(replica.pod.pod_info), FitResult(), blocked=reason)
+                continue
+            result = self.schedule(replica)
+            yield result
+            if result.number is None and template.kind == "StatefulSet" and policy == "OrderedReady":
+                pending = replica.pod.name
 
-    def one(self, ref: PodTemplateRef, replica: Replica) -> Placement:
-        """Asks about the pod and puts it on the best of its nodes."""
-        cluster = self._cluster
-        running = cluster.population.named(replica.pod.namespace, replica.pod.name)
-        if running is not None:
-            cluster.remove(*running)
-        cluster.expect(replica.claims)
-        ask = self._ask(replica.pod.shape)
-        answer = find_feasible_nodes(ask)
-        answer = answer._replace(feasible=answer.feasible & ~cluster.lost)
-        judged = SchedulingResult(ref, replica, ask, answer)
-        if not answer.feasible or self._judging.waiting(ask):
-            return Placement(judged)
-        scores = scores_by_node(ask, list(numbers_of(answer.feasible))) if self._scores else {}
-        number = self.choose(ask, answer.feasible)
-        self.put(ask, replica.pod, number)
-        return Placement(judged, number, scores=scores)
+    def schedule(self, replica: Replica) -> SchedulingResult:
+        """Place a pod on its best node, if any, and bind its claims. It replaces a pod of the same name."""
+        cluster, pod = self._cluster, replica.pod
+        cluster.remove_existing(pod)
+        cluster.storage.add_future_claims(replica.claims)
+        cycle = self._cycle_for(pod.pod_info)
+        fit = find_feasible_nodes(cycle)
+        fit = fit._replace(feasible=fit.feasible & ~cluster.lost)
+        if not fit.feasible or self._scheduler.waiting_reason(cycle):
+            return SchedulingResult(replica, cycle, fit)
+        scores = scores_by_node(cycle, list(node_numbers(fit.feasible))) if self._with_scores else None
+        numbers = self._nodes_to_score(cycle.profile, fit.feasible)
+        number = numbers[0] if len(numbers) == 1 else select_node(cycle, numbers)
+        if pod.pod_info.claim_names:
+            assume_volumes(cluster, pod.pod_info, number)
+        cluster.place(pod, number)
+        return SchedulingResult(replica, cycle, fit, number, scores)
 
-    def choose(self, ask: CycleState, feasible: NodeSet) -> int:
-        """The best of the nodes that the scheduler would look at."""
-        numbers = self._looked_at(ask, feasible)
-        return numbers[0] if len(numbers) == 1 else best_of(ask, numbers)
-
-    def put(self, ask: CycleState, pod: Pod, number: int) -> None:
-        """Puts the pod on a node and binds its claims there."""
-        if ask.shape.volumes:
-            self._bind(ask, number)
-        self._cluster.place(pod, number)
-
-    def _ask(self, shape: PodInfo) -> CycleState:
-        known = self._asks.get(id(shape))
-        if known is None:
-            if len(self._asks) > _ASKS_KEPT:
-                self._asks.clear()
-            known = self._asks[id(shape)] = (shape, self._judging.ask(shape))
-        return known[1]
-
-    def _looked_at(self, ask: CycleState, feasible: NodeSet) -> list[int]:
-        """The first feasible nodes, from where the last search ended (numFeasibleNodesToFind, nextStartNodeIndex)."""
+    def _nodes_to_score(self, profile: Profile, feasible: NodeSet) -> list[int]:
+        """Return the first feasible nodes after the previous search (numFeasibleNodesToFind, nextStartNodeIndex)."""
         total = len(self._cluster.nodes)
-        wanted = ask.profile.nodes_looked_at(total)
-        if count_of(feasible) <= wanted:
-            return first_of(feasible, 0, total)
-        found = first_of(feasible, self._start, wanted)
-        if len(found) < wanted:
-            found += first_of(feasible & ((1 << self._start) - 1), 0, wanted - len(found))
-        self._start = (found[-1] + 1) % total
-        return found
-
-    def _bind(self, ask: CycleState, number: int) -> None:
-        """Claims that waited for the pod get their volumes, or are provisioned for its node."""
-        cluster = self._cluster
-        waiting = [claim for claim in claims_of(ask) if waits(ask, claim)]
-        for group in Matching(ask, waiting, 1 << number).groups if waiting else ():
-            for claim, volume in group.bound:
-                owner = (claim.namespace, claim.name, claim.uid)
-                cluster.claims[owner[:2]] = claim._replace(bound=True, volume=volume.name)
-                cluster.storage.volumes[volume.name] = volume._replace(claim=owner, available=False)
-            for claim in group.provisioned:
-                place = (claim.namespace, claim.name)
-                cluster.claims[place] = claim._replace(selected_node=cluster.names[number])
-
-
-def _is_ordered(ref: PodTemplateRef) -> bool:
-    spec = mapping(ref.owner.get("spec"))
-    return ref.kind == "StatefulSet" and spec.get("podManagementPolicy", "OrderedReady") == "OrderedReady"
+        percentage = profile.percentage_of_nodes or max(50 - total // 125, 5)
+        limit = max(total * percentage // 100, MIN_FEASIBLE_NODES)
+        if node_count(feasible) <= limit:
+            return first_numbers(feasible, 0, total)
+        numbers = first_numbers(feasible, self._next_start, limit)
+        if len(numbers) < limit:
+            numbers += first_numbers(feasible, 0, limit - len(numbers))
+        self._next_start = (numbers[-1] + 1) % total
+        return numbers

@@ -76,7 +76,7 @@
   ansible.builtin.assert:
     that:
       - __schedule_info_result is failed
-      - "__schedule_info_result.msg == 'snapshot: it holds no Node (expected at least one object of kind Node)'"
+      - "__schedule_info_result.msg == 'snapshot: no nodes (expected at least one object of kind Node)'"
 
 - name: Run with a missing snapshot
   quorum.kube.schedule_info:

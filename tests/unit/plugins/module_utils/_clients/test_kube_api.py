@@ -13,9 +13,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_a
 from ansible_collections.quorum.kube.plugins.module_utils._input import snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_options import (
     SCHEDULE_ARGUMENT_SPEC,
-    schedule,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.modules import schedule_info
 
 DEFAULTS = {
     "src": [],
@@ -51,9 +51,11 @@ def test_only_a_live_cluster_needs_kubernetes_core(monkeypatch):
     monkeypatch.setattr(kube_api, "get_api_client", None)
     monkeypatch.setattr(kube_api, "HAS_LIBRARY", False)
 
-    given = schedule({**DEFAULTS, "definition": POD, "cluster_objects": [NODE], "kubeconfig": "/nowhere"})
+    given = schedule_info.work(
+        None, {**DEFAULTS, "definition": POD, "cluster_objects": [NODE], "kubeconfig": "/nowhere"}
+    )
     with pytest.raises(InputError) as raised:
-        schedule({**DEFAULTS, "definition": POD, "kubeconfig": "/nowhere"})
+        schedule_info.work(None, {**DEFAULTS, "definition": POD, "kubeconfig": "/nowhere"})
 
     assert {"yes": 1, "no": 0, "unknown": 0, "waiting": 0} == given["summary"]
     missing = "is missing on the host that runs the module"
@@ -85,7 +87,7 @@ def test_when_the_live_cluster_is_read(monkeypatch, is_live, options):
     monkeypatch.setattr(snapshot, "live_objects", lists)
     monkeypatch.setattr(snapshot, "check_access", lambda _params: None)
 
-    found = schedule({**DEFAULTS, "definition": POD, **options})
+    found = schedule_info.work(None, {**DEFAULTS, "definition": POD, **options})
 
     assert is_live is bool(calls)
     assert (["a warning"] if is_live else None) == found.get("warnings")
@@ -93,8 +95,8 @@ def test_when_the_live_cluster_is_read(monkeypatch, is_live, options):
 
 
 def test_objects_and_a_running_cluster_exclude_each_other():
-    with pytest.raises(InputError, match="live: true beside cluster_objects"):
-        schedule({**DEFAULTS, "definition": POD, "cluster_objects": [NODE], "live": True})
+    with pytest.raises(InputError, match="live: true together with cluster_objects"):
+        schedule_info.work(None, {**DEFAULTS, "definition": POD, "cluster_objects": [NODE], "live": True})
 
 
 def test_secrets_of_a_kubeconfig_mapping():

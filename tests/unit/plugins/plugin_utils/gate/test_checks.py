@@ -347,7 +347,7 @@ def test_a_case_whose_cluster_cannot_be_is_told_as_the_mistake_of_the_case():
 
     assert (
         "policy-test",
-        "the case c: snapshot: it holds no Node (expected at least one object of kind Node)",
+        "the case c: snapshot: no nodes (expected at least one object of kind Node)",
     ) == (found.rule, found.message)
 
 

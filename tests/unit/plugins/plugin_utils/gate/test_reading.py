@@ -26,7 +26,7 @@ def problems_of(**given):
 
 def test_the_mistakes_of_all_options_are_told_at_once_and_no_cluster_is_asked(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(target, "with_live", lambda *_args: pytest.fail("the cluster was asked"))
+    monkeypatch.setattr(target, "fetch_live", lambda *_args: pytest.fail("the cluster was asked"))
     policy = tmp_path / "policy.yml"
     policy.write_text("rule: []")
     scheduler = tmp_path / "scheduler.yml"
@@ -101,12 +101,12 @@ def test_what_is_asked_of_a_cluster_is_left_alone_where_objects_go():
     ],
 )
 def test_gates_of_the_release_that_only_the_cluster_tells(monkeypatch, wanted, told, gates):
-    def asked(given, _params):
+    def asked(given):
         assert wanted == []
-        given.snapshot.release = told
-        return target.ClusterInput(given.snapshot, None, [], [])
+        given.snapshot.version = told
+        return given
 
-    monkeypatch.setattr(target, "with_live", asked)
+    monkeypatch.setattr(target, "fetch_live", asked)
     monkeypatch.setattr(_snapshot, "check_access", lambda _params: None)
     given = {"definition": POD, "live": True, "feature_gates": gates}
 
@@ -199,6 +199,6 @@ def test_a_snapshot_that_cannot_be_read_says_why(tmp_path):
         Problem(
             f"snapshot: {file}:2",
             'duplicate key "kind" (lines 1 and 2)',
-            "objects of a cluster, with their nodes",
+            "cluster objects, including the nodes",
         ),
     ) == refused.value.problems

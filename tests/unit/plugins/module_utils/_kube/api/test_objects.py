@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.objects import int_or_default, integer
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import replica_count
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollout_limits import share_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollout_limits import scaled_value
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.scalar_types import CHECKS
 
 NUMBERS = [
@@ -37,4 +37,4 @@ def test_a_number_without_fraction(value: Any, expected: int | None) -> None:
     assert (expected is not None) is CHECKS["i"](value, [])
     assert default == int_or_default(value, 7)
     assert (1 if expected is None else expected) == replica_count({"kind": "Deployment", "spec": {"replicas": value}})
-    assert expected is None or expected == share_of(10, value, up=True)
+    assert expected is None or expected == scaled_value(10, value, up=True)

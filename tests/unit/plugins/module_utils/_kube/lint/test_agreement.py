@@ -11,7 +11,11 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
+    ScheduleOptions,
+    ScheduleRequest,
+    schedule_report,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 ROOM = {"allocatable": {"cpu": "8", "memory": "32Gi", "pods": "110"}}
@@ -95,10 +99,12 @@ def test_room_and_rollouts_are_estimated_as_they_are_simulated(
         template_paths={},
         namespace="default",
         profiles=None,
-        in_turn=True,
-        rollout=True,
+        options=ScheduleOptions(
+            sequence=True,
+            rollout=True,
+        ),
     )
-    told = schedule_report(question)
+    told = schedule_report(question).as_dict()
     (rollout,) = told["rollouts"]
     expected = set()
     if told["summary"]["no"]:

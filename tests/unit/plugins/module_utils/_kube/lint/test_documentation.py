@@ -14,7 +14,11 @@ import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import FINDING_RULES, run_rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
+    ScheduleOptions,
+    ScheduleRequest,
+    schedule_report,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 PAGE = next(
@@ -60,10 +64,12 @@ def told(documents: list[Document], snapshot: Snapshot) -> dict[str, Any]:
         template_paths={},
         namespace="default",
         profiles=None,
-        survive=1,
-        rollout=True,
+        options=ScheduleOptions(
+            survive=1,
+            rollout=True,
+        ),
     )
-    return schedule_report(question)
+    return schedule_report(question).as_dict()
 
 
 def test_the_sections_are_the_rules_in_their_order() -> None:

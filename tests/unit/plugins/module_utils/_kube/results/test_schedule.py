@@ -10,7 +10,11 @@ from typing import Any, NamedTuple
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import ScheduleRequest, schedule_report
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
+    ScheduleOptions,
+    ScheduleRequest,
+    schedule_report,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
@@ -64,13 +68,13 @@ def report(manifests, objects, **options):
         {},
         "default",
         None,
-        **options,
+        ScheduleOptions(**options),
     )
-    return schedule_report(question)
+    return schedule_report(question).as_dict()
 
 
 def test_replicas_are_placed_in_turn_until_no_node_is_left():
-    found = report([deployment(4, affinity=ALONE)], NODES, in_turn=True)
+    found = report([deployment(4, affinity=ALONE)], NODES, sequence=True)
 
     # The second goes to the other zone: by default pods of one controller are spread.
     assert [result["node"] for result in found["results"]] == ["a1", "b1", "a2", ""]
@@ -85,7 +89,7 @@ def test_replicas_are_placed_in_turn_until_no_node_is_left():
 def test_a_pending_pod_of_a_stateful_set_holds_the_later_ones_back():
     stateful = {**deployment(3, requests={"cpu": "5"}), "kind": "StatefulSet"}
 
-    found = report([stateful], NODES, in_turn=True)["results"]
+    found = report([stateful], NODES, sequence=True)["results"]
 
     assert [(result["pod"], result["node"]) for result in found] == [("web-0", ""), ("web-1", ""), ("web-2", "")]
     assert found[0]["message"].startswith("0/3 nodes are available: 3 Insufficient cpu.")
@@ -269,12 +273,12 @@ def test_each_mistake_of_a_limit_range_is_a_problem_of_its_own():
     assert {"LimitRange default/l"} == {problem.place for problem in refused.value.problems}
 
 
-@pytest.mark.parametrize("options", [{"in_turn": True}, {"rollout": True}, {"survive": 1}])
+@pytest.mark.parametrize("options", [{"sequence": True}, {"rollout": True}, {"survive": 1}])
 def test_more_replicas_than_any_cluster_takes_are_refused_where_each_has_to_be_placed(options):
     with pytest.raises(InputError) as refused:
         report([deployment(2), deployment(300_000)], NODES, **options)
 
-    expected = Problem("f: Deployment default/web", "300000 pods", "at most 300000 of the whole input")
+    expected = Problem("f: Deployment default/web", "300000 pods", "at most 300000 in all manifests")
     assert (expected,) == refused.value.problems
 
 

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import numbers_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import predict_each
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import node_numbers
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.scoring import scores_by_node
@@ -70,8 +72,14 @@ def judging(objects: list[Manifest], *, version: str | None = None, complete: bo
 
 def verdicts(asked: Manifest, objects: list[Manifest], **options: Any) -> list[Manifest]:
     """What the module tells of every pod of a workload that differs."""
-    judge = judging(objects, **options)
-    return [judge.told(found) for ref in pod_templates(asked) for found in judge.each(ref)]
+    return predictions(judging(objects, **options), [asked])
+
+
+def predictions(scheduler: Scheduler, manifests: list[Manifest]) -> list[Manifest]:
+    """Return the `results` of the module for these manifests."""
+    documents = [Document(manifest, "definition", 1, None) for manifest in manifests]
+    workloads = [(document, template) for document in documents for template in pod_templates(document.value)]
+    return [placement.as_dict() for placement in predict_each(scheduler, workloads)]
 
 
 def verdict(asked: Manifest, objects: list[Manifest], **options: Any) -> Manifest:
@@ -93,5 +101,5 @@ def refusals(asked: Manifest, objects: list[Manifest], **options: Any) -> dict[s
 def scores(asked: Manifest, objects: list[Manifest], **options: Any) -> dict[str, dict[str, int]]:
     """What each plugin gives every feasible node, normalised and weighted."""
     judge = judging(objects, **options)
-    (found,) = (found for ref in pod_templates(asked) for found in judge.each(ref))
-    return scores_by_node(found.ask, list(numbers_of(found.answer.feasible)))
+    (found,) = (found for ref in pod_templates(asked) for found in judge.predict(ref))
+    return scores_by_node(found.cycle, list(node_numbers(found.fit.feasible)))

@@ -13,12 +13,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
+    ScheduleOptions,
     ScheduleRequest,
-    is_around_pods,
+    affects_scheduling,
     schedule_report,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import parse_profiles
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import ODD, paths, replaced
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
@@ -213,25 +214,29 @@ def question(randomly):
     elif which == "around":
         around = [spoilt(randomly.choice(CLUSTER[5:]), randomly)]
     else:
-        profiles = profiles_of(spoilt(CONFIGURATION, randomly))
+        profiles = parse_profiles(spoilt(CONFIGURATION, randomly))
     return ScheduleRequest(
-        manifests=load(definition=[workload, *around], include=lambda each: is_workload(each) or is_around_pods(each)),
+        manifests=load(
+            definition=[workload, *around], include=lambda each: is_workload(each) or affects_scheduling(each)
+        ),
         snapshot=Snapshot([each for each in cluster if isinstance(each, dict)], complete=randomly.random() < 0.5),
         gates=randomly.choice(GATES),
         template_paths={},
         namespace="default",
         profiles=profiles,
-        in_turn=randomly.random() < 0.3,
-        scores=randomly.random() < 0.5,
-        survive=randomly.choice((None, 1)),
-        rollout=randomly.random() < 0.5,
+        options=ScheduleOptions(
+            sequence=randomly.random() < 0.3,
+            scores=randomly.random() < 0.5,
+            survive=randomly.choice((None, 1)),
+            rollout=randomly.random() < 0.5,
+        ),
     )
 
 
 def ask_for_a_schedule(seed):
     """Whether the question of this seed was refused; a refusal has its problems, an answer is whole."""
     try:
-        found = schedule_report(question(random.Random(seed)))
+        found = schedule_report(question(random.Random(seed))).as_dict()
     except InputError as refused:
         assert refused.problems
         return True

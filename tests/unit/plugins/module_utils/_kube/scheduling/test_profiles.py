@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import profiles_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.profiles import parse_profiles
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
     node,
@@ -19,7 +19,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
 
 
 def profile(**entry):
-    return {"profiles": profiles_of({"profiles": [entry]})}
+    return {"profiles": parse_profiles({"profiles": [entry]})}
 
 
 def config(name, **args):
@@ -129,7 +129,7 @@ def test_preemption_can_be_off():
 def test_a_scheduler_name_that_no_profile_has():
     found = verdict(pod(schedulerName="other"), [node("n")], **profile(schedulerName="mine"))
 
-    assert (found["schedulable"], found["waiting"]) == ("no", "no scheduler answers to the name other")
+    assert (found["schedulable"], found["waiting"]) == ("no", "no scheduler profile is named other")
     assert verdict(pod(schedulerName="mine"), [node("n")], **profile(schedulerName="mine"))["schedulable"] == "yes"
 
 
@@ -143,7 +143,7 @@ def test_all_mistakes_are_told_at_once():
     }
 
     with pytest.raises(InputError) as raised:
-        profiles_of({"kind": "Other", "profiles": [entry]})
+        parse_profiles({"kind": "Other", "profiles": [entry]})
 
     assert [problem.place for problem in raised.value.problems] == [
         "scheduler_config.kind",
@@ -165,16 +165,16 @@ def test_all_mistakes_are_told_at_once():
             ],
             [
                 "scheduler_config.profiles[0]: 'a' (expected a mapping)",
-                "scheduler_config.profiles[1].schedulerName: 3 (expected a text)",
+                "scheduler_config.profiles[1].schedulerName: 3 (expected a string)",
                 "scheduler_config.profiles[1].plugins.filter.disabled: {'name': 'a'} (expected a list)",
                 "scheduler_config.profiles[2].pluginConfig[0].args.scoringStrategy: [] (expected a mapping)",
-                'scheduler_config.profiles: "default-scheduler" twice (expected a schedulerName of its own for each)',
+                'scheduler_config.profiles: "default-scheduler" twice (expected a unique schedulerName)',
             ],
         ),
     ],
 )
 def test_what_has_a_wrong_type_is_not_passed_over(profiles, problems):
     with pytest.raises(InputError) as refused:
-        profiles_of({"profiles": profiles})
+        parse_profiles({"profiles": profiles})
 
     assert problems == str(refused.value).splitlines()

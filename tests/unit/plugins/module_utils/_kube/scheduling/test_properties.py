@@ -10,10 +10,14 @@ import random
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import names_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.node_set import node_names
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.sequence import Simulation
 from ansible_collections.quorum.kube.tests.kubernetes.worlds import NAMESPACES, World
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import judging, verdict
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
+    judging,
+    predictions,
+    verdict,
+)
 
 SEEDS = range(1, 31)
 SPACES = [{"kind": "Namespace", "metadata": {"name": name, "labels": labels}} for name, labels in NAMESPACES.items()]
@@ -26,10 +30,6 @@ def world(seed):
     return objects, [made.pod() for _number in range(8)]
 
 
-def told(judge, asked):
-    return [judge.told(found) for pod in asked for ref in pod_templates(pod) for found in judge.each(ref)]
-
-
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_order_of_objects_does_not_matter(seed):
     objects, asked = world(seed)
@@ -37,25 +37,27 @@ def test_the_order_of_objects_does_not_matter(seed):
     others = [entry for entry in objects if entry["kind"] != "Node"]
     random.Random(seed).shuffle(others)
 
-    assert told(judging([*others, *nodes]), asked) == told(judging(objects), asked)
+    assert predictions(judging([*others, *nodes]), asked) == predictions(judging(objects), asked)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
 def test_pods_that_came_and_went_leave_nothing_behind(seed):
     objects, asked = world(seed)
     before = judging(objects)
-    expected = told(before, asked)
+    expected = predictions(before, asked)
     cluster = before.cluster
     chosen = random.Random(seed)
 
     with cluster.dry_run():
-        for number, pods in enumerate(cluster.population.by_node):
+        for number, pods in enumerate(cluster.pods.by_node):
             for pod in list(pods):
                 if chosen.random() < 0.5:
                     cluster.remove(pod, number)
-        list(Simulation(before).all(ref for pod in asked for ref in pod_templates(pod)))
+        simulation = Simulation(before)
+        for pod in asked:
+            list(simulation.schedule_workload(*pod_templates(pod)))
 
-    assert told(before, asked) == expected
+    assert predictions(before, asked) == expected
 
 
 @pytest.mark.parametrize("seed", SEEDS)
@@ -66,16 +68,16 @@ def test_a_run_places_pods_on_feasible_nodes_and_counts_as_a_new_cluster_does(se
 
     for pod in asked[:4]:
         for ref in pod_templates(pod):
-            for each in Simulation(judge).all([ref]):
+            for each in Simulation(judge).schedule_workload(ref):
                 names = judge.cluster.names
                 if each.number is not None:
-                    assert names[each.number] in names_of(each.judged.answer.feasible, names)
-                    spec = {**dict(each.judged.ask.shape.spec), "nodeName": names[each.number]}
-                    metadata = {**pod["metadata"], "namespace": each.judged.replica.pod.namespace}
+                    assert names[each.number] in node_names(each.fit.feasible, names)
+                    spec = {**dict(each.cycle.pod_info.spec), "nodeName": names[each.number]}
+                    metadata = {**pod["metadata"], "namespace": each.replica.pod.namespace}
                     placed.append({**pod, "metadata": metadata, "spec": spec})
 
     if not any(entry["spec"].get("volumes") for entry in asked[:4]):
-        assert told(judge, asked[4:]) == told(judging(placed), asked[4:])
+        assert predictions(judge, asked[4:]) == predictions(judging(placed), asked[4:])
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -26,7 +26,7 @@ def test_resources_and_pod_slots():
 
     assert lacks(pod(requests={"cpu": "2500m", "memory": "3Gi"}), objects) == {
         "n1": ("NodeResourcesFit", ["cpu: 500m short (2 of 2 free)", "memory: 2Gi short (1Gi of 1Gi free)"]),
-        "n2": ("NodeResourcesFit", ["Too many pods: 1 are there", "cpu: 200m short (2300m of 4 free)"]),
+        "n2": ("NodeResourcesFit", ["Too many pods: the node has 1", "cpu: 200m short (2300m of 4 free)"]),
     }
 
 

@@ -159,7 +159,7 @@ def test_how_releases_put_the_pieces_together(version, message):
 def test_without_nodes_there_is_another_sentence():
     from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
-    with pytest.raises(InputError, match="it holds no Node"):
+    with pytest.raises(InputError, match="no nodes"):
         verdict(pod(), [])
 
 
@@ -257,8 +257,8 @@ def test_how_a_pod_under_several_budgets_is_charged(version, taken):
         running("dear", "n2", "2", 500, labels={"first": ""}),
     ]
     judge = judging([node("n1", cpu="2"), node("n2", cpu="2"), *victims, *budgets], version=version)
-    ((found,),) = (judge.each(ref) for ref in pod_templates(pod(requests={"cpu": "2"}, priority=HIGH)))
+    ((found,),) = (judge.predict(ref) for ref in pod_templates(pod(requests={"cpu": "2"}, priority=HIGH)))
 
-    candidates = preempt(found.ask, found.answer, judge.budgets).candidate
+    candidates = preempt(found.cycle, found.fit, judge.budgets).candidates
 
     assert [taken] == [judge.cluster.names[candidate.number] for candidate in candidates]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollouts import rollouts_of
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollouts import simulate_rollouts
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
     ZONE,
@@ -44,7 +44,7 @@ def rolling(**fields):
 
 def rollouts(manifest, objects, **options):
     judge = judging(objects, **options)
-    return list(rollouts_of(judge, pod_templates(manifest)))
+    return [rollout.as_dict() for rollout in simulate_rollouts(judge, pod_templates(manifest))]
 
 
 def course(manifest, objects, **options):
@@ -180,8 +180,8 @@ def test_what_replaces_no_pod_by_itself_is_not_told(manifest):
 @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet", "DaemonSet"])
 def test_the_cluster_is_as_before(kind):
     judge = judging([*NODES, pod("web-0", on="a1", labels=WEB)])
-    before = [dict(pods) for pods in judge.cluster.population.by_node]
+    before = [dict(pods) for pods in judge.cluster.pods.by_node]
 
-    list(rollouts_of(judge, pod_templates(workload(kind, None, None if kind == "DaemonSet" else 3))))
+    list(simulate_rollouts(judge, pod_templates(workload(kind, None, None if kind == "DaemonSet" else 3))))
 
-    assert before == [dict(pods) for pods in judge.cluster.population.by_node]
+    assert before == [dict(pods) for pods in judge.cluster.pods.by_node]
