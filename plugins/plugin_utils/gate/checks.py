@@ -87,6 +87,7 @@ def _of_relations(request: Request, told: dict[str, Any], shapes: SchemaCache) -
         return ()
     manifests = request.manifests
     results = told.pop("validity")
+    schedule = told.pop("schedule", None)
     view = CheckContext(
         documents=manifests.documents.documents,
         snapshot=request.cluster.snapshot if request.cluster else None,
@@ -95,8 +96,8 @@ def _of_relations(request: Request, told: dict[str, Any], shapes: SchemaCache) -
         namespace=manifests.namespace,
         schemas=shapes,
         decoded=[result.document for result in results if result.decoded],
-        rollouts=told["rollouts"] if request.params["rollout"] and request.cluster else None,
-        survival=told["survival"],
+        rollouts=schedule.rollouts if request.params["rollout"] and request.cluster else None,
+        survival=schedule.survival if schedule else (),
     )
     lint = run_rules(view)
     told["objects"] = [result.with_warnings(lint).as_dict() for result in results]

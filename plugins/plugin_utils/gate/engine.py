@@ -129,8 +129,8 @@ def _schedule(request: Request, losses: Iterable[int]) -> dict[str, Any]:
         return {}
     cluster = request.cluster._replace(snapshot=request.cluster.snapshot.copy())
     question = schedule_request(request.manifests, cluster, read_schedule_options(request.params))
-    told = schedule_report(question).as_dict()
-    survival = list(told["survival"])
+    told = schedule_report(question)
+    survival = told.survival
     nodes = len(request.cluster.snapshot.of("Node"))
     done = question.options.survive if question.options.survive_key == HOSTNAME else None
     for count in sorted(set(losses) - {done}):
@@ -138,8 +138,8 @@ def _schedule(request: Request, losses: Iterable[int]) -> dict[str, Any]:
             more = question._replace(
                 options=question.options._replace(survive=count, survive_key=HOSTNAME, rollout=False, scores=False)
             )
-            survival += schedule_report(more).as_dict()["survival"]
-    return {"results": told["results"], "survival": survival, "rollouts": told["rollouts"]}
+            survival += schedule_report(more).survival
+    return {"schedule": told, **{name: value for name, value in told.as_dict().items() if name in SCHEDULE}}
 
 
 def _more_unreadable(

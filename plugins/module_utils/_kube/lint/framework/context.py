@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from functools import cached_property
-from typing import Any, Optional
+from typing import Optional
 
 from ...api.documents import SourceDocument
 from ...api.errors import InputError
@@ -24,6 +24,8 @@ from ...scheduling.cluster.pod import is_terminal
 from ...scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ...scheduling.cluster.terms import pod_selector
 from ...scheduling.results.admission import Admission
+from ...scheduling.simulation.rollouts import RolloutResult
+from ...scheduling.simulation.survival import Survival
 from ...validation.schema.check import SchemaCache
 from .label_index import ExistingPod, LabelIndex
 from .objects import CONTROLLER_LABELS, PATCH, POD_NAME, InputObject, Object, Workload
@@ -50,8 +52,8 @@ class CheckContext:
         namespace: str = "default",
         schemas: Optional[SchemaCache] = None,
         decoded: Iterable[SourceDocument] = (),
-        rollouts: Optional[Sequence[Mapping[str, Any]]] = None,
-        survival: Sequence[Mapping[str, Any]] = (),
+        rollouts: Optional[Sequence[RolloutResult]] = None,
+        survival: Sequence[Survival] = (),
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()

@@ -13,14 +13,15 @@ from ..support.messages import plural
 
 
 def check(context: CheckContext) -> Diagnostics:
-    failures: dict[WorkloadKey, dict[str, list[str]]] = {}
-    for loss in context.survival:
-        for pod in loss["unplaced"]:
-            by_loss = failures.setdefault((pod["kind"], pod["namespace"], pod["name"]), {})
-            by_loss.setdefault(" and ".join(loss["lost"]), []).append(pod["message"])
+    failures: dict[WorkloadKey, dict[int, list[str]]] = {}
+    for index, loss in enumerate(context.survival):
+        for pod in loss.unplaced:
+            by_loss = failures.setdefault((pod.kind, pod.namespace, pod.name), {})
+            by_loss.setdefault(index, []).append(pod.message)
     for key, by_loss in failures.items():
         if workload := context.by_key.get(key):
-            lost, reasons = max(by_loss.items(), key=lambda item: len(item[1]))
+            worst, reasons = max(by_loss.items(), key=lambda item: len(item[1]))
+            lost = " and ".join(context.survival[worst].lost)
             total = f" ({len(by_loss)} of {len(context.survival)} scenarios fail)" if len(by_loss) > 1 else ""
             message = f"losing {lost} leaves {plural(len(reasons), 'pod')} unschedulable{total}: {reasons[0]}"
             fix = "add capacity on other nodes, relax the scheduling constraints, or run fewer replicas"

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ...api.findings import BLOCKED
+from ...scheduling.simulation.rollouts import BEFORE
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
@@ -18,15 +19,15 @@ FIXES = {
 
 def check(context: CheckContext) -> Diagnostics:
     for rollout in context.rollouts or ():
-        workload = context.by_key.get((rollout["kind"], rollout["namespace"], rollout["name"]))
-        if workload and rollout["stuck"] and not rollout["finishes"]:
-            if rollout["stuck"] == "before":
-                problem = f"the replicas ({rollout['wanted']}) do not fit even before the rollout"
+        workload = context.by_key.get((rollout.template.kind, rollout.template.namespace, rollout.template.name))
+        if workload and rollout.stuck:
+            if rollout.stuck == BEFORE:
+                problem = f"the workload (replicas: {rollout.desired}) does not fit even before the rollout"
             else:
-                limits = f"maxSurge {rollout['surge']}, maxUnavailable {rollout['unavailable']}"
-                problem = f"the rollout hangs after {rollout['updated']} of {rollout['wanted']} pods ({limits})"
+                limits = f"maxSurge {rollout.limits.surge}, maxUnavailable {rollout.limits.unavailable}"
+                problem = f"the rollout hangs after {rollout.updated} of {rollout.desired} pods ({limits})"
             field = "spec.strategy" if workload.kind == "Deployment" else "spec.updateStrategy"
-            yield Diagnostic(workload, BLOCKED, field, f"{problem}: {rollout['message']}", FIXES[workload.kind])
+            yield Diagnostic(workload, BLOCKED, field, f"{problem}: {rollout.message}", FIXES[workload.kind])
 
 
 RULE = Rule("rollout-stuck", scope=RELEASE, check=check)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is estimated from the manifests is what the simulation against the same nodes comes to."""
+"""The estimates of the lint rules agree with the simulation on the same nodes."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class Documents(NamedTuple):
 
 
 def deployment(replicas: int, rule: str, strategy: dict[str, Any], **spec: Any) -> dict[str, Any]:
-    """A Deployment whose pods are kept apart by a rule."""
+    """Return a Deployment whose pods are kept apart by a rule."""
     term: dict[str, Any] = {"topologyKey": HOST, "labelSelector": {"matchLabels": {"app": "web"}}}
     container: dict[str, Any] = {"name": "c", "image": "i"}
     if rule == "of a revision":
@@ -59,7 +59,7 @@ def deployment(replicas: int, rule: str, strategy: dict[str, Any], **spec: Any) 
 
 
 def nodes(count: int, tainted: int) -> list[dict[str, Any]]:
-    """So many nodes in two zones, the last of them with a taint."""
+    """Return nodes in two zones. The last `tainted` of them have a taint."""
     found = []
     for number in range(count):
         name = f"node-{number}"
@@ -92,22 +92,19 @@ def test_room_and_rollouts_are_estimated_as_they_are_simulated(
         for finding in run_rules(CheckContext(documents, Snapshot(cluster))).findings
         if finding.severity == "error"
     }
-    question = ScheduleRequest(
+    request = ScheduleRequest(
         manifests=Documents(documents, [], {}),
         snapshot=Snapshot(cluster),
         gates=default_feature_gates(),
         template_paths={},
         namespace="default",
         profiles=None,
-        options=ScheduleOptions(
-            sequence=True,
-            rollout=True,
-        ),
+        options=ScheduleOptions(sequence=True, rollout=True),
     )
-    told = schedule_report(question).as_dict()
-    (rollout,) = told["rollouts"]
+    report = schedule_report(request).as_dict()
+    (rollout,) = report["rollouts"]
     expected = set()
-    if told["summary"]["no"]:
+    if report["summary"]["no"]:
         expected.add("replicas-exceed-domains")
     elif not rollout["finishes"]:
         expected.add("rollout-needs-free-domain")

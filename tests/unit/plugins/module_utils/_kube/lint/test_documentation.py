@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every rule has its section in docs/relations.md, and the example there is one: the rule finds it."""
+"""Every rule has its section in docs/relations.md, and its example triggers the rule."""
 
 from __future__ import annotations
 
@@ -16,13 +16,14 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine impo
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
     ScheduleOptions,
+    ScheduleReport,
     ScheduleRequest,
     schedule_report,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 
 PAGE = next(
-    folder / "docs" / "relations.md" for folder in Path(__file__).resolve().parents if (folder / "galaxy.yml").is_file()
+    parent / "docs" / "relations.md" for parent in Path(__file__).resolve().parents if (parent / "galaxy.yml").is_file()
 )
 RULES = sorted(FINDING_RULES)
 SIMULATED = ("loss-not-survived", "rollout-stuck")
@@ -40,36 +41,33 @@ class Documents(NamedTuple):
 
 
 def sections() -> dict[str, str]:
-    """The text of each section by its heading."""
+    """Return the text of each section by its heading."""
     parts = PAGE.read_text(encoding="utf-8").split("\n## ")[1:]
     return {part.partition("\n")[0]: part for part in parts}
 
 
 def example(section: str) -> tuple[list[Document], Snapshot | None]:
-    """The objects of a section's example: those of the input, and the cluster after its comment."""
+    """Return the manifests and the cluster of a section's example."""
     (text,) = re.findall(r"```yaml\n(.*?)```", section, re.DOTALL)
-    own, _comment, cluster = text.partition("# In the cluster\n")
+    manifests, _comment, cluster = text.partition("# In the cluster\n")
     documents = [
         Document(value, {"file": "example.yml", "document": number, "line": None})
-        for number, value in enumerate((each for each in yaml.safe_load_all(own) if each), start=1)
+        for number, value in enumerate((each for each in yaml.safe_load_all(manifests) if each), start=1)
     ]
     return documents, Snapshot(yaml.safe_load_all(cluster)) if cluster else None
 
 
-def told(documents: list[Document], snapshot: Snapshot) -> dict[str, Any]:
-    question = ScheduleRequest(
+def simulate(documents: list[Document], snapshot: Snapshot) -> ScheduleReport:
+    request = ScheduleRequest(
         manifests=Documents(documents, [], {}),
         snapshot=snapshot,
         gates=default_feature_gates(),
         template_paths={},
         namespace="default",
         profiles=None,
-        options=ScheduleOptions(
-            survive=1,
-            rollout=True,
-        ),
+        options=ScheduleOptions(survive=1, rollout=True),
     )
-    return schedule_report(question).as_dict()
+    return schedule_report(request)
 
 
 def test_the_sections_are_the_rules_in_their_order() -> None:
@@ -77,7 +75,7 @@ def test_the_sections_are_the_rules_in_their_order() -> None:
 
 
 @pytest.mark.parametrize("rule", RULES)
-def test_a_section_tells_why_and_what_to_do(rule: str) -> None:
+def test_a_section_has_a_reason_and_a_fix(rule: str) -> None:
     section = sections().get(rule, "")
     assert ["**Why.**", "**Fix.**"] == re.findall(r"^\*\*\w+\.\*\*", section, re.MULTILINE)
 
@@ -87,9 +85,9 @@ def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
     section = sections().get(rule, "")
     assert section, f"docs/relations.md has no section {rule}"
     documents, snapshot = example(section)
-    view = CheckContext(documents, snapshot)
+    context = CheckContext(documents, snapshot)
     if rule in SIMULATED:
         assert snapshot is not None
-        schedule = told(documents, snapshot)
-        view = CheckContext(documents, snapshot, rollouts=schedule["rollouts"], survival=schedule["survival"])
-    assert rule in [finding.rule for finding in run_rules(view).findings]
+        schedule = simulate(documents, snapshot)
+        context = CheckContext(documents, snapshot, rollouts=schedule.rollouts, survival=schedule.survival)
+    assert rule in [finding.rule for finding in run_rules(context).findings]

@@ -16,10 +16,19 @@ from typing import Any, NamedTuple
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint import rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import FINDING_RULES, RULES, to_finding
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollout_limits import (
+    RolloutLimits,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollouts import RolloutResult
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.survival import (
+    Survival,
+    UnplacedPod,
+)
 
 TABLES = Path(__file__).parent / "tables"
 BY_ID = {rule.id: rule for rule in RULES}
@@ -43,7 +52,19 @@ def context_of(case: dict[str, Any]) -> CheckContext:
         for number, value in enumerate(case["input"], start=1)
     ]
     snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
-    return CheckContext(documents, snapshot, rollouts=case.get("rollouts"), survival=case.get("survival", ()))
+    rollouts = [rollout_of(row) for row in case["rollouts"]] if "rollouts" in case else None
+    survival = [survival_of(row) for row in case.get("survival", ())]
+    return CheckContext(documents, snapshot, rollouts=rollouts, survival=survival)
+
+
+def rollout_of(row: dict[str, Any]) -> RolloutResult:
+    (template,) = pod_templates({"kind": row["kind"], "metadata": {"name": row["name"], "namespace": row["namespace"]}})
+    limits = RolloutLimits(row["surge"], row["unavailable"])
+    return RolloutResult(template, limits, row["updated"], row["desired"], row["stuck"], row["message"])
+
+
+def survival_of(row: dict[str, Any]) -> Survival:
+    return Survival(row["lost"], row["lost_nodes"], row["displaced"], [UnplacedPod(**pod) for pod in row["unplaced"]])
 
 
 def as_row(finding: Finding) -> dict[str, str]:

@@ -12,7 +12,6 @@
     - lost: [node-1]
       lost_nodes: [node-1]
       displaced: 1
-      survives: false
       unplaced:
         - kind: Deployment
           namespace: default
@@ -22,7 +21,6 @@
     - lost: [node-2]
       lost_nodes: [node-2]
       displaced: 2
-      survives: false
       unplaced:
         - kind: Deployment
           namespace: default
@@ -34,7 +32,7 @@
           name: web
           pod: web-2
           message: "0/2 nodes are available: 2 Insufficient memory."
-    - {lost: [node-3], lost_nodes: [node-3], displaced: 0, survives: true, unplaced: []}
+    - {lost: [node-3], lost_nodes: [node-3], displaced: 0, unplaced: []}
   expected:
     - severity: warning
       certainty: fragile
@@ -52,10 +50,9 @@
         selector: {matchLabels: {app: web}}
         template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c}]}}
   survival:
-    - {lost: [node-1], lost_nodes: [node-1], displaced: 1, survives: true, unplaced: []}
+    - {lost: [node-1], lost_nodes: [node-1], displaced: 1, unplaced: []}
     - lost: [node-2]
       lost_nodes: [node-2]
       displaced: 1
-      survives: false
       unplaced: [{kind: ReplicaSet, namespace: default, name: other, pod: other-0, message: 0/2 nodes are available.}]
   expected: []

@@ -21,9 +21,8 @@
       name: web
       surge: 1
       unavailable: 0
-      finishes: false
       updated: 0
-      wanted: 2
+      desired: 2
       stuck: during
       message: "0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules."
     - kind: Deployment
@@ -31,9 +30,8 @@
       name: large
       surge: 1
       unavailable: 0
-      finishes: false
       updated: 0
-      wanted: 2
+      desired: 2
       stuck: before
       message: "0/2 nodes are available: 2 Insufficient cpu."
   expected:
@@ -49,7 +47,7 @@
       certainty: blocked
       object: Deployment default/large
       field: spec.strategy
-      message: "the replicas (2) do not fit even before the rollout: 0/2 nodes are available: 2 Insufficient cpu."
+      message: "the workload (replicas: 2) does not fit even before the rollout: 0/2 nodes are available: 2 Insufficient cpu."
       fix: add capacity for one more pod, or raise spec.strategy.rollingUpdate.maxUnavailable
 - case: it finishes, or it is a workload of the cluster
   input:
@@ -66,9 +64,8 @@
       name: web
       surge: 1
       unavailable: 0
-      finishes: true
       updated: 2
-      wanted: 2
+      desired: 2
       stuck: ""
       message: ""
     - kind: Deployment
@@ -76,9 +73,8 @@
       name: other
       surge: 1
       unavailable: 0
-      finishes: false
       updated: 0
-      wanted: 2
+      desired: 2
       stuck: during
       message: 0/2 nodes are available.
   expected: []
