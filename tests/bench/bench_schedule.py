@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What scheduling costs: a snapshot indexed, one pod against every node, and thousands of pods placed in turn.
+"""What scheduling costs: a snapshot indexed, one pod against every node, and thousands of pods placed in sequence.
 
 CPU seconds of one process from objects in memory, and its largest resident size. The bounds of the runs in turn come
 from what the real scheduler needs in cluster-capacity for as much: a fifth of it for equal pods, all of it for pods
@@ -96,7 +96,7 @@ def different() -> list[Manifest]:
     ]
 
 
-def in_turn() -> Iterator[tuple[str, list[Manifest], float]]:
+def sequences() -> Iterator[tuple[str, list[Manifest], float]]:
     """The runs with the seconds that they may take for 5,000 pods on 5,000 nodes."""
     spread = {"topologyKey": ZONE, "maxSkew": 5, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": SELECTOR}
     alone = {"topologyKey": HOSTNAME, "labelSelector": SELECTOR}
@@ -133,27 +133,27 @@ def grown(nodes: int) -> dict[str, float]:
     chosen = random.Random(1)
     objects = [*map(node, range(nodes)), *(placed(number, chosen, nodes) for number in range(PODS_OF_A_NODE * nodes))]
     (ref,) = pod_templates(large())
-    indexing, judging = seconds(lambda: Scheduler(Snapshot(objects), (), GATES))
-    asking, _told = seconds(
+    indexing, scheduler = seconds(lambda: Scheduler(Snapshot(objects), (), GATES))
+    predicting, _output = seconds(
         lambda: [
-            placement.as_dict() for placement in predict_each(judging, [(Document(ref.owner, "large", 1, None), ref)])
+            placement.as_dict() for placement in predict_each(scheduler, [(Document(ref.owner, "large", 1, None), ref)])
         ]
     )
-    return {"index": indexing, "index and one pod": indexing + asking}
+    return {"index": indexing, "index and one pod": indexing + predicting}
 
 
 def doubled() -> Iterator[tuple[str, float]]:
     """By how much the cost grows from 5,000 nodes to twice as many, the better of two rounds each."""
-    half, whole = ([grown(nodes) for _round in range(2)] for nodes in (NODES, 2 * NODES))
+    half, full = ([grown(nodes) for _round in range(2)] for nodes in (NODES, 2 * NODES))
     for what in half[0]:
-        yield what, min(round_[what] for round_ in whole) / min(round_[what] for round_ in half)
+        yield what, min(round_[what] for round_ in full) / min(round_[what] for round_ in half)
 
 
 def main() -> int:
     scale = NODES / 5000
     late = []
 
-    def tell(what: str, took: float, bound: float) -> None:
+    def report(what: str, took: float, bound: float) -> None:
         print(f"{what:45} {took:7.2f} s, bound {bound:6.2f} s")
         if took > bound:
             late.append(what)
@@ -161,20 +161,20 @@ def main() -> int:
     nodes = [node(number) for number in range(NODES)]
     chosen = random.Random(1)
     pods = [placed(number, chosen) for number in range(4 * NODES)]
-    took, judging = seconds(lambda: Scheduler(Snapshot([*nodes, *pods]), (), GATES))
-    tell(f"index {NODES} nodes and {4 * NODES} pods", took, 5 * scale)
+    took, scheduler = seconds(lambda: Scheduler(Snapshot([*nodes, *pods]), (), GATES))
+    report(f"index {NODES} nodes and {4 * NODES} pods", took, 5 * scale)
     (ref,) = pod_templates(large())
-    took, told = seconds(
+    took, output = seconds(
         lambda: [
-            placement.as_dict() for placement in predict_each(judging, [(Document(ref.owner, "large", 1, None), ref)])
+            placement.as_dict() for placement in predict_each(scheduler, [(Document(ref.owner, "large", 1, None), ref)])
         ]
     )
-    tell(f"one pod, a reason for each of {len(told[0]['reasons'])} nodes", took, 1 * scale)
-    for what, manifests, bound in in_turn():
-        judging = Scheduler(Snapshot(nodes), (), GATES)
+    report(f"one pod, a reason for each of {len(output[0]['reasons'])} nodes", took, 1 * scale)
+    for what, manifests, bound in sequences():
+        scheduler = Scheduler(Snapshot(nodes), (), GATES)
         refs = [ref for manifest in manifests for ref in pod_templates(manifest)]
-        took, count = seconds(partial(place_all, Simulation(judging), refs))
-        tell(f"{what} in turn ({count} placed)", took, bound * scale)
+        took, count = seconds(partial(place_all, Simulation(scheduler), refs))
+        report(f"{what} in turn ({count} placed)", took, bound * scale)
     largest = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
     print(f"{'largest resident size':45} {largest:5} MiB, bound {MEBIBYTES_AT_MOST} MiB")
     if largest > MEBIBYTES_AT_MOST * max(scale, 1):

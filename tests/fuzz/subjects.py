@@ -23,7 +23,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd_m
     fuzz_qos,
 )
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.odd_schedules import (
-    ask_for_a_schedule,
+    check_random_schedule,
 )
 
 VERSIONS = ("1.28", "1.33", "1.36", "1.37")
@@ -66,7 +66,7 @@ def _for_version(version: str) -> tuple[FeatureGates, ValidityChecker]:
 SUBJECTS = (
     Subject("validity", lambda seed: check_object(odd_object(seed), seed), odd_object, check_object),
     Subject("classes", fuzz_qos),
-    Subject("schedules", ask_for_a_schedule),
+    Subject("schedules", check_random_schedule),
     Subject("eviction", fuzz_eviction),
 )
 _TURNS = (0, 0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 3)

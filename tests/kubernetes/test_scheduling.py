@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The real kube-scheduler and the gate on the same clusters and pods: feasible nodes, sentences and scores."""
+"""The real kube-scheduler and the gate on the same clusters and pods: feasible nodes, messages and scores."""
 
 from __future__ import annotations
 
@@ -75,17 +75,17 @@ def gates(oracle: Oracle) -> FeatureGates:
 def difference(
     snapshot: list[Manifest], pod: Manifest, decision: Decision, gates: FeatureGates, profiles: Profiles
 ) -> dict[str, Any]:
-    """Where the gate says otherwise than the scheduler; empty where both agree."""
-    judging = Scheduler(Snapshot(snapshot, complete=True), (), gates, profiles)
-    (found,) = (judged for ref in pod_templates(pod) for judged in judging.predict(ref))
-    feasible = frozenset(node_names(found.fit.feasible, judging.cluster.names))
-    said = [failure.message for failure in scheduling_failures(found.cycle, found.fit, judging.budgets)]
+    """Return where the gate differs from the scheduler; empty where both agree."""
+    scheduler = Scheduler(Snapshot(snapshot, complete=True), (), gates, profiles)
+    (found,) = (result for ref in pod_templates(pod) for result in scheduler.predict(ref))
+    feasible = frozenset(node_names(found.fit.feasible, scheduler.cluster.names))
+    messages = [failure.message for failure in scheduling_failures(found.cycle, found.fit, scheduler.budgets)]
     differs: dict[str, Any] = {}
     if feasible != decision.feasible:
         differs["feasible"] = {"scheduler": sorted(decision.feasible), "gate": sorted(feasible)}
-    if decision.message not in said:
-        differs["message"] = {"scheduler": decision.message, "gate": said}
-    numbers = [judging.cluster.number[name] for name in sorted(decision.scores)]
+    if decision.message not in messages:
+        differs["message"] = {"scheduler": decision.message, "gate": messages}
+    numbers = [scheduler.cluster.number[name] for name in sorted(decision.scores)]
     scores = scores_by_node(found.cycle, numbers) if numbers and not differs else decision.scores
     if scores != decision.scores:
         differs["scores"] = {"scheduler": decision.scores, "gate": scores}
@@ -94,7 +94,7 @@ def difference(
 
 def compared(oracle: Oracle, gates: FeatureGates, seed: int, count: int, profiles: Profiles) -> list[dict[str, Any]]:
     """The differences on so many decisions about generated pods on generated clusters."""
-    decided = scored = asked_again = 0
+    decided = scored = retried = 0
     differences = []
     world_seed = seed
     while decided < count:
@@ -112,21 +112,21 @@ def compared(oracle: Oracle, gates: FeatureGates, seed: int, count: int, profile
                     decided -= 1
                     break
                 if found and not decision.changes:
-                    asked_again += 1
-                    found = asked_later(oracle, snapshot, pod, gates, profiles)
+                    retried += 1
+                    found = retry(oracle, snapshot, pod, gates, profiles)
                 if found:
                     differences.append({"seed": world_seed, **found, "pod": pod})
                 if decision.changes:
                     break
         world_seed += 1
     seeds = f"seeds {seed} to {world_seed - 1}"
-    told = f"{decided} decisions, {scored} of them with scores, {asked_again} asked again, {seeds}"
-    print(f"\n{told}: {len(differences)} differences")
+    output = f"{decided} decisions, {scored} of them with scores, {retried} retried, {seeds}"
+    print(f"\n{output}: {len(differences)} differences")
     totals.count(totals.DECISIONS, decided, len(differences))
     return differences
 
 
-def asked_later(
+def retry(
     oracle: Oracle, snapshot: list[Manifest], pod: Manifest, gates: FeatureGates, profiles: Profiles
 ) -> dict[str, Any]:
     """The difference that is left when the scheduler has seen that the pod before is gone: its caches follow late."""
@@ -134,8 +134,8 @@ def asked_later(
     while True:
         time.sleep(SETTLE_SECONDS)
         decision = oracle.ask(pod)
-        told = {"decision": "none when asked again"}
-        found = difference(snapshot, pod, decision, gates, profiles) if decision else told
+        output = {"decision": "none when asked again"}
+        found = difference(snapshot, pod, decision, gates, profiles) if decision else output
         if not found or time.monotonic() > until or (decision and decision.changes):
             return found
 
@@ -256,7 +256,7 @@ def test_workloads_of_real_manifests(oracle: Oracle, gates: FeatureGates) -> Non
                 decided += 1
                 differs = difference(snapshot, pod, decision, gates, DEFAULT)
                 if differs and not decision.changes:
-                    differs = asked_later(oracle, snapshot, pod, gates, DEFAULT)
+                    differs = retry(oracle, snapshot, pod, gates, DEFAULT)
                 differences += [{**differs, "pod": pod}] if differs else []
     totals.count(totals.DECISIONS, decided, len(differences))
     print(f"\n{decided} decisions on {len(found)} real pods, {len(differences)} differences")

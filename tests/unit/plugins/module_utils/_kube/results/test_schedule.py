@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whole reports: placing in turn, losses, rollouts and suggestions."""
+"""Whole reports: placing in sequence, losses, rollouts and suggestions."""
 
 from __future__ import annotations
 
@@ -9,13 +9,17 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
+    default_feature_gates,
+    parse_feature_gates,
+)
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
     ScheduleOptions,
     ScheduleRequest,
     schedule_report,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.explain import Nomination
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
     ZONE,
@@ -61,7 +65,7 @@ def deployment(replicas, strategy=None, **spec):
 
 def report(manifests, objects, **options):
     documents = [Located(manifest, {"file": "f", "document": 1, "line": 1}) for manifest in manifests]
-    question = ScheduleRequest(
+    request = ScheduleRequest(
         Loaded(documents, [], {}),
         Snapshot(objects, complete=True),
         default_feature_gates(),
@@ -70,10 +74,10 @@ def report(manifests, objects, **options):
         None,
         ScheduleOptions(**options),
     )
-    return schedule_report(question).as_dict()
+    return schedule_report(request).as_dict()
 
 
-def test_replicas_are_placed_in_turn_until_no_node_is_left():
+def test_replicas_are_placed_in_sequence_until_no_node_is_left():
     found = report([deployment(4, affinity=ALONE)], NODES, sequence=True)
 
     # The second goes to the other zone: by default pods of one controller are spread.
@@ -97,11 +101,11 @@ def test_a_pending_pod_of_a_stateful_set_holds_the_later_ones_back():
     assert found[1]["message"] == ""
 
 
-def test_the_cluster_is_as_before_after_losses_and_rollouts_were_looked_at():
-    asked = [deployment(3, requests={"cpu": "3"})]
+def test_the_cluster_is_as_before_after_losses_and_rollouts_were_evaluated():
+    incoming = [deployment(3, requests={"cpu": "3"})]
 
-    alone = report(asked, NODES)["results"]
-    after = report(asked, NODES, survive=1, rollout=True)["results"]
+    alone = report(incoming, NODES)["results"]
+    after = report(incoming, NODES, survive=1, rollout=True)["results"]
 
     assert after == alone
 
@@ -158,18 +162,18 @@ def test_bare_pods_and_daemons_go_with_their_node():
 
 
 def test_a_pod_that_tolerates_everything_does_not_run_on_a_node_that_is_down():
-    asked = deployment(3, requests={"cpu": "3"}, tolerations=[{"operator": "Exists"}])
+    incoming = deployment(3, requests={"cpu": "3"}, tolerations=[{"operator": "Exists"}])
 
-    assert [entry["survives"] for entry in report([asked], NODES, survive=1)["survival"]] == [False] * 3
+    assert [entry["survives"] for entry in report([incoming], NODES, survive=1)["survival"]] == [False] * 3
 
 
-def test_more_losses_than_values_are_refused():
+def test_more_losses_than_values_are_rejected():
     with pytest.raises(InputError, match=r"survive: 4 of 3 values of the label kubernetes.io/hostname"):
         report([deployment(1)], NODES, survive=4)
 
 
-def suggested(asked, objects):
-    (result,) = report([asked], objects)["results"]
+def suggested(incoming, objects):
+    (result,) = report([incoming], objects)["results"]
     return [(entry["text"], entry["nodes"]) for entry in result["suggestions"]]
 
 
@@ -190,7 +194,7 @@ def test_suggestions_are_the_smallest_changes_that_help():
 
 
 @pytest.mark.parametrize(
-    ("asked", "objects", "expected"),
+    ("incoming", "objects", "expected"),
     [
         pytest.param(
             pod(nodeSelector={"disk": "ssd"}),
@@ -222,8 +226,8 @@ def test_suggestions_are_the_smallest_changes_that_help():
         ),
     ],
 )
-def test_a_suggestion_of_each_kind(asked, objects, expected):
-    assert suggested(asked, objects) == expected
+def test_a_suggestion_of_each_kind(incoming, objects, expected):
+    assert suggested(incoming, objects) == expected
 
 
 def test_gates_and_unknown_schedulers():
@@ -240,8 +244,8 @@ def test_gates_and_unknown_schedulers():
     assert (second["schedulable"], second["missing"]) == ("unknown", ["the profile of the scheduler other"])
 
 
-def test_scores_are_told_where_there_is_a_choice():
-    fits, refused = report([pod("fits"), pod("refused", requests={"cpu": "9"})], NODES[:1], scores=True)["results"]
+def test_scores_are_reported_where_there_is_a_choice():
+    fits, rejected = report([pod("fits"), pod("refused", requests={"cpu": "9"})], NODES[:1], scores=True)["results"]
 
     assert fits["scores"]["a1"] == {
         "TaintToleration": 300,
@@ -250,7 +254,7 @@ def test_scores_are_told_where_there_is_a_choice():
         "DynamicResources": 0,
         "ImageLocality": 0,
     }
-    assert refused["scores"] == {}
+    assert rejected["scores"] == {}
 
 
 def test_a_placed_pod_that_cannot_be_read_is_named():
@@ -261,26 +265,52 @@ def test_a_placed_pod_that_cannot_be_read_is_named():
         report([pod()], [*NODES, broken])
 
 
-def test_each_mistake_of_a_limit_range_is_a_problem_of_its_own():
+def test_each_problem_of_a_limit_range_is_a_problem_of_its_own():
     limits = [{"type": "Container", "default": {"cpu": "1x"}, "max": 7}, 5]
     broken = {"kind": "LimitRange", "apiVersion": "v1", "metadata": {"name": "l"}, "spec": {"limits": limits}}
 
-    with pytest.raises(InputError) as refused:
+    with pytest.raises(InputError) as rejected:
         report([pod("p")], [node("n"), broken])
 
-    places = [problem.found.partition(": ")[0] for problem in refused.value.problems]
+    places = [problem.found.partition(": ")[0] for problem in rejected.value.problems]
     assert ["spec.limits[0].default[cpu]", "spec.limits[0].max", "spec.limits[1]"] == places
-    assert {"LimitRange default/l"} == {problem.place for problem in refused.value.problems}
+    assert {"LimitRange default/l"} == {problem.place for problem in rejected.value.problems}
 
 
 @pytest.mark.parametrize("options", [{"sequence": True}, {"rollout": True}, {"survive": 1}])
-def test_more_replicas_than_any_cluster_takes_are_refused_where_each_has_to_be_placed(options):
-    with pytest.raises(InputError) as refused:
+def test_more_replicas_than_any_cluster_takes_are_rejected_where_each_has_to_be_placed(options):
+    with pytest.raises(InputError) as rejected:
         report([deployment(2), deployment(300_000)], NODES, **options)
 
     expected = Problem("f: Deployment default/web", "300000 pods", "at most 300000 in all manifests")
-    assert (expected,) == refused.value.problems
+    assert (expected,) == rejected.value.problems
 
 
-def test_one_of_any_number_of_replicas_can_be_judged():
+def test_one_of_any_number_of_replicas_can_be_checked():
     assert ["yes"] == [each["schedulable"] for each in report([deployment(2_000_000_000)], NODES)["results"]]
+
+
+@pytest.mark.parametrize("version", ["1.36", "1.37"])
+@pytest.mark.parametrize(("priority", "expected"), [(1, Nomination("n1", victims=1)), (0, None)])
+def test_preemption_is_a_field_even_if_the_message_omits_it(version, priority, expected):
+    document = Located(pod(requests={"cpu": "1"}, priority=priority), {})
+    snapshot = Snapshot([node("n1", cpu="1"), pod("low", on="n1", requests={"cpu": "1"})])
+    gates = parse_feature_gates(version, None)
+    request = ScheduleRequest(Loaded([document], [], {}), snapshot, gates, {}, "default", None)
+
+    (placement,) = schedule_report(request).placements
+
+    assert expected == placement.preemption
+    assert placement.document is document
+
+
+def test_a_replaced_pod_stays_removed_during_preemption():
+    objects = [
+        node("n1", cpu="4"),
+        pod("web", on="n1", requests={"cpu": "1"}, priority=1),
+        pod("low", on="n1", requests={"cpu": "2"}),
+    ]
+
+    (result,) = report([pod("web", requests={"cpu": "3"}, priority=1)], objects)["results"]
+
+    assert ["request 2 instead of 3 cpu (1 short)"] == [entry["text"] for entry in result["suggestions"]]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Short ways to write nodes, pods and the question about them."""
+"""Short ways to write nodes, pods and predictions."""
 
 from __future__ import annotations
 
@@ -64,15 +64,17 @@ def pod(
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": full}
 
 
-def judging(objects: list[Manifest], *, version: str | None = None, complete: bool = True, **options: Any) -> Scheduler:
+def new_scheduler(
+    objects: list[Manifest], *, version: str | None = None, complete: bool = True, **options: Any
+) -> Scheduler:
     gates = parse_feature_gates(version, options.get("feature_gates"))
     profiles = options.get("profiles")
     return Scheduler(Snapshot(objects, complete=complete), options.get("manifests", ()), gates, profiles)
 
 
-def verdicts(asked: Manifest, objects: list[Manifest], **options: Any) -> list[Manifest]:
-    """What the module tells of every pod of a workload that differs."""
-    return predictions(judging(objects, **options), [asked])
+def predict_pods(incoming: Manifest, objects: list[Manifest], **options: Any) -> list[Manifest]:
+    """Return the result of every pod of a workload that differs."""
+    return predictions(new_scheduler(objects, **options), [incoming])
 
 
 def predictions(scheduler: Scheduler, manifests: list[Manifest]) -> list[Manifest]:
@@ -82,15 +84,15 @@ def predictions(scheduler: Scheduler, manifests: list[Manifest]) -> list[Manifes
     return [placement.as_dict() for placement in predict_each(scheduler, workloads)]
 
 
-def verdict(asked: Manifest, objects: list[Manifest], **options: Any) -> Manifest:
-    """What the module tells of a pod."""
-    (found,) = verdicts(asked, objects, **options)
+def predict_pod(incoming: Manifest, objects: list[Manifest], **options: Any) -> Manifest:
+    """Return the result of a pod."""
+    (found,) = predict_pods(incoming, objects, **options)
     return found
 
 
-def refusals(asked: Manifest, objects: list[Manifest], **options: Any) -> dict[str, str]:
-    """Every node that is refused, with its reasons joined; a node that isn't named is feasible."""
-    found = verdict(asked, objects, **options)
+def rejections(incoming: Manifest, objects: list[Manifest], **options: Any) -> dict[str, str]:
+    """Every node that is rejected, with its reasons joined; a node that isn't named is feasible."""
+    found = predict_pod(incoming, objects, **options)
     names = sorted(entry["metadata"]["name"] for entry in objects if entry["kind"] == "Node")
 
     assert sorted([*found["feasible"], *found["reasons"]]) == names
@@ -98,8 +100,8 @@ def refusals(asked: Manifest, objects: list[Manifest], **options: Any) -> dict[s
     return {name: ", ".join(reasons) for name, reasons in found["reasons"].items()}
 
 
-def scores(asked: Manifest, objects: list[Manifest], **options: Any) -> dict[str, dict[str, int]]:
-    """What each plugin gives every feasible node, normalised and weighted."""
-    judge = judging(objects, **options)
-    (found,) = (found for ref in pod_templates(asked) for found in judge.predict(ref))
+def scores(incoming: Manifest, objects: list[Manifest], **options: Any) -> dict[str, dict[str, int]]:
+    """Return the plugin scores of every feasible node, normalized and weighted."""
+    scheduler = new_scheduler(objects, **options)
+    (found,) = (found for ref in pod_templates(incoming) for found in scheduler.predict(ref))
     return scores_by_node(found.cycle, list(node_numbers(found.fit.feasible)))

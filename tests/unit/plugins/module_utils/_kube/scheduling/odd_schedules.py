@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Questions about pods and clusters with odd values anywhere, each of a seed of its own."""
+"""Requests for pods and clusters with odd values anywhere, each of a seed of its own."""
 
 from __future__ import annotations
 
@@ -193,52 +193,52 @@ CONFIGURATION = {
 }
 
 
-def spoilt(value, randomly):
+def mutated(value, rng):
     """The value with one or two odd ones in it."""
-    for dummy in range(randomly.choice((1, 1, 2))):
-        value = replaced(value, randomly.choice(list(paths(value))[1:] or [()]), randomly.choice(ODD))
+    for dummy in range(rng.choice((1, 1, 2))):
+        value = replaced(value, rng.choice(list(paths(value))[1:] or [()]), rng.choice(ODD))
     return value
 
 
-def question(randomly):
-    """A question whose workload, cluster or scheduler configuration is odd."""
-    workload, cluster = randomly.choice(WORKLOADS), list(CLUSTER)
+def random_request(rng):
+    """A request whose workload, cluster or scheduler configuration is odd."""
+    workload, cluster = rng.choice(WORKLOADS), list(CLUSTER)
     profiles = None
-    which = randomly.choice(("workload", "cluster", "cluster", "around", "configuration"))
+    which = rng.choice(("workload", "cluster", "cluster", "around", "configuration"))
     around = []
     if which == "workload":
-        workload = spoilt(workload, randomly)
+        workload = mutated(workload, rng)
     elif which == "cluster":
-        number = randomly.randrange(len(cluster))
-        cluster[number] = spoilt(cluster[number], randomly)
+        number = rng.randrange(len(cluster))
+        cluster[number] = mutated(cluster[number], rng)
     elif which == "around":
-        around = [spoilt(randomly.choice(CLUSTER[5:]), randomly)]
+        around = [mutated(rng.choice(CLUSTER[5:]), rng)]
     else:
-        profiles = parse_profiles(spoilt(CONFIGURATION, randomly))
+        profiles = parse_profiles(mutated(CONFIGURATION, rng))
     return ScheduleRequest(
         manifests=load(
             definition=[workload, *around], include=lambda each: is_workload(each) or affects_scheduling(each)
         ),
-        snapshot=Snapshot([each for each in cluster if isinstance(each, dict)], complete=randomly.random() < 0.5),
-        gates=randomly.choice(GATES),
+        snapshot=Snapshot([each for each in cluster if isinstance(each, dict)], complete=rng.random() < 0.5),
+        gates=rng.choice(GATES),
         template_paths={},
         namespace="default",
         profiles=profiles,
         options=ScheduleOptions(
-            sequence=randomly.random() < 0.3,
-            scores=randomly.random() < 0.5,
-            survive=randomly.choice((None, 1)),
-            rollout=randomly.random() < 0.5,
+            sequence=rng.random() < 0.3,
+            scores=rng.random() < 0.5,
+            survive=rng.choice((None, 1)),
+            rollout=rng.random() < 0.5,
         ),
     )
 
 
-def ask_for_a_schedule(seed):
-    """Whether the question of this seed was refused; a refusal has its problems, an answer is whole."""
+def check_random_schedule(seed):
+    """Whether the request of this seed was rejected; a rejection has its problems, a result is complete."""
     try:
-        found = schedule_report(question(random.Random(seed))).as_dict()
-    except InputError as refused:
-        assert refused.problems
+        found = schedule_report(random_request(random.Random(seed))).as_dict()
+    except InputError as rejected:
+        assert rejected.problems
         return True
     json.dumps(found)
     assert set(found["summary"]) == COUNTED

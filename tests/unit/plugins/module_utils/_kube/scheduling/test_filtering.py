@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All filters together: their order, and which of their refusals the removal of pods could cure."""
+"""All filters together: their order, and which of their rejections the removal of pods could resolve."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
     ZONE,
     node,
     pod,
-    refusals,
-    verdict,
+    predict_pod,
+    rejections,
 )
 
 WEB = {"app": "web"}
@@ -73,11 +73,11 @@ ORDER = [
 ]
 
 
-def everything_wrong_but(mended):
-    """A pod and a cluster of one node on which all of ORDER is wrong that isn't among the mended."""
+def everything_wrong_but(fixed):
+    """A pod and a cluster of one node on which all of ORDER is wrong that isn't among the fixed."""
 
     def wrong(what):
-        return what not in mended
+        return what not in fixed
 
     container = {
         "name": "c",
@@ -87,7 +87,7 @@ def everything_wrong_but(mended):
         "restartPolicyRules": RESTART,
     }
     term = {"topologyKey": ZONE, "labelSelector": {"matchLabels": {"app": "db"}}}
-    asked = pod(
+    incoming = pod(
         labels=WEB,
         containers=[container],
         nodeSelector={"disk": "ssd"} if wrong("not chosen") else {},
@@ -118,14 +118,14 @@ def everything_wrong_but(mended):
             **({"nodeAffinity": elsewhere("no-such")["nodeAffinity"]} if wrong("a volume out of reach") else {}),
         ),
     ]
-    return asked, [target, other, placed, limit(1 if wrong("too many volumes") else 9), *volumes]
+    return incoming, [target, other, placed, limit(1 if wrong("too many volumes") else 9), *volumes]
 
 
 @pytest.mark.parametrize("count", range(len(ORDER) + 1), ids=[*(what for what, _reason in ORDER), "nothing"])
-def test_the_first_filter_that_refuses_a_node_gives_its_reason(count):
-    asked, objects = everything_wrong_but({what for what, _reason in ORDER[:count]})
+def test_the_first_filter_that_rejects_a_node_gives_its_reason(count):
+    incoming, objects = everything_wrong_but({what for what, _reason in ORDER[:count]})
 
-    found = refusals(asked, objects)
+    found = rejections(incoming, objects)
 
     assert (ORDER[count][1] if count < len(ORDER) else None) == found.get("n")
 
@@ -191,19 +191,19 @@ CURABLE = [
 ]
 
 
-def preemption_on(asked, objects):
-    """What preemption says of the node `n`; the other node is refused for good."""
-    message = verdict(asked, objects)["message"]
+def preemption_on(incoming, objects):
+    """Return the preemption reason of the node `n`; the other node is rejected for good."""
+    message = predict_pod(incoming, objects)["message"]
     others = sum(each["kind"] == "Node" for each in objects) - 1
-    said = message[message.index("preemption: ") :].partition(" nodes are available: ")[2]
-    return said.rstrip(".").removesuffix(f", {others} Preemption is not helpful for scheduling")
+    expected_text = message[message.index("preemption: ") :].partition(" nodes are available: ")[2]
+    return expected_text.rstrip(".").removesuffix(f", {others} Preemption is not helpful for scheduling")
 
 
-@pytest.mark.parametrize(("asked", "objects"), FINAL)
-def test_what_no_removal_of_pods_can_cure(asked, objects):
-    assert "1 Preemption is not helpful for scheduling" == preemption_on(asked, objects)
+@pytest.mark.parametrize(("incoming", "objects"), FINAL)
+def test_what_no_removal_of_pods_can_resolve(incoming, objects):
+    assert "1 Preemption is not helpful for scheduling" == preemption_on(incoming, objects)
 
 
-@pytest.mark.parametrize(("asked", "objects"), CURABLE)
-def test_what_the_removal_of_pods_could_cure(asked, objects):
-    assert "1 No preemption victims found for incoming pod" == preemption_on(asked, objects)
+@pytest.mark.parametrize(("incoming", "objects"), CURABLE)
+def test_what_the_removal_of_pods_could_resolve(incoming, objects):
+    assert "1 No preemption victims found for incoming pod" == preemption_on(incoming, objects)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""KubeSchedulerConfiguration: what a profile changes, and what is told of mistakes."""
+"""KubeSchedulerConfiguration: what a profile changes, and which problems are reported."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
     HOSTNAME,
     node,
     pod,
-    refusals,
+    predict_pod,
+    rejections,
     scores,
-    verdict,
 )
 
 
@@ -26,18 +26,18 @@ def config(name, **args):
     return {"pluginConfig": [{"name": name, "args": args}]}
 
 
-def test_a_disabled_filter_refuses_nothing():
+def test_a_disabled_filter_rejects_nothing():
     tainted = [node("n", taints=["a:NoSchedule"])]
 
     for point in ("filter", "multiPoint"):
-        assert refusals(pod(), tainted, **profile(plugins={point: {"disabled": [{"name": "TaintToleration"}]}})) == {}
+        assert rejections(pod(), tainted, **profile(plugins={point: {"disabled": [{"name": "TaintToleration"}]}})) == {}
 
 
 def test_all_filters_but_one():
     plugins = {"filter": {"disabled": [{"name": "*"}], "enabled": [{"name": "NodeAffinity"}]}}
     nodes = [node("n", taints=["a:NoSchedule"]), node("m", labels={"disk": "ssd"}, cpu="0")]
 
-    found = refusals(pod(requests={"cpu": "1"}, nodeSelector={"disk": "ssd"}), nodes, **profile(plugins=plugins))
+    found = rejections(pod(requests={"cpu": "1"}, nodeSelector={"disk": "ssd"}), nodes, **profile(plugins=plugins))
 
     assert found == {"n": "node(s) didn't match Pod's node affinity/selector"}
 
@@ -47,7 +47,7 @@ def test_added_affinity_comes_first():
     term = {"nodeSelectorTerms": [{"matchExpressions": [expression]}]}
     added = config("NodeAffinity", addedAffinity={"requiredDuringSchedulingIgnoredDuringExecution": term})
 
-    assert refusals(pod(nodeSelector={"no": "such"}), [node("n")], **profile(**added)) == {
+    assert rejections(pod(nodeSelector={"no": "such"}), [node("n")], **profile(**added)) == {
         "n": "node(s) didn't match scheduler-enforced node affinity"
     }
 
@@ -56,7 +56,7 @@ def test_added_affinity_comes_first():
     "args", [{"ignoredResources": ["example.com/gpu"]}, {"ignoredResourceGroups": ["example.com"]}]
 )
 def test_ignored_resources(args):
-    found = refusals(
+    found = rejections(
         pod(requests={"example.com/gpu": "1"}), [node("n")], **profile(**config("NodeResourcesFit", **args))
     )
 
@@ -70,10 +70,10 @@ def test_default_constraints_filter_where_they_are_hard():
     nodes = [node(name, labels={HOSTNAME: name}) for name in ("n1", "n2")]
     objects = [*nodes, service, pod("placed", on="n1", labels={"app": "web"})]
 
-    found = refusals(pod(labels={"app": "web"}), objects, **profile(**given))
+    found = rejections(pod(labels={"app": "web"}), objects, **profile(**given))
 
     assert found == {"n1": "node(s) didn't match pod topology spread constraints"}
-    assert refusals(pod(labels={"app": "api"}), objects, **profile(**given)) == {}
+    assert rejections(pod(labels={"app": "api"}), objects, **profile(**given)) == {}
 
 
 @pytest.mark.parametrize(
@@ -98,10 +98,10 @@ def test_default_constraints_filter_where_they_are_hard():
     ],
 )
 def test_scoring_strategies(strategy, expected):
-    asked = pod(requests={"cpu": "2", "memory": "0"})
+    incoming = pod(requests={"cpu": "2", "memory": "0"})
 
     found = scores(
-        asked, [node("n", cpu="4", memory="8Gi")], **profile(**config("NodeResourcesFit", scoringStrategy=strategy))
+        incoming, [node("n", cpu="4", memory="8Gi")], **profile(**config("NodeResourcesFit", scoringStrategy=strategy))
     )
 
     assert {name: entry["NodeResourcesFit"] for name, entry in found.items()} == expected
@@ -121,19 +121,19 @@ def test_weights_and_plugins_that_are_off():
 def test_preemption_can_be_off():
     off = profile(plugins={"postFilter": {"disabled": [{"name": "DefaultPreemption"}]}})
 
-    assert verdict(pod(requests={"cpu": "2"}), [node("n", cpu="1")], **off)["message"] == (
+    assert predict_pod(pod(requests={"cpu": "2"}), [node("n", cpu="1")], **off)["message"] == (
         "0/1 nodes are available: 1 Insufficient cpu."
     )
 
 
 def test_a_scheduler_name_that_no_profile_has():
-    found = verdict(pod(schedulerName="other"), [node("n")], **profile(schedulerName="mine"))
+    found = predict_pod(pod(schedulerName="other"), [node("n")], **profile(schedulerName="mine"))
 
     assert (found["schedulable"], found["waiting"]) == ("no", "no scheduler profile is named other")
-    assert verdict(pod(schedulerName="mine"), [node("n")], **profile(schedulerName="mine"))["schedulable"] == "yes"
+    assert predict_pod(pod(schedulerName="mine"), [node("n")], **profile(schedulerName="mine"))["schedulable"] == "yes"
 
 
-def test_all_mistakes_are_told_at_once():
+def test_all_problems_are_reported_at_once():
     entry = {
         "plugins": {"filter": {"enabled": [{"name": "Mine"}]}},
         "pluginConfig": [
@@ -174,7 +174,7 @@ def test_all_mistakes_are_told_at_once():
     ],
 )
 def test_what_has_a_wrong_type_is_not_passed_over(profiles, problems):
-    with pytest.raises(InputError) as refused:
+    with pytest.raises(InputError) as rejected:
         parse_profiles({"profiles": profiles})
 
-    assert problems == str(refused.value).splitlines()
+    assert problems == str(rejected.value).splitlines()

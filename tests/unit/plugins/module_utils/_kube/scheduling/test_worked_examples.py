@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The worked examples: whole answers, each measured on the real scheduler."""
+"""The worked examples: complete results, each measured on the real scheduler."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
     ZONE,
     node,
     pod,
-    refusals,
-    verdict,
+    predict_pod,
+    rejections,
 )
 
 NODE_AFFINITY = "node(s) didn't match Pod's node affinity/selector"
@@ -36,7 +36,7 @@ def test_a1_node_affinity_terms_are_ored_and_their_expressions_anded():
         node("m4"),
     ]
 
-    assert refusals(pod(affinity=affinity), nodes) == {"m2": NODE_AFFINITY, "m4": NODE_AFFINITY}
+    assert rejections(pod(affinity=affinity), nodes) == {"m2": NODE_AFFINITY, "m4": NODE_AFFINITY}
 
 
 def test_a2_anti_affinity_by_host_with_affinity_by_zone():
@@ -44,7 +44,7 @@ def test_a2_anti_affinity_by_host_with_affinity_by_zone():
         term = {"labelSelector": {"matchLabels": {"app": app}}, "topologyKey": key}
         return {"requiredDuringSchedulingIgnoredDuringExecution": [term]}
 
-    asked = pod(
+    incoming = pod(
         labels={"app": "cache"},
         affinity={"podAntiAffinity": terms("cache", HOSTNAME), "podAffinity": terms("api", ZONE)},
     )
@@ -54,7 +54,7 @@ def test_a2_anti_affinity_by_host_with_affinity_by_zone():
     ]
     placed = [pod("one", on="k1", labels={"app": "cache"}), pod("two", on="k1", labels={"app": "api"})]
 
-    assert refusals(asked, [*nodes, *placed]) == {
+    assert rejections(incoming, [*nodes, *placed]) == {
         "k1": "node(s) didn't match pod anti-affinity rules",
         "k3": "node(s) didn't match pod affinity rules",
     }
@@ -74,18 +74,18 @@ def test_a3_fewer_domains_than_min_domains_hold_the_minimum_at_zero():
     nodes = [node(f"k{number}", labels={ZONE: zone}) for number, zone in enumerate("abc", 1)]
     placed = [pod(f"p{number}", on=name, labels={"app": "web"}) for number, name in enumerate(["k1", "k1", "k2", "k3"])]
 
-    asked = pod(labels={"app": "web"}, topologySpreadConstraints=[constraint(minDomains=4)])
-    assert refusals(asked, [*nodes, *placed]) == {"k1": "node(s) didn't match pod topology spread constraints"}
+    incoming = pod(labels={"app": "web"}, topologySpreadConstraints=[constraint(minDomains=4)])
+    assert rejections(incoming, [*nodes, *placed]) == {"k1": "node(s) didn't match pod topology spread constraints"}
 
-    asked = pod(labels={"app": "web"}, topologySpreadConstraints=[constraint()])
-    assert refusals(asked, [*nodes, *placed]) == {}
+    incoming = pod(labels={"app": "web"}, topologySpreadConstraints=[constraint()])
+    assert rejections(incoming, [*nodes, *placed]) == {}
 
 
 def test_a4_a_sidecar_before_an_init_container_adds_to_it():
     def container(name, **requests):
         return {"name": name, "image": "i", "resources": {"requests": requests}}
 
-    asked = pod(
+    incoming = pod(
         containers=[container("a", cpu="1500m", memory="1Gi"), container("b", cpu="250m")],
         initContainers=[
             {**container("side", cpu="500m"), "restartPolicy": "Always"},
@@ -98,20 +98,20 @@ def test_a4_a_sidecar_before_an_init_container_adds_to_it():
         node("l", cpu="2500m", memory="3Gi"),
     ]
 
-    assert refusals(asked, nodes) == {"s": "Insufficient cpu", "m": "Insufficient memory"}
+    assert rejections(incoming, nodes) == {"s": "Insufficient cpu", "m": "Insufficient memory"}
 
 
 def test_a5_a_wildcard_host_port_meets_a_specific_address():
     def ports(*found):
         return [{"name": "c", "image": "i", "ports": [{"containerPort": 53, **port} for port in found]}]
 
-    asked = pod(containers=ports({"hostPort": 53, "protocol": "UDP"}, {"hostPort": 53}))
+    incoming = pod(containers=ports({"hostPort": 53, "protocol": "UDP"}, {"hostPort": 53}))
     placed = [
         pod("p1", on="e1", containers=ports({"hostPort": 53, "protocol": "UDP", "hostIP": "127.0.0.1"})),
         pod("p2", on="e2", containers=ports({"hostPort": 5353, "protocol": "UDP"})),
     ]
 
-    assert refusals(asked, [node("e1"), node("e2"), node("e3"), *placed]) == {
+    assert rejections(incoming, [node("e1"), node("e2"), node("e3"), *placed]) == {
         "e1": "node(s) didn't have free ports for the requested pod ports"
     }
 
@@ -127,22 +127,25 @@ def test_a6_every_hard_taint_must_be_tolerated():
         node("b3", taints=["pool=batch:PreferNoSchedule", "pool=batch:NoSchedule"]),
     ]
 
-    assert refusals(pod(tolerations=tolerations), nodes) == {"b1": "node(s) had untolerated taint(s)"}
+    assert rejections(pod(tolerations=tolerations), nodes) == {"b1": "node(s) had untolerated taint(s)"}
 
 
-def test_a9_the_whole_sentence():
+def test_a9_the_whole_message():
     objects = [
         node("p1", cpu="4", memory="4Gi"),
         node("p2", cpu="2", memory="4Gi"),
         node("p3", cpu="4", memory="4Gi", taints=["dedicated=gpu:NoSchedule"]),
         pod("running", on="p1", requests={"cpu": "2"}, priority=10),
     ]
-    asked = pod(requests={"cpu": "3"}, priority=10)
+    incoming = pod(requests={"cpu": "3"}, priority=10)
 
     reasons = "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu."
     preemption = (
         "preemption: 0/3 nodes are available: 1 No preemption victims found for incoming pod, "
         "2 Preemption is not helpful for scheduling."
     )
-    assert verdict(asked, objects)["message"] == f"{reasons} {preemption}"
-    assert verdict(asked, objects, version="1.36")["message"] == f"{reasons} no new claims to deallocate, {preemption}"
+    assert predict_pod(incoming, objects)["message"] == f"{reasons} {preemption}"
+    assert (
+        predict_pod(incoming, objects, version="1.36")["message"]
+        == f"{reasons} no new claims to deallocate, {preemption}"
+    )

@@ -9,8 +9,8 @@ import pytest
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     node,
     pod,
-    refusals,
-    verdict,
+    predict_pod,
+    rejections,
 )
 
 TAINTED = "node(s) had untolerated taint(s)"
@@ -30,7 +30,7 @@ def named(operator, *values):
 
 
 @pytest.mark.parametrize(
-    ("toleration", "refused"),
+    ("toleration", "rejected"),
     [
         pytest.param({"key": "k", "value": "v"}, False, id="no operator means Equal, no effect means any"),
         pytest.param({"key": "k", "operator": "Equal", "value": "w"}, True, id="Equal compares the value"),
@@ -41,28 +41,28 @@ def named(operator, *values):
         pytest.param({"key": "k", "operator": "Gt", "value": "1"}, True, id="Gt never matches while its gate is off"),
     ],
 )
-def test_a_taint_and_a_toleration(toleration, refused):
-    found = refusals(pod(tolerations=[toleration]), [node("n", taints=["k=v:NoSchedule"])])
+def test_a_taint_and_a_toleration(toleration, rejected):
+    found = rejections(pod(tolerations=[toleration]), [node("n", taints=["k=v:NoSchedule"])])
 
-    assert found == ({"n": TAINTED} if refused else {})
+    assert found == ({"n": TAINTED} if rejected else {})
 
 
 @pytest.mark.parametrize(
-    ("value", "refused"),
+    ("value", "rejected"),
     [("10", False), ("5", True), ("010", True), ("many", True)],
     ids=["greater", "equal", "a leading zero", "no number"],
 )
-def test_numeric_tolerations_with_their_gate(value, refused):
-    asked = pod(tolerations=[{"key": "k", "operator": "Gt", "value": "5"}])
+def test_numeric_tolerations_with_their_gate(value, rejected):
+    incoming = pod(tolerations=[{"key": "k", "operator": "Gt", "value": "5"}])
     gates = {"TaintTolerationComparisonOperators": True}
 
-    found = refusals(asked, [node("n", taints=[f"k={value}:NoSchedule"])], feature_gates=gates)
+    found = rejections(incoming, [node("n", taints=[f"k={value}:NoSchedule"])], feature_gates=gates)
 
-    assert found == ({"n": TAINTED} if refused else {})
+    assert found == ({"n": TAINTED} if rejected else {})
 
 
-def test_soft_taints_refuse_nothing():
-    assert refusals(pod(), [node("n", taints=["k=v:PreferNoSchedule"])]) == {}
+def test_soft_taints_reject_nothing():
+    assert rejections(pod(), [node("n", taints=["k=v:PreferNoSchedule"])]) == {}
 
 
 @pytest.mark.parametrize(
@@ -77,18 +77,18 @@ def test_soft_taints_refuse_nothing():
 def test_the_first_untolerated_taint_is_named_up_to_1_34_1(version, texts):
     nodes = [node("n1", taints=["b=y:PreferNoSchedule", "a:NoSchedule"]), node("n2", taints=["b=x:NoExecute"])]
 
-    assert refusals(pod(), nodes, version=version) == dict(zip(["n1", "n2"], texts))
+    assert rejections(pod(), nodes, version=version) == dict(zip(["n1", "n2"], texts))
 
 
 def test_pods_stay_on_lost_nodes_for_a_while_by_default():
     lost = ["node.kubernetes.io/not-ready:NoExecute", "node.kubernetes.io/unreachable:NoExecute"]
 
-    assert refusals(pod(), [node("n", taints=lost)]) == {}
-    assert refusals(pod(), [node("n", taints=["node.kubernetes.io/not-ready:NoSchedule"])]) == {"n": TAINTED}
+    assert rejections(pod(), [node("n", taints=lost)]) == {}
+    assert rejections(pod(), [node("n", taints=["node.kubernetes.io/not-ready:NoSchedule"])]) == {"n": TAINTED}
 
 
 @pytest.mark.parametrize(
-    ("tolerations", "refused"),
+    ("tolerations", "rejected"),
     [
         pytest.param([], True, id="none"),
         pytest.param([{"key": "node.kubernetes.io/unschedulable"}], False, id="Equal with no value"),
@@ -96,10 +96,10 @@ def test_pods_stay_on_lost_nodes_for_a_while_by_default():
         pytest.param([{"operator": "Exists", "effect": "NoSchedule"}], False, id="every NoSchedule taint"),
     ],
 )
-def test_a_cordoned_node(tolerations, refused):
-    found = refusals(pod(tolerations=tolerations), [node("n", cordoned=True)])
+def test_a_cordoned_node(tolerations, rejected):
+    found = rejections(pod(tolerations=tolerations), [node("n", cordoned=True)])
 
-    assert found == ({"n": "node(s) were unschedulable"} if refused else {})
+    assert found == ({"n": "node(s) were unschedulable"} if rejected else {})
 
 
 @pytest.mark.parametrize(
@@ -123,21 +123,21 @@ def test_a_cordoned_node(tolerations, refused):
 def test_required_node_affinity(affinity, feasible):
     nodes = [node("bare"), node("gen2", labels={"gen": "2"}), node("ssd", labels={"disk": "ssd"})]
 
-    found = verdict(pod(affinity=affinity), nodes)
+    found = predict_pod(pod(affinity=affinity), nodes)
 
     assert found["feasible"] == feasible
     assert set(map(tuple, found["reasons"].values())) <= {(AFFINITY,)}
 
 
 def test_node_selector_and_affinity_must_both_hold():
-    asked = pod(nodeSelector={"disk": ""}, affinity=terms(expressions(("gen", "Exists"))))
+    incoming = pod(nodeSelector={"disk": ""}, affinity=terms(expressions(("gen", "Exists"))))
     nodes = [
         node("both", labels={"disk": "", "gen": "1"}),
         node("one", labels={"gen": "1"}),
         node("two", labels={"disk": "x"}),
     ]
 
-    assert refusals(asked, nodes) == {"one": AFFINITY, "two": AFFINITY}
+    assert rejections(incoming, nodes) == {"one": AFFINITY, "two": AFFINITY}
 
 
 @pytest.mark.parametrize(
@@ -157,19 +157,19 @@ def test_node_selector_and_affinity_must_both_hold():
         ("1.29", {}, "0/2 nodes are available: 1 Insufficient cpu. preemption:"),
     ],
 )
-def test_nodes_that_no_term_names_are_left_out(version, reasons, message):
-    asked = pod(requests={"cpu": "100"}, affinity=terms({"matchFields": [named("In", "n2")]}))
+def test_nodes_that_no_term_names_are_excluded(version, reasons, message):
+    incoming = pod(requests={"cpu": "100"}, affinity=terms({"matchFields": [named("In", "n2")]}))
 
-    found = verdict(asked, [node("n1"), node("n2")], version=version)
+    found = predict_pod(incoming, [node("n1"), node("n2")], version=version)
 
     assert found["reasons"] == {**reasons, "n2": ["Insufficient cpu"]}
     assert message in found["message"]
 
 
 def test_names_that_exclude_each_other_reject_the_pod():
-    asked = pod(affinity=terms({"matchFields": [named("In", "n1"), named("In", "n2")]}))
+    incoming = pod(affinity=terms({"matchFields": [named("In", "n1"), named("In", "n2")]}))
 
-    found = verdict(asked, [node("n1"), node("n2")])
+    found = predict_pod(incoming, [node("n1"), node("n2")])
 
     assert found["message"] == "0/2 nodes are available: pod affinity terms conflict. not found"
     assert found["reasons"] == {name: ["pod affinity terms conflict"] for name in ("n1", "n2")}
@@ -178,7 +178,7 @@ def test_names_that_exclude_each_other_reject_the_pod():
 def test_the_earliest_filter_gives_the_only_reason():
     nodes = [node("n", taints=["a:NoSchedule"], cordoned=True, cpu="1")]
 
-    assert refusals(pod(requests={"cpu": "2"}, nodeSelector={"no": "such"}), nodes) == {
+    assert rejections(pod(requests={"cpu": "2"}, nodeSelector={"no": "such"}), nodes) == {
         "n": "node(s) were unschedulable"
     }
 
@@ -191,60 +191,60 @@ def test_the_earliest_filter_gives_the_only_reason():
     ],
 )
 def test_a_pod_that_names_its_node(version, reason):
-    assert refusals(pod(nodeName="n2"), [node("n1"), node("n2")], version=version) == {"n1": reason}
+    assert rejections(pod(nodeName="n2"), [node("n1"), node("n2")], version=version) == {"n1": reason}
 
 
 @pytest.mark.parametrize(
-    ("named", "refused"),
+    ("named", "rejected"),
     [
         pytest.param(node("n", taints=["a:NoSchedule"], cordoned=True), {}, id="a scheduler's reasons don't count"),
         pytest.param(node("n", taints=["a:NoExecute"]), {"n": TAINTED}, id="NoExecute taints count"),
         pytest.param(node("n", cpu="1"), {"n": "Insufficient cpu"}, id="resources count"),
     ],
 )
-def test_the_kubelet_of_a_named_node(named, refused):
-    assert refusals(pod(nodeName="n", requests={"cpu": "2"}), [named]) == refused
+def test_the_kubelet_of_a_named_node(named, rejected):
+    assert rejections(pod(nodeName="n", requests={"cpu": "2"}), [named]) == rejected
 
 
 @pytest.mark.parametrize(
-    ("found", "refused"),
+    ("found", "rejected"),
     [
         pytest.param([named("In", "n1")], ["n2", "n3"], id="one name"),
         pytest.param([named("In", "n1"), named("In", "n2")], ["n3"], id="the names of all terms"),
     ],
 )
-def test_names_of_all_terms_are_looked_at(found, refused):
-    asked = pod(affinity=terms(*({"matchFields": [field]} for field in found)))
+def test_names_of_all_terms_are_evaluated(found, rejected):
+    incoming = pod(affinity=terms(*({"matchFields": [field]} for field in found)))
 
-    told = refusals(asked, [node(name) for name in ("n1", "n2", "n3")])
+    reported = rejections(incoming, [node(name) for name in ("n1", "n2", "n3")])
 
-    assert told == dict.fromkeys(refused, "node(s) didn't satisfy plugin(s) [NodeAffinity]")
+    assert reported == dict.fromkeys(rejected, "node(s) didn't satisfy plugin(s) [NodeAffinity]")
 
 
 def test_one_term_without_a_name_opens_all_nodes():
-    asked = pod(affinity=terms({"matchFields": [named("In", "n1")]}, expressions(("disk", "Exists"))))
+    incoming = pod(affinity=terms({"matchFields": [named("In", "n1")]}, expressions(("disk", "Exists"))))
 
-    assert refusals(asked, [node("n1"), node("n2", labels={"disk": ""}), node("n3")]) == {"n3": AFFINITY}
+    assert rejections(incoming, [node("n1"), node("n2", labels={"disk": ""}), node("n3")]) == {"n3": AFFINITY}
 
 
 def test_a_name_and_an_expression_of_one_term_must_both_hold():
     both = {"matchFields": [named("In", "n1")], **expressions(("disk", "Exists"))}
 
-    assert refusals(pod(affinity=terms(both)), [node("n1"), node("n2", labels={"disk": ""})]) == {
+    assert rejections(pod(affinity=terms(both)), [node("n1"), node("n2", labels={"disk": ""})]) == {
         "n1": AFFINITY,
         "n2": "node(s) didn't satisfy plugin(s) [NodeAffinity]",
     }
 
 
-def test_wishes_refuse_no_node():
+def test_preferences_reject_no_node():
     wish = [{"weight": 100, "preference": expressions(("disk", "Exists"))}]
-    asked = pod(affinity={"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": wish}})
+    incoming = pod(affinity={"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": wish}})
 
-    assert refusals(asked, [node("n")]) == {}
+    assert rejections(incoming, [node("n")]) == {}
 
 
 @pytest.mark.parametrize(
-    ("toleration", "refused"),
+    ("toleration", "rejected"),
     [
         pytest.param({"key": "other", "operator": "Exists"}, False, id="nothing said of it: five minutes"),
         pytest.param(
@@ -259,14 +259,14 @@ def test_wishes_refuse_no_node():
         ),
     ],
 )
-def test_what_a_pod_says_of_lost_nodes_itself_stands(toleration, refused):
+def test_an_explicit_toleration_replaces_the_default(toleration, rejected):
     lost = node("n", taints=["node.kubernetes.io/not-ready:NoExecute"])
 
-    assert refusals(pod(tolerations=[toleration]), [lost]) == ({"n": TAINTED} if refused else {})
+    assert rejections(pod(tolerations=[toleration]), [lost]) == ({"n": TAINTED} if rejected else {})
 
 
 @pytest.mark.parametrize(
-    ("named", "spec", "refused"),
+    ("named", "spec", "rejected"),
     [
         pytest.param(node("n"), {"nodeSelector": {"no": "such"}}, AFFINITY, id="node affinity counts"),
         pytest.param(node("n"), {"requests": {"example.com/gpu": "1"}}, "", id="a device that the node lacks does not"),
@@ -284,5 +284,5 @@ def test_what_a_pod_says_of_lost_nodes_itself_stands(toleration, refused):
         ),
     ],
 )
-def test_what_else_the_kubelet_of_a_named_node_looks_at(named, spec, refused):
-    assert refusals(pod(nodeName="n", **spec), [named]) == ({"n": refused} if refused else {})
+def test_what_else_the_kubelet_of_a_named_node_checks(named, spec, rejected):
+    assert rejections(pod(nodeName="n", **spec), [named]) == ({"n": rejected} if rejected else {})

@@ -9,8 +9,8 @@ import pytest
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     node,
     pod,
-    refusals,
-    verdict,
+    predict_pod,
+    rejections,
 )
 
 NOT_HELPFUL = "1 Preemption is not helpful for scheduling."
@@ -22,7 +22,7 @@ NOT_HELPFUL = "1 Preemption is not helpful for scheduling."
         pytest.param({"cpu": "2", "memory": "4Gi"}, "", id="equality fits"),
         pytest.param({"cpu": "2001m"}, "Insufficient cpu", id="one thousandth too much"),
         pytest.param(
-            {"cpu": "3", "memory": "5Gi"}, "Insufficient cpu, Insufficient memory", id="all shortages are told"
+            {"cpu": "3", "memory": "5Gi"}, "Insufficient cpu, Insufficient memory", id="all shortages are reported"
         ),
         pytest.param(
             {"ephemeral-storage": "1"}, "Insufficient ephemeral-storage", id="absent from allocatable is none"
@@ -35,7 +35,7 @@ NOT_HELPFUL = "1 Preemption is not helpful for scheduling."
     ],
 )
 def test_what_a_node_must_have_left(requests, reason):
-    found = refusals(pod(requests=requests), [node("n", cpu="2", memory="4Gi")])
+    found = rejections(pod(requests=requests), [node("n", cpu="2", memory="4Gi")])
 
     assert found == ({"n": reason} if reason else {})
 
@@ -47,15 +47,15 @@ def test_requests_of_placed_pods_count_and_those_of_finished_ones_do_not():
 
     objects = [node("n", cpu="2", memory="1Gi"), over, leaving]
 
-    assert refusals(pod(requests={"cpu": "1"}), objects) == {}
-    assert refusals(pod(requests={"cpu": "1001m"}), objects) == {"n": "Insufficient cpu"}
+    assert rejections(pod(requests={"cpu": "1"}), objects) == {}
+    assert rejections(pod(requests={"cpu": "1001m"}), objects) == {"n": "Insufficient cpu"}
 
 
 def test_limits_of_a_placed_pod_are_its_requests_where_it_has_none():
     placed = pod("placed", on="n")
     placed["spec"]["containers"][0]["resources"] = {"limits": {"cpu": "1500m"}}
 
-    found = refusals(pod(requests={"cpu": "1"}), [node("n", cpu="2"), placed])
+    found = rejections(pod(requests={"cpu": "1"}), [node("n", cpu="2"), placed])
 
     assert found == {"n": "Insufficient cpu"}
 
@@ -63,23 +63,23 @@ def test_limits_of_a_placed_pod_are_its_requests_where_it_has_none():
 def test_a_pod_without_requests_fits_an_overcommitted_node_but_needs_a_slot():
     objects = [node("n", cpu="1", pods="2"), pod("a", on="n", requests={"cpu": "4"})]
 
-    assert refusals(pod(), objects) == {}
-    assert refusals(pod(), [*objects, pod("b", on="n")]) == {"n": "Too many pods"}
+    assert rejections(pod(), objects) == {}
+    assert rejections(pod(), [*objects, pod("b", on="n")]) == {"n": "Too many pods"}
 
 
-def test_a_node_that_tells_no_number_of_pods_takes_none():
+def test_a_node_that_reports_no_number_of_pods_takes_none():
     bare = node("n")
     bare["status"]["allocatable"] = {"cpu": "4"}
 
-    assert refusals(pod(), [bare]) == {"n": "Too many pods"}
+    assert rejections(pod(), [bare]) == {"n": "Too many pods"}
 
 
 @pytest.mark.parametrize(
     ("version", "preemption"),
     [("1.37", NOT_HELPFUL), ("1.33", "1 No preemption victims found for incoming pod.")],
 )
-def test_a_request_above_the_whole_node_cannot_be_cured_from_1_34_on(version, preemption):
-    found = verdict(pod(requests={"cpu": "3"}, priority=5), [node("n", cpu="2")], version=version)
+def test_a_request_above_the_whole_node_cannot_be_resolved_from_1_34_on(version, preemption):
+    found = predict_pod(pod(requests={"cpu": "3"}, priority=5), [node("n", cpu="2")], version=version)
 
     assert found["message"].endswith(f"preemption: 0/1 nodes are available: {preemption}")
 
@@ -91,13 +91,13 @@ def test_an_extended_resource_of_a_device_class_is_left_to_its_driver():
         "spec": {"extendedResourceName": "example.com/gpu"},
     }
     with_plugin = node("plugin", cpu="1", **{"example.com/gpu": "1"})
-    asked = pod(requests={"example.com/gpu": "2"})
+    incoming = pod(requests={"example.com/gpu": "2"})
 
-    found = verdict(asked, [node("driver"), with_plugin, device_class])
+    found = predict_pod(incoming, [node("driver"), with_plugin, device_class])
     assert (found["schedulable"], found["missing"]) == ("unknown", ["devices of DeviceClass gpus"])
     assert found["reasons"] == {"plugin": ["Insufficient example.com/gpu"]}
 
-    found = verdict(asked, [node("driver"), with_plugin, device_class], version="1.35")
+    found = predict_pod(incoming, [node("driver"), with_plugin, device_class], version="1.35")
     assert (found["schedulable"], found["missing"]) == ("no", [])
 
 
@@ -110,7 +110,7 @@ def ports(*found, role="containers"):
 
 
 @pytest.mark.parametrize(
-    ("wanted", "taken", "conflict"),
+    ("desired", "taken", "conflict"),
     [
         pytest.param({}, {}, False, id="no host port"),
         pytest.param({"hostPort": 80}, {"hostPort": 80}, True, id="same port"),
@@ -126,8 +126,8 @@ def ports(*found, role="containers"):
         ),
     ],
 )
-def test_host_ports(wanted, taken, conflict):
-    found = refusals(pod(**ports(wanted)), [node("n"), pod("placed", on="n", **ports(taken))])
+def test_host_ports(desired, taken, conflict):
+    found = rejections(pod(**ports(desired)), [node("n"), pod("placed", on="n", **ports(taken))])
 
     assert found == ({"n": "node(s) didn't have free ports for the requested pod ports"} if conflict else {})
 
@@ -135,23 +135,23 @@ def test_host_ports(wanted, taken, conflict):
 def test_host_network_makes_every_container_port_a_host_port():
     objects = [node("n"), pod("placed", on="n", hostNetwork=True, **ports({}))]
 
-    assert list(refusals(pod(**ports({"hostPort": 80})), objects)) == ["n"]
+    assert list(rejections(pod(**ports({"hostPort": 80})), objects)) == ["n"]
 
 
-@pytest.mark.parametrize(("version", "refused"), [("1.34", ["n"]), ("1.33", [])])
-def test_host_ports_of_sidecars_count_from_1_34_on(version, refused):
-    asked = pod(**ports({"hostPort": 80}, role="sidecar"))
+@pytest.mark.parametrize(("version", "rejected"), [("1.34", ["n"]), ("1.33", [])])
+def test_host_ports_of_sidecars_count_from_1_34_on(version, rejected):
+    incoming = pod(**ports({"hostPort": 80}, role="sidecar"))
 
-    found = refusals(asked, [node("n"), pod("placed", on="n", **ports({"hostPort": 80}))], version=version)
+    found = rejections(incoming, [node("n"), pod("placed", on="n", **ports({"hostPort": 80}))], version=version)
 
-    assert list(found) == refused
+    assert list(found) == rejected
 
 
 @pytest.mark.parametrize(("version", "unknown"), [("1.36", True), ("1.35", False)])
 def test_the_name_that_every_device_class_is_known_by(version, unknown):
-    asked = pod(requests={"deviceclass.resource.kubernetes.io/gpus": "1"})
+    incoming = pod(requests={"deviceclass.resource.kubernetes.io/gpus": "1"})
 
-    found = verdict(asked, [node("n"), {"kind": "DeviceClass", "metadata": {"name": "gpus"}}], version=version)
+    found = predict_pod(incoming, [node("n"), {"kind": "DeviceClass", "metadata": {"name": "gpus"}}], version=version)
 
     assert found["schedulable"] == ("unknown" if unknown else "no")
 
@@ -159,11 +159,11 @@ def test_the_name_that_every_device_class_is_known_by(version, unknown):
 def test_limits_do_not_count_beside_requests():
     resources = {"requests": {"cpu": "1"}, "limits": {"cpu": "9"}}
 
-    assert refusals(pod(containers=[{"name": "c", "image": "i", "resources": resources}]), [node("n", cpu="1")]) == {}
+    assert rejections(pod(containers=[{"name": "c", "image": "i", "resources": resources}]), [node("n", cpu="1")]) == {}
 
 
 @pytest.mark.parametrize(
-    ("spec", "refused"),
+    ("spec", "rejected"),
     [
         pytest.param({"resources": {"requests": {"cpu": "1"}}}, {}, id="the pod level replaces its containers"),
         pytest.param(
@@ -174,11 +174,11 @@ def test_limits_do_not_count_beside_requests():
         pytest.param({"resources": {"requests": {"memory": "1Gi"}}}, {"n": "Insufficient cpu"}, id="per resource"),
     ],
 )
-def test_pod_level_requests(spec, refused):
-    """The containers' 2 cpu are more than the pod level allows: the API server would refuse it, the fit does not."""
-    assert refusals(pod(requests={"cpu": "2"}, **spec), [node("n", cpu="1500m", memory="4Gi")]) == refused
+def test_pod_level_requests(spec, rejected):
+    """The containers' 2 cpu are more than the pod level allows: the API server would reject it, the fit does not."""
+    assert rejections(pod(requests={"cpu": "2"}, **spec), [node("n", cpu="1500m", memory="4Gi")]) == rejected
 
 
 def test_an_amount_below_a_thousandth_is_rounded_up():
-    assert refusals(pod(requests={"cpu": "1000100u"}), [node("n", cpu="1")]) == {"n": "Insufficient cpu"}
-    assert refusals(pod(requests={"memory": "1024500m"}), [node("n", cpu="1", memory="1025")]) == {}
+    assert rejections(pod(requests={"cpu": "1000100u"}), [node("n", cpu="1")]) == {"n": "Insufficient cpu"}
+    assert rejections(pod(requests={"memory": "1024500m"}), [node("n", cpu="1", memory="1025")]) == {}

@@ -10,8 +10,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
     ZONE,
     node,
     pod,
-    refusals,
-    verdict,
+    predict_pod,
+    rejections,
 )
 
 BIND = "node(s) didn't find available persistent volumes to bind"
@@ -85,13 +85,13 @@ def using(*names, **spec):
     ],
 )
 def test_claims_that_reject_the_pod(objects, rejection):
-    found = verdict(using("data"), [EAST, *objects])
+    found = predict_pod(using("data"), [EAST, *objects])
 
     assert found["message"] == f"0/1 nodes are available: {rejection}. not found"
 
 
-def test_up_to_1_33_a_rejected_pod_still_hears_of_preemption():
-    found = verdict(using("data"), [EAST], version="1.33")
+def test_up_to_1_33_a_rejected_pod_has_a_preemption_message():
+    found = predict_pod(using("data"), [EAST], version="1.33")
 
     assert found["message"] == (
         '0/1 nodes are available: persistentvolumeclaim "data" not found. preemption: 0/1 nodes are available: '
@@ -107,23 +107,23 @@ def test_up_to_1_33_a_rejected_pod_still_hears_of_preemption():
         pytest.param([claim()], ["StorageClass wait"], id="the class"),
     ],
 )
-def test_what_was_not_given_leaves_the_pod_open(objects, missing):
-    found = verdict(using("data"), [EAST, *objects], complete=False)
+def test_a_missing_object_makes_the_pod_unknown(objects, missing):
+    found = predict_pod(using("data"), [EAST, *objects], complete=False)
 
     assert (found["schedulable"], found["missing"], found["message"]) == ("unknown", missing, "")
 
 
-def test_a_node_that_is_refused_anyway_makes_it_a_no():
-    found = verdict(using("data", nodeSelector={"no": "such"}), [EAST], complete=False)
+def test_a_node_that_is_rejected_anyway_makes_it_a_no():
+    found = predict_pod(using("data", nodeSelector={"no": "such"}), [EAST], complete=False)
 
     assert (found["schedulable"], found["missing"]) == ("no", [])
 
 
-def test_a_bound_volume_is_reachable_where_its_affinity_says():
+def test_a_bound_volume_is_reachable_where_its_affinity_allows():
     objects = [claim(volume="v"), volume(zone="east", phase="Bound")]
 
-    assert refusals(using("data"), [*NODES, *objects]) == {"west": REACH, "plain": REACH}
-    found = refusals(using("data"), [*NODES, *objects], version="1.32")
+    assert rejections(using("data"), [*NODES, *objects]) == {"west": REACH, "plain": REACH}
+    found = rejections(using("data"), [*NODES, *objects], version="1.32")
     assert found == dict.fromkeys(["west", "plain"], "node(s) had volume node affinity conflict")
 
 
@@ -131,11 +131,11 @@ def test_the_node_s_name_does_not_matter_to_a_volume():
     term = {"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["other"]}]}
     bound = volume(phase="Bound", nodeAffinity={"required": {"nodeSelectorTerms": [term]}})
 
-    assert refusals(using("data"), [EAST, claim(volume="v"), bound]) == {}
+    assert rejections(using("data"), [EAST, claim(volume="v"), bound]) == {}
 
 
 @pytest.mark.parametrize(
-    ("offered", "refused"),
+    ("offered", "rejected"),
     [
         pytest.param([volume(zone="east")], ["west", "plain"], id="where the volume is"),
         pytest.param([volume(zone="east", phase="Released")], ["east", "west", "plain"], id="not available"),
@@ -153,10 +153,10 @@ def test_the_node_s_name_does_not_matter_to_a_volume():
         ),
     ],
 )
-def test_an_unbound_claim_takes_a_volume_on_the_node(offered, refused):
-    found = refusals(using("data"), [*NODES, claim(), storage_class(), *offered])
+def test_an_unbound_claim_takes_a_volume_on_the_node(offered, rejected):
+    found = rejections(using("data"), [*NODES, claim(), storage_class(), *offered])
 
-    assert found == dict.fromkeys(refused, BIND)
+    assert found == dict.fromkeys(rejected, BIND)
 
 
 def test_two_claims_need_two_volumes():
@@ -169,11 +169,11 @@ def test_two_claims_need_two_volumes():
         volume("v3", "west"),
     ]
 
-    assert list(refusals(using("one", "two"), [EAST, WEST, *objects])) == ["east"]
+    assert list(rejections(using("one", "two"), [EAST, WEST, *objects])) == ["east"]
 
 
 @pytest.mark.parametrize(
-    ("more", "refused"),
+    ("more", "rejected"),
     [
         pytest.param({}, {}, id="anywhere"),
         pytest.param(
@@ -183,8 +183,8 @@ def test_two_claims_need_two_volumes():
         ),
     ],
 )
-def test_a_class_that_provisions(more, refused):
-    assert refusals(using("data"), [*NODES, claim(), storage_class(provisioner=DRIVER, **more)]) == refused
+def test_a_class_that_provisions(more, rejected):
+    assert rejections(using("data"), [*NODES, claim(), storage_class(provisioner=DRIVER, **more)]) == rejected
 
 
 def test_a_driver_that_tracks_capacity_must_have_enough():
@@ -198,19 +198,19 @@ def test_a_driver_that_tracks_capacity_must_have_enough():
     }
     objects = [claim(), storage_class(provisioner=DRIVER), driver, capacity]
 
-    assert refusals(using("data"), [*NODES, *objects]) == {"west": SPACE, "plain": SPACE}
+    assert rejections(using("data"), [*NODES, *objects]) == {"west": SPACE, "plain": SPACE}
 
 
 def test_a_claim_whose_node_has_been_chosen_goes_nowhere_else():
     chosen = claim(annotations={"volume.kubernetes.io/selected-node": "west"})
 
-    found = refusals(using("data"), [*NODES, chosen, storage_class(provisioner=DRIVER)])
+    found = rejections(using("data"), [*NODES, chosen, storage_class(provisioner=DRIVER)])
 
     assert found == {"east": BIND, "plain": BIND}
 
 
 @pytest.mark.parametrize(
-    ("labels", "refused"),
+    ("labels", "rejected"),
     [
         pytest.param({ZONE: "east"}, ["west"], id="a node without any zone label takes any volume"),
         pytest.param({ZONE: "east__west"}, [], id="several zones"),
@@ -220,10 +220,10 @@ def test_a_claim_whose_node_has_been_chosen_goes_nowhere_else():
         pytest.param({"topology.kubernetes.io/region": "r1"}, ["east", "west"], id="a region that no node has"),
     ],
 )
-def test_zones_of_bound_volumes(labels, refused):
+def test_zones_of_bound_volumes(labels, rejected):
     bound = volume(labels=labels, phase="Bound")
 
-    assert refusals(using("data"), [*NODES, claim(volume="v"), bound]) == dict.fromkeys(refused, ZONES)
+    assert rejections(using("data"), [*NODES, claim(volume="v"), bound]) == dict.fromkeys(rejected, ZONES)
 
 
 def limits(name, count=None, driver=DRIVER):
@@ -237,9 +237,9 @@ def test_volumes_of_a_driver_are_counted_once_each():
     placed["spec"] = {**placed["spec"], "nodeName": "east"}
 
     world = [EAST, limits("east", 1), placed, *objects]
-    assert refusals(using("b"), world) == {"east": "node(s) exceed max volume count"}
-    assert refusals(using("a"), world) == {}
-    assert refusals(using("b"), [EAST, limits("east"), placed, *objects]) == {}
+    assert rejections(using("b"), world) == {"east": "node(s) exceed max volume count"}
+    assert rejections(using("a"), world) == {}
+    assert rejections(using("b"), [EAST, limits("east"), placed, *objects]) == {}
 
 
 def test_an_attachment_that_no_pod_explains_counts_too():
@@ -250,23 +250,23 @@ def test_an_attachment_that_no_pod_explains_counts_too():
     }
     objects = [claim("b", volume="b"), volume("a", phase="Bound"), volume("b", phase="Bound"), attachment]
 
-    found = refusals(using("b"), [EAST, limits("east", 1), *objects])
+    found = rejections(using("b"), [EAST, limits("east", 1), *objects])
 
     assert found == {"east": "node(s) exceed max volume count"}
 
 
 @pytest.mark.parametrize(
-    ("version", "refused"), [("1.37", {"west": f"{DRIVER} CSI driver is not installed on the node"}), ("1.36", {})]
+    ("version", "rejected"), [("1.37", {"west": f"{DRIVER} CSI driver is not installed on the node"}), ("1.36", {})]
 )
-def test_a_driver_that_must_be_on_the_node(version, refused):
+def test_a_driver_that_must_be_on_the_node(version, rejected):
     driver = {"kind": "CSIDriver", "metadata": {"name": DRIVER}, "spec": {"preventPodSchedulingIfMissing": True}}
     objects = [claim(volume="v"), volume(phase="Bound"), driver, limits("east"), limits("west", driver="other")]
 
-    assert refusals(using("data"), [EAST, WEST, *objects], version=version) == refused
+    assert rejections(using("data"), [EAST, WEST, *objects], version=version) == rejected
 
 
 @pytest.mark.parametrize(
-    ("wanted", "mounted", "conflict"),
+    ("desired", "mounted", "conflict"),
     [
         pytest.param({"pdName": "d"}, {"pdName": "d"}, True, id="two writers"),
         pytest.param({"pdName": "d", "readOnly": True}, {"pdName": "d"}, True, id="a reader and a writer"),
@@ -274,11 +274,11 @@ def test_a_driver_that_must_be_on_the_node(version, refused):
         pytest.param({"pdName": "d"}, {"pdName": "e"}, False, id="two disks"),
     ],
 )
-def test_a_disk_of_one_writer(wanted, mounted, conflict):
+def test_a_disk_of_one_writer(desired, mounted, conflict):
     def disk(source):
         return {"volumes": [{"name": "disk", "gcePersistentDisk": source}]}
 
-    found = refusals(pod(**disk(wanted)), [EAST, pod("placed", on="east", **disk(mounted))])
+    found = rejections(pod(**disk(desired)), [EAST, pod("placed", on="east", **disk(mounted))])
 
     assert found == ({"east": "node(s) had no available disk"} if conflict else {})
 
@@ -288,7 +288,7 @@ def test_a_claim_for_one_pod_alone():
     placed = {**using("data"), "metadata": {"name": "placed", "namespace": "default"}}
     placed["spec"] = {**placed["spec"], "nodeName": "east"}
 
-    found = refusals(using("data"), [EAST, WEST, alone, volume(phase="Bound"), placed])
+    found = rejections(using("data"), [EAST, WEST, alone, volume(phase="Bound"), placed])
 
     assert found == dict.fromkeys(
         ["east", "west"],
@@ -297,8 +297,8 @@ def test_a_claim_for_one_pod_alone():
     )
 
 
-def test_resource_claims_stay_open():
-    found = verdict(pod(resourceClaims=[{"name": "gpu"}]), [EAST])
+def test_resource_claims_are_unknown():
+    found = predict_pod(pod(resourceClaims=[{"name": "gpu"}]), [EAST])
 
     assert (found["schedulable"], found["missing"]) == ("unknown", ["devices for the resource claim gpu"])
 
@@ -310,22 +310,22 @@ def test_resource_claims_stay_open():
         ({"declaredFeatures": []}, "no"),
         ({"declaredFeatures": ["RestartAllContainersOnContainerExits"]}, "yes"),
     ],
-    ids=["a node that tells nothing", "a node without the feature", "a node with it"],
+    ids=["a node without declaredFeatures", "a node without the feature", "a node with it"],
 )
 def test_declared_features(status, schedulable):
-    telling = {**EAST, "status": {**EAST["status"], **status}}
+    declaring = {**EAST, "status": {**EAST["status"], **status}}
     rules = [{"action": "RestartAllContainers", "exitCodes": {"operator": "In", "values": [1]}}]
-    asked = pod(containers=[{"name": "c", "image": "i", "restartPolicyRules": rules}])
+    incoming = pod(containers=[{"name": "c", "image": "i", "restartPolicyRules": rules}])
 
-    assert verdict(asked, [telling])["schedulable"] == schedulable
-    assert verdict(asked, [telling], version="1.35")["schedulable"] == "yes"
+    assert predict_pod(incoming, [declaring])["schedulable"] == schedulable
+    assert predict_pod(incoming, [declaring], version="1.35")["schedulable"] == "yes"
 
 
 def test_claims_that_are_going_or_wait_for_their_volume():
     going = claim(volume="v")
     going["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
 
-    found = verdict(using("data"), [EAST, going, volume(phase="Bound")])
+    found = predict_pod(using("data"), [EAST, going, volume(phase="Bound")])
 
     assert found["message"] == ('0/1 nodes are available: persistentvolumeclaim "data" is being deleted. not found')
 
@@ -335,7 +335,7 @@ LEAVING["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
 
 
 @pytest.mark.parametrize(
-    ("wanted", "offered", "found"),
+    ("desired", "offered", "found"),
     [
         pytest.param(claim(), LEAVING, False, id="a volume that is going"),
         pytest.param(claim(selector={"matchLabels": {"tier": "fast"}}), volume(), False, id="not selected"),
@@ -350,8 +350,8 @@ LEAVING["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
         pytest.param(claim(resources={"requests": {"storage": "2Gi"}}), volume(), True, id="equality is enough"),
     ],
 )
-def test_which_volume_a_claim_can_take(wanted, offered, found):
-    assert refusals(using("data"), [EAST, wanted, storage_class(), offered]) == ({} if found else {"east": BIND})
+def test_which_volume_a_claim_can_take(desired, offered, found):
+    assert rejections(using("data"), [EAST, desired, storage_class(), offered]) == ({} if found else {"east": BIND})
 
 
 def test_the_smallest_claim_takes_the_smallest_volume_first():
@@ -359,12 +359,12 @@ def test_the_smallest_claim_takes_the_smallest_volume_first():
     large, small = claim("large", resources={"requests": {"storage": "5Gi"}}), claim("small")
     volumes = [volume("v10", capacity={"storage": "10Gi"}), volume("v2", capacity={"storage": "2Gi"})]
 
-    assert refusals(using("large", "small"), [EAST, storage_class(), large, small, *volumes]) == {}
-    assert refusals(using("large", "small"), [EAST, storage_class(), large, small, volumes[0]]) == {"east": BIND}
+    assert rejections(using("large", "small"), [EAST, storage_class(), large, small, *volumes]) == {}
+    assert rejections(using("large", "small"), [EAST, storage_class(), large, small, volumes[0]]) == {"east": BIND}
 
 
 @pytest.mark.parametrize(
-    ("wanted", "mounted", "conflict"),
+    ("desired", "mounted", "conflict"),
     [
         pytest.param(
             {"awsElasticBlockStore": {"volumeID": "v", "readOnly": True}},
@@ -398,11 +398,11 @@ def test_the_smallest_claim_takes_the_smallest_volume_first():
         ),
     ],
 )
-def test_disks_of_other_kinds(wanted, mounted, conflict):
+def test_disks_of_other_kinds(desired, mounted, conflict):
     def disk(source):
         return {"volumes": [{"name": "disk", **source}]}
 
-    found = refusals(pod(**disk(wanted)), [EAST, pod("placed", on="east", **disk(mounted))])
+    found = rejections(pod(**disk(desired)), [EAST, pod("placed", on="east", **disk(mounted))])
 
     assert found == ({"east": "node(s) had no available disk"} if conflict else {})
 
@@ -412,11 +412,11 @@ def test_a_volume_of_a_region_and_a_zone_needs_both():
     nodes = [node(name, labels={ZONE: "z", region: name}) for name in ("r1", "r2")]
     bound = volume(labels={ZONE: "z", region: "r1"}, phase="Bound")
 
-    assert refusals(using("data"), [*nodes, claim(volume="v"), bound]) == {"r2": ZONES}
+    assert rejections(using("data"), [*nodes, claim(volume="v"), bound]) == {"r2": ZONES}
 
 
-def test_in_1_28_a_rejected_pod_heard_of_its_nodes_as_well():
-    found = verdict(using("data"), [EAST], version="1.28")
+def test_in_1_28_a_rejected_pod_has_node_reasons_as_well():
+    found = predict_pod(using("data"), [EAST], version="1.28")
 
     rejection = 'persistentvolumeclaim "data" not found'
     assert found["message"] == (
@@ -425,20 +425,20 @@ def test_in_1_28_a_rejected_pod_heard_of_its_nodes_as_well():
     )
 
 
-@pytest.mark.parametrize(("gate", "refused"), [(True, ["east"]), (False, [])])
-def test_options_of_mounts_are_a_feature_while_their_gate_is_on(gate, refused):
-    telling = {**EAST, "status": {**EAST["status"], "declaredFeatures": []}}
+@pytest.mark.parametrize(("gate", "rejected"), [(True, ["east"]), (False, [])])
+def test_options_of_mounts_are_a_feature_while_their_gate_is_on(gate, rejected):
+    declaring = {**EAST, "status": {**EAST["status"], "declaredFeatures": []}}
     mount = {"name": "v", "mountPath": "/v", "bindMountOptions": ["noexec"]}
-    asked = pod(
+    incoming = pod(
         volumes=[{"name": "v", "emptyDir": {}}], containers=[{"name": "c", "image": "i", "volumeMounts": [mount]}]
     )
 
-    assert list(refusals(asked, [telling], feature_gates={"VolumeBindMountOptions": gate})) == refused
+    assert list(rejections(incoming, [declaring], feature_gates={"VolumeBindMountOptions": gate})) == rejected
 
 
 def test_a_user_namespace_on_the_network_of_the_host_is_a_feature():
-    telling = {**EAST, "status": {**EAST["status"], "declaredFeatures": []}}
+    declaring = {**EAST, "status": {**EAST["status"], "declaredFeatures": []}}
 
-    assert refusals(pod(hostNetwork=True, hostUsers=False), [telling]) == {
+    assert rejections(pod(hostNetwork=True, hostUsers=False), [declaring]) == {
         "east": "node(s) didn't match Pod's required features"
     }

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What exactly a refused node lacks."""
+"""What exactly a rejected node lacks."""
 
 from __future__ import annotations
 
@@ -9,12 +9,15 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.sched
     HOSTNAME,
     node,
     pod,
-    verdict,
+    predict_pod,
 )
 
 
-def lacks(asked, objects):
-    return {name: (told["plugin"], told["lacks"]) for name, told in verdict(asked, objects)["details"].items()}
+def lacks(incoming, objects):
+    return {
+        name: (reported["plugin"], reported["lacks"])
+        for name, reported in predict_pod(incoming, objects)["details"].items()
+    }
 
 
 def test_resources_and_pod_slots():
@@ -36,13 +39,13 @@ def test_taints_and_expressions():
         {"key": "disk", "operator": "In", "values": ["ssd", "nvme"]},
     ]
     terms = {"nodeSelectorTerms": [{"matchExpressions": expressions}, {}]}
-    asked = pod(
+    incoming = pod(
         nodeSelector={"pool": "a"},
         affinity={"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}},
     )
     nodes = [node("n1", taints=["a=b:NoSchedule", "c:NoExecute"]), node("n2", labels={"gen": "2", "disk": "ssd"})]
 
-    assert lacks(asked, nodes) == {
+    assert lacks(incoming, nodes) == {
         "n1": ("TaintToleration", ["taint a=b:NoSchedule", "taint c:NoExecute"]),
         "n2": (
             "NodeAffinity",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Preemption: the sentence it adds, and which node and pods it takes."""
+"""Preemption: the message it adds, and which node and pods it takes."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.preemption import preempt
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
-    judging,
+    new_scheduler,
     node,
     pod,
-    verdict,
+    predict_pod,
 )
 
 HIGH = 1000
@@ -23,36 +23,36 @@ def running(name, on, cpu, priority=0, start="2026-01-01T00:00:00Z", labels=None
     return {**found, "status": {"startTime": start}}
 
 
-def after(asked, objects, **options):
-    """What the sentence says after the reasons."""
-    message = verdict(asked, objects, **options)["message"]
+def after(incoming, objects, **options):
+    """Return the message after the reasons."""
+    message = predict_pod(incoming, objects, **options)["message"]
     return message[message.index(". ") + 2 :]
 
 
 @pytest.mark.parametrize(
-    ("version", "said"),
+    ("version", "expected_text"),
     [
         ("1.37", "preemption: found a potential placement for pod on node n1, preempting 1 victims"),
         ("1.36", None),
     ],
 )
-def test_a_victim_makes_room(version, said):
+def test_a_victim_makes_room(version, expected_text):
     objects = [node("n1", cpu="2"), running("low", "n1", "2")]
 
-    message = verdict(pod(requests={"cpu": "1"}, priority=HIGH), objects, version=version)["message"]
+    message = predict_pod(pod(requests={"cpu": "1"}, priority=HIGH), objects, version=version)["message"]
 
-    assert message == "0/1 nodes are available: 1 Insufficient cpu." + (f" {said}" if said else "")
+    assert message == "0/1 nodes are available: 1 Insufficient cpu." + (f" {expected_text}" if expected_text else "")
 
 
 def test_a_pod_that_never_preempts():
-    asked = pod(requests={"cpu": "1"}, priority=HIGH, preemptionPolicy="Never")
+    incoming = pod(requests={"cpu": "1"}, priority=HIGH, preemptionPolicy="Never")
 
-    assert after(asked, [node("n1", cpu="1"), running("low", "n1", "1")]) == (
+    assert after(incoming, [node("n1", cpu="1"), running("low", "n1", "1")]) == (
         "preemption: not eligible due to preemptionPolicy=Never."
     )
 
 
-def test_what_still_refuses_without_the_victims_is_told():
+def test_what_still_rejects_without_the_victims_is_reported():
     objects = [node("n1", cpu="4"), running("low", "n1", "1"), running("equal", "n1", "3", priority=HIGH)]
 
     assert after(pod(requests={"cpu": "2"}, priority=HIGH), objects) == (
@@ -60,7 +60,7 @@ def test_what_still_refuses_without_the_victims_is_told():
     )
 
 
-def test_as_many_as_possible_are_spared_the_most_important_first():
+def test_as_many_as_possible_are_reprieved_the_most_important_first():
     objects = [
         node("n1", cpu="4"),
         running("a", "n1", "1", priority=1),
@@ -119,21 +119,21 @@ def test_a_budget_is_a_preference():
     assert "on node n1," in after(pod(requests={"cpu": "1"}, priority=HIGH), [objects[0], guarded, budget])
 
 
-def test_a_priority_class_decides_and_one_that_is_missing_is_told():
+def test_a_priority_class_decides_and_one_that_is_missing_is_reported():
     cls = {"kind": "PriorityClass", "metadata": {"name": "urgent"}, "value": HIGH}
     objects = [node("n1", cpu="2"), running("low", "n1", "2")]
-    asked = pod(requests={"cpu": "1"}, priorityClassName="urgent")
+    incoming = pod(requests={"cpu": "1"}, priorityClassName="urgent")
 
-    assert "preempting 1 victims" in verdict(asked, [*objects, cls])["message"]
-    assert verdict(asked, objects)["missing"] == ["PriorityClass urgent"]
+    assert "preempting 1 victims" in predict_pod(incoming, [*objects, cls])["message"]
+    assert predict_pod(incoming, objects)["missing"] == ["PriorityClass urgent"]
 
 
 def test_nothing_is_changed_by_trying():
     objects = [node("n1", cpu="2"), running("low", "n1", "2")]
-    asked = pod(requests={"cpu": "1"}, priority=HIGH)
+    incoming = pod(requests={"cpu": "1"}, priority=HIGH)
 
-    assert verdict(asked, objects) == verdict(asked, objects)
-    assert verdict(pod(requests={"cpu": "1"}), objects)["feasible"] == []
+    assert predict_pod(incoming, objects) == predict_pod(incoming, objects)
+    assert predict_pod(pod(requests={"cpu": "1"}), objects)["feasible"] == []
 
 
 @pytest.mark.parametrize(
@@ -150,24 +150,24 @@ def test_nothing_is_changed_by_trying():
         ),
     ],
 )
-def test_how_releases_put_the_pieces_together(version, message):
-    found = verdict(pod(requests={"cpu": "1"}), [node("n1", cpu="1"), running("equal", "n1", "1")], version=version)
+def test_how_versions_put_the_pieces_together(version, message):
+    found = predict_pod(pod(requests={"cpu": "1"}), [node("n1", cpu="1"), running("equal", "n1", "1")], version=version)
 
     assert found["message"] == message.format("No preemption victims found for incoming pod")
 
 
-def test_without_nodes_there_is_another_sentence():
+def test_without_nodes_there_is_another_message():
     from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
     with pytest.raises(InputError, match="no nodes"):
-        verdict(pod(), [])
+        predict_pod(pod(), [])
 
 
 def test_counts_are_sorted_as_text():
     nodes = [node(f"n{number}", cpu="1") for number in range(10)]
     nodes += [node(f"t{number}", taints=["a:NoSchedule"]) for number in range(2)]
 
-    message = verdict(pod(requests={"cpu": "2"}), nodes)["message"]
+    message = predict_pod(pod(requests={"cpu": "2"}), nodes)["message"]
 
     assert message.startswith(
         "0/12 nodes are available: 10 Insufficient cpu, 2 node(s) had untolerated taint(s). preemption: "
@@ -199,7 +199,7 @@ def using(name, on="", claim="data", **more):
 
 
 @pytest.mark.parametrize(
-    ("placed", "said"),
+    ("placed", "expected_text"),
     [
         pytest.param(
             [using("holder", "n1", priority=1)],
@@ -233,10 +233,10 @@ def using(name, on="", claim="data", **more):
         ),
     ],
 )
-def test_a_claim_for_one_pod_is_freed_by_whoever_names_it(placed, said):
+def test_a_claim_for_one_pod_is_freed_by_whoever_names_it(placed, expected_text):
     found = after(using("asked", priority=HIGH), [node("n1"), node("n2"), ALONE, BOUND, *placed])
 
-    assert f"preemption: {said}" == found
+    assert f"preemption: {expected_text}" == found
 
 
 @pytest.mark.parametrize(("version", "taken"), [("1.36", "n2"), ("1.37", "n1")], ids=["all of them", "until one is"])
@@ -256,9 +256,9 @@ def test_how_a_pod_under_several_budgets_is_charged(version, taken):
         running("one", "n1", "1", 1, labels={"second": ""}),
         running("dear", "n2", "2", 500, labels={"first": ""}),
     ]
-    judge = judging([node("n1", cpu="2"), node("n2", cpu="2"), *victims, *budgets], version=version)
-    ((found,),) = (judge.predict(ref) for ref in pod_templates(pod(requests={"cpu": "2"}, priority=HIGH)))
+    scheduler = new_scheduler([node("n1", cpu="2"), node("n2", cpu="2"), *victims, *budgets], version=version)
+    ((found,),) = (scheduler.predict(ref) for ref in pod_templates(pod(requests={"cpu": "2"}, priority=HIGH)))
 
-    candidates = preempt(found.cycle, found.fit, judge.budgets).candidates
+    candidates = preempt(found.cycle, found.fit, scheduler.budgets).candidates
 
-    assert [taken] == [judge.cluster.names[candidate.number] for candidate in candidates]
+    assert [taken] == [scheduler.cluster.names[candidate.number] for candidate in candidates]

@@ -11,7 +11,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simul
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
     ZONE,
-    judging,
+    new_scheduler,
     node,
     pod,
 )
@@ -43,8 +43,8 @@ def rolling(**fields):
 
 
 def rollouts(manifest, objects, **options):
-    judge = judging(objects, **options)
-    return [rollout.as_dict() for rollout in simulate_rollouts(judge, pod_templates(manifest))]
+    scheduler = new_scheduler(objects, **options)
+    return [rollout.as_dict() for rollout in simulate_rollouts(scheduler, pod_templates(manifest))]
 
 
 def course(manifest, objects, **options):
@@ -78,7 +78,7 @@ def test_a_deployment_with_anti_affinity_by_host(replicas, strategy, expected):
         pytest.param(3, 2, 0, (2, 0), id="numbers"),
     ],
 )
-def test_shares_of_a_deployment(replicas, surge, unavailable, pace):
+def test_percentages_of_a_deployment(replicas, surge, unavailable, pace):
     manifest = workload("Deployment", rolling(maxSurge=surge, maxUnavailable=unavailable), replicas)
 
     (found,) = rollouts(manifest, NODES)
@@ -142,10 +142,10 @@ def test_a_daemon_set(strategy, spec, expected):
 
 def test_a_daemon_set_in_the_room_of_the_pods_that_run():
     placed = [pod(f"web-{name}x", on=name, labels=WEB, requests={"cpu": "1"}) for name in ("a1", "a2", "b1")]
-    neighbour = pod("neighbour", on="b1", requests={"cpu": "2"})
+    neighbor = pod("neighbor", on="b1", requests={"cpu": "2"})
     manifest = workload("DaemonSet", spec={"requests": {"cpu": "3"}})
 
-    (found,) = rollouts(manifest, [*NODES, *placed, neighbour])
+    (found,) = rollouts(manifest, [*NODES, *placed, neighbor])
 
     assert (2, 3, "during") == (found["updated"], found["wanted"], found["stuck"])
     assert "1 Insufficient cpu, 2 node(s) didn't satisfy plugin(s) [NodeAffinity]." in found["message"]
@@ -156,7 +156,7 @@ def test_a_daemon_set_in_the_room_of_the_pods_that_run():
     [("10%", 0, (1, 0)), (0, "10%", (0, 1)), (0, 0, (0, 1))],
     ids=["surge rounds up", "unavailable as well", "both zero make one unavailable"],
 )
-def test_shares_of_a_daemon_set(surge, unavailable, pace):
+def test_percentages_of_a_daemon_set(surge, unavailable, pace):
     (found,) = rollouts(workload("DaemonSet", rolling(maxSurge=surge, maxUnavailable=unavailable)), NODES)
 
     assert pace == (found["surge"], found["unavailable"])
@@ -173,15 +173,15 @@ def test_shares_of_a_daemon_set(surge, unavailable, pace):
     ],
     ids=["a StatefulSet", "a DaemonSet", "no replicas", "a ReplicaSet", "a pod"],
 )
-def test_what_replaces_no_pod_by_itself_is_not_told(manifest):
+def test_what_replaces_no_pod_by_itself_is_not_reported(manifest):
     assert [] == rollouts(manifest, NODES)
 
 
 @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet", "DaemonSet"])
 def test_the_cluster_is_as_before(kind):
-    judge = judging([*NODES, pod("web-0", on="a1", labels=WEB)])
-    before = [dict(pods) for pods in judge.cluster.pods.by_node]
+    scheduler = new_scheduler([*NODES, pod("web-0", on="a1", labels=WEB)])
+    before = [dict(pods) for pods in scheduler.cluster.pods.by_node]
 
-    list(simulate_rollouts(judge, pod_templates(workload(kind, None, None if kind == "DaemonSet" else 3))))
+    list(simulate_rollouts(scheduler, pod_templates(workload(kind, None, None if kind == "DaemonSet" else 3))))
 
-    assert before == [dict(pods) for pods in judge.cluster.pods.by_node]
+    assert before == [dict(pods) for pods in scheduler.cluster.pods.by_node]

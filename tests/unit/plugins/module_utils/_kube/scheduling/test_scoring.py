@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The score plugins: what each gives the nodes of a small cluster, normalised and weighted, worked out by hand."""
+"""The score plugins: what each gives the nodes of a small cluster, normalized and weighted, worked out by hand."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ BARE = node("bare", labels={HOSTNAME: "bare"})
 WEB = {"app": "web"}
 
 
-def given(plugin, asked, objects, **options):
-    """Node → what the plugin gives; empty where it has nothing to say."""
-    found = scores(asked, objects, **options)
+def given(plugin, incoming, objects, **options):
+    """Node → what the plugin gives; empty where it skips the pod."""
+    found = scores(incoming, objects, **options)
     return {name: entry[plugin] for name, entry in found.items() if plugin in entry}
 
 
@@ -53,11 +53,11 @@ def test_weights_of_preferred_node_terms_add_up_to_a_share_of_the_highest():
         return {"weight": weight, "preference": {"matchExpressions": expressions}}
 
     nodes = [node("both", labels={"x": "", "y": ""}), node("x", labels={"x": ""}), node("none")]
-    asked = pod(affinity=preferred("nodeAffinity", term(10, "x"), term(30, "y"), term(100, "")))
+    incoming = pod(affinity=preferred("nodeAffinity", term(10, "x"), term(30, "y"), term(100, "")))
 
-    assert {"both": 200, "x": 50, "none": 0} == given("NodeAffinity", asked, nodes)
-    nobody = pod(affinity=preferred("nodeAffinity", term(10, "z")))
-    assert {"both": 0, "x": 0, "none": 0} == given("NodeAffinity", nobody, nodes)
+    assert {"both": 200, "x": 50, "none": 0} == given("NodeAffinity", incoming, nodes)
+    unmatched = pod(affinity=preferred("nodeAffinity", term(10, "z")))
+    assert {"both": 0, "x": 0, "none": 0} == given("NodeAffinity", unmatched, nodes)
 
 
 def near(weight, key=ZONE, selector=None):
@@ -68,7 +68,7 @@ HARD = {"requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": ZONE,
 
 
 @pytest.mark.parametrize(
-    ("asked", "placed", "expected"),
+    ("incoming", "placed", "expected"),
     [
         pytest.param(
             pod(affinity={**preferred("podAffinity", near(10)), **preferred("podAntiAffinity", near(5, HOSTNAME))}),
@@ -97,11 +97,11 @@ HARD = {"requiredDuringSchedulingIgnoredDuringExecution": [{"topologyKey": ZONE,
             {"a1": 200, "a2": 200, "b1": 66, "bare": 0},
             id="a third is cut to an integer",
         ),
-        pytest.param(pod(labels=WEB), [pod("p", on="a1", labels=WEB)], {}, id="nobody wishes anything"),
+        pytest.param(pod(labels=WEB), [pod("p", on="a1", labels=WEB)], {}, id="no pod has a preference"),
     ],
 )
-def test_affinity_between_pods(asked, placed, expected):
-    assert expected == given("InterPodAffinity", asked, [*NODES, BARE, *placed])
+def test_affinity_between_pods(incoming, placed, expected):
+    assert expected == given("InterPodAffinity", incoming, [*NODES, BARE, *placed])
 
 
 def wish(key=ZONE, skew=1):
@@ -121,7 +121,7 @@ def wish(key=ZONE, skew=1):
         ),
     ],
 )
-def test_spread_that_is_wished_for(constraints, expected):
+def test_spread_that_is_preferred(constraints, expected):
     placed = [pod(f"p{number}", on="a1", labels=WEB) for number in range(2)]
 
     found = given("PodTopologySpread", pod(labels=WEB, topologySpreadConstraints=constraints), [*NODES, BARE, *placed])
@@ -150,16 +150,16 @@ def test_hosts_and_zones_are_spread_over_by_default_where_a_service_selects_the_
         ("StatefulSet", {"matchLabels": WEB}, {"controller-revision-hash": "any"}),
     ],
 )
-def test_and_where_a_controller_does(kind, selector, revision):
+def test_pods_of_a_controller_are_spread_by_default(kind, selector, revision):
     template = {"metadata": {"labels": WEB}, "spec": pod()["spec"]}
-    asked = {
+    incoming = {
         "apiVersion": "v1" if kind == "ReplicationController" else "apps/v1",
         "kind": kind,
         "metadata": {"name": "web"},
         "spec": {"replicas": 1, "selector": selector, "template": template},
     }
 
-    assert BY_DEFAULT == given("PodTopologySpread", asked, [*NODES, pod("p", on="a1", labels={**WEB, **revision})])
+    assert BY_DEFAULT == given("PodTopologySpread", incoming, [*NODES, pod("p", on="a1", labels={**WEB, **revision})])
 
 
 @pytest.mark.parametrize(
@@ -211,7 +211,7 @@ def running(*images, volume=""):
 
 
 @pytest.mark.parametrize(
-    ("version", "asked", "expected"),
+    ("version", "incoming", "expected"),
     [
         pytest.param("1.37", running("web"), 23, id="500Mi on one of two nodes are worth 250Mi of 1000Mi"),
         pytest.param("1.37", running("web:latest"), 23, id="the tag is filled in"),
@@ -224,10 +224,10 @@ def running(*images, volume=""):
         pytest.param("1.37", running("other", volume="web"), 11, id="and raise the bound"),
     ],
 )
-def test_images_that_are_there_already(version, asked, expected):
+def test_images_that_are_there_already(version, incoming, expected):
     nodes = [having("n1", ("web:latest", 500), ("small:latest", 40)), node("n2")]
 
-    found = given("ImageLocality", asked, nodes, version=version)
+    found = given("ImageLocality", incoming, nodes, version=version)
 
     assert {"n1": expected, "n2": 0} == found
 
@@ -262,9 +262,9 @@ def test_storage_that_stays_emptier(version, expected):
     ]
     tracking = {"kind": "CSIDriver", "metadata": {"name": driver}, "spec": {"storageCapacity": True}}
     nodes = [node(zone, labels={ZONE: zone}) for zone in ("east", "west")]
-    asked = pod(volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}])
+    incoming = pod(volumes=[{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}])
 
-    found = given("VolumeBinding", asked, [*nodes, claim, storage_class, tracking, *capacities], version=version)
+    found = given("VolumeBinding", incoming, [*nodes, claim, storage_class, tracking, *capacities], version=version)
 
     assert expected == found
 
