@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Options of all modules that know a cluster from its objects."""
+"""The options that describe the target cluster."""
 
 from __future__ import annotations
 
@@ -10,40 +10,34 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options:
   snapshot:
-    description:
-      - Files, folders and patterns with the objects of the cluster, such as the output of
-        C(kubectl get nodes,pods,pv,pvc,storageclasses,namespaces,priorityclasses,pdb -A -o yaml).
-      - Nodes, placed pods, namespaces, volumes, claims, storage classes, CSI nodes, drivers and capacities, disruption
-        budgets, priority and runtime classes, limit ranges and device classes are recognised by their kind.
+    description: Files, directories and globs with the objects of the cluster, such as the output of
+      M(quorum.kube.snapshot) or C(kubectl get nodes,pods,pv,pvc,storageclasses,namespaces,priorityclasses,pdb -A -o
+      yaml).
     type: list
     elements: path
     default: []
   cluster_objects:
-    description: More objects of the cluster, or all of them, as mappings.
+    description: Objects of the cluster, in addition to O(snapshot) or instead of it.
     type: list
     elements: dict
     default: []
   snapshot_complete:
     description:
-      - Whether O(snapshot) and O(cluster_objects) hold everything that exists. Then what they do not hold does not
-        exist, and nothing stays V(unknown) for it.
-      - Otherwise a kind of which there is any object counts as complete, and a kind of which there is none as not
-        given.
+      - Whether O(snapshot) and O(cluster_objects) contain every object of the cluster.
+      - If V(false), a kind without any object counts as missing, and results that depend on it are V(unknown).
     type: bool
     default: false
   live:
     description:
-      - Whether the objects are read from a running cluster. They are listed through kubernetes.core, a page at a time,
-        and nothing is written.
-      - If this is not set, a running cluster is read where neither O(snapshot) nor O(cluster_objects) is given, and an
-        option such as O(kubeconfig), O(context) or O(host) is. V(true) reads the cluster of the environment without
-        any of them.
-      - What may not be listed counts as not given, with a warning. Nodes and pods have to be readable.
+      - Whether to list the objects of a live cluster through kubernetes.core. Nothing is written.
+      - Defaults to V(true) if a connection option such as O(kubeconfig) is set, but neither O(snapshot) nor
+        O(cluster_objects). Without connection options, V(true) uses the environment.
+      - Nodes and pods must be readable. Any other forbidden kind causes a warning and counts as missing.
     type: bool
   scheduler_config:
     description:
-      - A KubeSchedulerConfiguration, as a mapping or as the path of its file. Profiles, disabled plugins, weights,
-        added affinity, default constraints, scoring strategies and ignored resources are understood.
-      - Without it every pod with another scheduler than V(default-scheduler) stays V(unknown).
+      - A KubeSchedulerConfiguration, as a mapping or a path. Supports profiles, disabled plugins, weights, added
+        affinity, default constraints, scoring strategies and ignored resources.
+      - Without it, a pod with a scheduler other than V(default-scheduler) is V(unknown).
     type: raw
 """

@@ -7,53 +7,43 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: schedule_info
-short_description: The nodes on which pods can run, and why not the others
+short_description: Predict on which nodes pods can run, and why not on the others
 description:
-  - Tells for the pods of the given manifests what the kube-scheduler of a release would decide in a cluster that is
-    known from a snapshot, or in a running one. With a snapshot it needs no cluster.
-  - Every node that is refused has its reason in kube-scheduler's words, and a pod that fits nowhere has the whole
-    sentence of the C(FailedScheduling) event, with what preemption would come to.
-  - What depends on objects that were not given is V(unknown), and RV(results[].missing) names them.
+  - Predicts the decisions of kube-scheduler for the pods of manifests, from a cluster snapshot or a live cluster.
+  - Returns the scheduler's reason for each rejected node, and the C(FailedScheduling) message if a pod fits nowhere.
+  - A result that depends on objects outside the snapshot is V(unknown), and RV(results[].missing) names them.
 options:
   mode:
     description:
-      - With V(each) every pod is asked about as if it came alone, and equal replicas are asked about once.
-      - With V(sequence) every replica is put on the best of its nodes before the next is asked about.
+      - V(each) checks each pod as if it were the only new one, and equal replicas only once.
+      - V(sequence) places each replica on its best node before it checks the next one.
     type: str
     choices: [each, sequence]
     default: each
   scores:
-    description: Whether the scores of the feasible nodes are told as well.
+    description: Whether to return the scores of the feasible nodes.
     type: bool
     default: false
   survive:
-    description:
-      - How many values of O(survive_key) are lost at once. Then RV(survival) tells for every such loss which pods would
-        find no other node.
-      - The pods of the manifests are put on nodes first, and pods of the snapshot count by their controller.
+    description: Number of values of O(survive_key) to lose at once, after the pods of the manifests are placed.
+      RV(survival) covers these pods, and those of the snapshot that have a controller.
     type: int
   survive_key:
-    description: The node label whose values are lost, such as V(topology.kubernetes.io/zone).
+    description: Node label that defines the failure domains, such as V(topology.kubernetes.io/zone).
     type: str
     default: kubernetes.io/hostname
   rollout:
-    description: Whether RV(rollouts) tells if the next rollout of each workload comes to its end.
+    description: Whether to simulate the next rollout of each workload. See RV(rollouts).
     type: bool
     default: false
 notes:
-  - A pod of a manifest that runs in the snapshot already, by its namespace and name, is asked about as if it did not.
-  - A pod that names its node in C(spec.nodeName) passes the scheduler by. It is judged by what the kubelet of that node
-    looks at, which are resources, host ports, node affinity and C(NoExecute) taints.
-  - One pod stands for all pods of a workload that are alike. A DaemonSet has one result for each node that it wants.
-  - Manifests of claims, volumes and classes count as applied together with the pods. Mutating webhooks, resource
-    quotas, extenders and out-of-tree plugins are not looked at, and devices of dynamic resource allocation stay
-    V(unknown).
-  - With O(mode=sequence) the scheduler's own choice among equally good nodes is a random one, and on 100 nodes and
-    more it looks at a part of the feasible nodes only. Here the first of the best is taken, for repeatable runs.
-  - Up to 1,000,000 nodes times pods O(mode=sequence) tells every node of every pod. Beyond that
-    RV(results[].feasible) and RV(results[].reasons) are left empty for pods that fit, and
-    RV(results[].feasible_count) still counts.
-  - Where preemption may take any of several equally good nodes, the first is named.
+  - A pod replaces the pod of the snapshot that has the same namespace and name.
+  - A pod with C(spec.nodeName) gets the kubelet's checks of resources, ports, node affinity and C(NoExecute) taints.
+  - Claims, volumes and classes in the manifests count as applied together with the pods.
+  - Webhooks, quotas, extenders and out-of-tree plugins are ignored. Pods with resource claims are V(unknown).
+  - Among equally good nodes, also for preemption, kube-scheduler picks a random one and this module the first.
+  - If nodes times pods exceeds 1,000,000 with O(mode=sequence), RV(results[].feasible) and RV(results[].reasons) are
+    empty for pods that fit. Use RV(results[].feasible_count).
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -65,18 +55,18 @@ author:
 """
 
 EXAMPLES = r"""
-- name: Ask where the pods of a folder could run
+- name: Get the feasible nodes of each pod
   quorum.kube.schedule_info:
     src: ["{{ playbook_dir }}/manifests"]
     snapshot: ["{{ playbook_dir }}/cluster.yml"]
   register: schedule
 
-- name: Stop when a pod fits nowhere
+- name: Fail if a pod fits nowhere
   ansible.builtin.assert:
     that: schedule.summary.no == 0
     fail_msg: "{{ schedule.results | map(attribute='message') | select | join('\n') }}"
 
-- name: Ask whether everything still runs when a node is lost, and whether it can be updated
+- name: Check the loss of any node, and the next rollouts
   quorum.kube.schedule_info:
     src: ["{{ playbook_dir }}/manifests"]
     snapshot: ["{{ playbook_dir }}/cluster.yml"]
@@ -85,17 +75,17 @@ EXAMPLES = r"""
     rollout: true
   register: plan
 
-- name: Show what is lost with which node, and the rollouts that stop half-way
+- name: Show the losses and rollouts that fail
   ansible.builtin.debug:
     msg: "{{ (plan.survival | rejectattr('survives')) + (plan.rollouts | rejectattr('finishes')) }}"
 
-- name: Ask about a running cluster, before a manifest is applied
+- name: Check manifests against a live cluster
   quorum.kube.schedule_info:
     src: ["{{ playbook_dir }}/manifests"]
     kubeconfig: "{{ kubeconfig }}"
   when: kubeconfig is defined
 
-- name: Ask about one pod and two nodes
+- name: Check one pod against two nodes
   quorum.kube.schedule_info:
     definition:
       apiVersion: v1
@@ -123,119 +113,115 @@ EXAMPLES = r"""
 
 RETURN = r"""
 results:
-  description: One entry for each pod that is asked about, in the order of the input.
+  description: One entry for each checked pod, in input order. A DaemonSet has one for each eligible node.
   returned: always
   type: list
   elements: dict
   contains:
     kind:
-      description: The kind of the object that holds the pod.
+      description: Kind of the object that defines the pod.
       type: str
       sample: Pod
     api_version:
-      description: The API version of that object.
+      description: API version of the object.
       type: str
       sample: v1
     name:
-      description: The name of that object.
+      description: Name of the object.
       type: str
       sample: cache
     namespace:
-      description: Its namespace.
+      description: Namespace of the object.
       type: str
       sample: default
     source:
-      description: Where the object was read. The line is null where there is no text.
+      description: Location of the object. The line is null if the input is not text.
       type: dict
       sample: {file: definition, document: 1, line: null}
     template:
-      description: The field path of the pod template. Empty for a pod.
+      description: Field path of the pod template. Empty for a Pod.
       type: str
       sample: ""
     pod:
-      description: The name of the pod. Pods that get random names are told by their number.
+      description: Name of the pod. A number replaces a random suffix.
       type: str
       sample: cache
     replica:
-      description: The number of the pod within its workload, from 0 on.
+      description: Index of the pod in its workload, starting at 0.
       type: int
       sample: 0
     schedulable:
-      description: V(yes), V(no), or V(unknown) where it depends on what was not given. A pod that waits is V(no).
+      description: V(yes), V(no) or V(unknown). A waiting pod is V(no).
       type: str
       sample: "no"
     feasible:
-      description: The names of the nodes on which the pod can run, sorted.
+      description: Sorted names of the nodes on which the pod can run.
       type: list
       elements: str
       sample: []
     feasible_count:
-      description: How many nodes are feasible.
+      description: Number of feasible nodes.
       type: int
       sample: 0
     reasons:
-      description: For each refused node the reasons of the first filter that refuses it.
+      description: For each rejected node, the reasons of the first filter plugin that rejects it.
       type: dict
       sample:
         node-1: [Insufficient cpu]
         node-2: [node(s) had untolerated taint(s)]
     details:
-      description:
-        - For each refused node the filter that refuses it, and what the node lacks in words for people, such as how
-          much of a resource, which taint or which expression.
+      description: For each rejected node, the filter plugin and the amounts, taints or expressions that fail.
       type: dict
       sample:
         node-1: {plugin: NodeResourcesFit, lacks: ["cpu: 1 short (2 of 2 free)"]}
         node-2: {plugin: TaintToleration, lacks: ["taint dedicated=batch:NoSchedule"]}
     message:
-      description: The sentence of the scheduler's event. Empty unless the pod is refused everywhere.
+      description: Message of the C(FailedScheduling) event, including preemption. Empty unless all nodes are rejected.
       type: str
       sample: >-
         0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). preemption: 0/2 nodes are
         available: 2 Preemption is not helpful for scheduling.
     waiting:
-      description: What the scheduler says of a pod with scheduling gates. Empty without any.
+      description: Why no scheduler tries the pod, for example because of scheduling gates. Otherwise empty.
       type: str
       sample: ""
     missing:
-      description: The objects that would have to be given to say more.
+      description: Objects on which the result depends, but which the snapshot lacks.
       type: list
       elements: str
       sample: []
     node:
-      description: The node that the pod was put on. Empty if none.
+      description: Node on which the pod was placed, or empty.
       returned: when O(mode=sequence)
       type: str
       sample: node-1
     scores:
-      description: For each feasible node what each score plugin gives it, normalised and weighted.
+      description: For each feasible node, the normalized and weighted score of each plugin.
       returned: when O(scores=true)
       type: dict
       sample:
         node-1: {TaintToleration: 300, NodeResourcesFit: 72, ImageLocality: 0}
     suggestions:
-      description:
-        - At most five sets of changes with which the pod would fit, the smallest first. Each has been tried.
-        - Empty for pods that fit, wait or stay unknown, and where no change of the pod helps.
+      description: Up to five verified sets of changes that make an unschedulable pod fit, the smallest first.
       type: list
       elements: dict
       contains:
         text:
-          description: The changes in words.
+          description: Summary of the changes.
           type: str
           sample: request 2 instead of 3 cpu (1 short)
         nodes:
-          description: The nodes on which it could run then.
+          description: Nodes that the changes make feasible.
           type: list
           elements: str
           sample: [node-1]
         changes:
-          description: Each field with what it says and what it should say. The object is empty for the pod itself.
+          description: Current and suggested value of each field. C(object) is empty for the pod itself.
           type: list
           elements: dict
           sample: [{object: "", field: "spec.containers[0].resources.requests[cpu]", from: "3", to: "2"}]
 survival:
-  description: One entry for each loss of O(survive) values of O(survive_key).
+  description: One entry for each loss of O(survive) values of O(survive_key), with the pods that then fit nowhere.
   returned: always
   type: list
   elements: dict
@@ -243,9 +229,9 @@ survival:
     - {lost: [node-1], lost_nodes: [node-1], displaced: 1, survives: true, unplaced: []}
 rollouts:
   description:
-    - One entry for each Deployment, StatefulSet and DaemonSet, but for C(OnDelete). A rollout is stuck V(before) if not
-      even the old pods fit, and V(during) if no more of the new ones do.
-    - C(wanted) is how many pods are replaced. Of a StatefulSet those below the partition are not.
+    - One entry for each Deployment, StatefulSet and DaemonSet, unless its strategy is C(OnDelete).
+    - C(stuck) is V(before) if an old pod does not fit, and V(during) if a new pod does not.
+    - C(wanted) is the number of pods to replace, without those below the partition of a StatefulSet.
   returned: always
   type: list
   elements: dict
@@ -253,17 +239,17 @@ rollouts:
     - {kind: Deployment, namespace: default, name: web, surge: 1, unavailable: 0, finishes: true, updated: 3, wanted: 3,
        stuck: "", message: ""}
 summary:
-  description: How many pods are schedulable, are not, stay unknown, or wait behind scheduling gates.
+  description: Number of pods with each result.
   returned: always
   type: dict
   sample: {"yes": 0, "no": 1, "unknown": 0, "waiting": 0}
 skipped_kinds:
-  description: How many objects there were of kinds that say nothing to scheduling.
+  description: Number of objects of each kind that does not affect scheduling.
   returned: always
   type: dict
-  sample: {Service: 2}
+  sample: {ConfigMap: 2}
 unreadable:
-  description: What could not be read. If there is anything, the module fails and has judged the rest.
+  description: Documents that cannot be read. If there are any, the module checks the rest and then fails.
   returned: always
   type: list
   elements: dict
