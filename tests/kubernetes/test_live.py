@@ -159,4 +159,4 @@ def test_an_unreachable_cluster_is_one_clear_error() -> None:
     both = schedule_info(live=True, cluster_objects=NODES)
 
     assert nowhere["msg"].startswith("the live cluster: ")
-    assert both["msg"].startswith("live: true together with cluster_objects (expected either a cluster that is asked")
+    assert both["msg"].startswith("live: true together with cluster_objects (expected a live cluster or a snapshot")
