@@ -1,17 +1,16 @@
 ---
-# What this site demands of every release, beyond what Kubernetes does. `quorum.kube.manifest` reads it as `policy`;
-# docs/policy.md explains each key.
+# A policy for quorum.kube.manifest and quorum.kube.gate. See docs/policy.md.
 version: 1
 extends: [baseline]
 longest_waiver_days: 180
 
-# The gate's own findings, by their rule: a trap is an error here.
+# Severities of built-in rules: treat valid but harmful settings as errors.
 findings:
   trap: error
 
 rules:
   - name: databases-guaranteed
-    reason: a database that is killed for want of memory takes the shop with it
+    reason: the shop is down if its database is OOM-killed
     match: kind == 'StatefulSet' && metadata.namespace == 'shop'
     require:
       qos: Guaranteed
@@ -27,7 +26,7 @@ rules:
     severity: error
 
   - name: small-pods
-    reason: no host of the guides has more than four CPUs
+    reason: no node has more than four CPUs
     require:
       max_requests:
         cpu: "4"
@@ -41,9 +40,9 @@ rules:
         from: [registry.example.com/trusted/*]
     severity: error
 
-# Each case names the rules that find something in its objects; they run with `policy_test: true`.
+# Each test case lists the rules that report a finding. Run them with `policy_test: true`.
 policy_test:
-  - name: a database without limits is refused
+  - name: a database without limits is rejected
     objects: |
       apiVersion: apps/v1
       kind: StatefulSet
@@ -57,7 +56,7 @@ policy_test:
             containers: [{name: postgres, image: "postgres:18", resources: {requests: {memory: 1Gi}}}]
     expect: [databases-guaranteed]
 
-  - name: a giant is refused
+  - name: a giant is rejected
     objects:
       - apiVersion: v1
         kind: Pod

@@ -1,15 +1,15 @@
 ---
-# Judges the folder examples/manifests for the five hosts of the guides, before any host or cluster exists:
+# Checks examples/manifests against the five example nodes, before any host or cluster exists:
 #   ansible-playbook examples/gate/check.yml
-- name: Judge the manifests
+- name: Check the manifests
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Say what Kubernetes would make of them
+    - name: Run the gate
       quorum.kube.manifest:
         src: ["{{ playbook_dir | dirname }}/manifests"]
         snapshot: ["{{ playbook_dir }}/nodes.yml"]
-      register: judged
-      # Whatever it says of them; only what it cannot judge is a failure.
-      failed_when: judged.passed is not defined
+      register: gate
+      # The examples contain errors on purpose. Fail only if the gate cannot run.
+      failed_when: gate.passed is not defined

@@ -1,5 +1,5 @@
 ---
-# The five hosts of the guides as Node objects: three masters that take no workloads, two workers.
+# The five example hosts as Node objects: three tainted control plane nodes and two worker nodes.
 apiVersion: v1
 kind: List
 items:

@@ -1,8 +1,8 @@
 ---
-# Puts the gate in front of a release: judged against a saved cluster, applied where a kubeconfig is given.
-#   ansible-playbook examples/gate/release.yml                                   # judges only
-#   ansible-playbook examples/gate/release.yml -e kubeconfig=~/.kube/config      # applies what passes, and waits for it
-# The same as one line of CI, without a play of one's own:
+# Checks a release against a cluster snapshot or, with a kubeconfig, applies it.
+#   ansible-playbook examples/gate/release.yml                                   # check only
+#   ansible-playbook examples/gate/release.yml -e kubeconfig=~/.kube/config      # check, apply and wait
+# The same check without a playbook of your own:
 #   ansible-playbook quorum.kube.gate -e kube_gate_src=examples/gate/release -e kube_gate_snapshot=examples/gate/nodes.yml
 - name: Release the shop
   hosts: localhost
@@ -11,7 +11,7 @@
   vars:
     gate_reports: "{{ lookup('env', 'PWD') }}/build"
   tasks:
-    - name: Judge the release, and apply it if nothing stands against it
+    - name: Check the release, and apply it if there are no errors
       quorum.kube.manifest:
         src: ["{{ playbook_dir }}/release"]
         policy: "{{ playbook_dir }}/../policy.yml"
@@ -22,6 +22,6 @@
         report: ["{{ gate_reports }}/gate.html", "{{ gate_reports }}/gate.sarif"]
       register: release
 
-    - name: Say what came of it
+    - name: Show the result
       ansible.builtin.debug:
         msg: "{{ release.msg }}; see {{ gate_reports }}/gate.html"

@@ -1,5 +1,5 @@
 ---
-# Wants a node that the guides' cluster doesn't have, with a value that isn't a label value.
+# Selects a node that the example cluster does not have, with an invalid label value.
 apiVersion: v1
 kind: Pod
 metadata:

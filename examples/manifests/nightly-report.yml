@@ -1,5 +1,5 @@
 ---
-# A job whose sidecar ships its log; nothing is requested, so that it is the first to go when a node runs short.
+# A job with a logging sidecar. It has no requests, so it is evicted first.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

@@ -1,5 +1,5 @@
 ---
-# One pod on every host, those of the control plane included.
+# One pod on every node, including the control plane.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:

@@ -1,5 +1,5 @@
 ---
-# A database that must not be killed for want of memory: Guaranteed, one replica to a host.
+# A database that must not be OOM-killed: Guaranteed, one replica per node.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -1,5 +1,5 @@
 ---
-# A front end that is spread over the hosts and may use more than it asks for.
+# A front end that is spread over the nodes and may use more than it requests.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -7,26 +7,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: pod_qos_info
-short_description: The quality of service class that pods get, and why
+short_description: Get the QoS class of pods and the changes that make them Guaranteed
 description:
-  - Tells the class of every pod and pod template of the given manifests as kube-apiserver computes it, what makes it
-    that class, what it means on a node, and the smallest changes that would make the pod Guaranteed.
-  - Values are those after the API's defaulting. It needs no cluster.
+  - Returns the QoS class of each pod and pod template, its reason, and the resulting cgroup settings and OOM scores.
+  - All values include the defaults of kube-apiserver. The module needs no cluster.
 options:
   node_memory:
-    description: The memory of the machine, as a quantity. With it RV(pods[].containers[].oom_score_adj) is told.
+    description: Memory of the node, as a quantity. Required for RV(pods[].containers[].oom_score_adj).
     type: str
   node_swap:
-    description:
-      - The swap of the machine, as a quantity, where the kubelet is configured with C(swapBehavior=LimitedSwap).
-        It takes O(node_memory) as well.
+    description: Swap space of the node, as a quantity, for C(swapBehavior=LimitedSwap). Requires O(node_memory).
     type: str
 notes:
-  - A stored C(status.qosClass) is not looked at; the class is the one that a newly created pod gets.
-  - LimitRange objects of the input give their namespace's pods what these lack, as they do when pods are created. Other
-    admission of a cluster, such as webhooks, is not looked at.
-  - The control group values are those of the kubelet's default configuration. Newer container runtimes put the CPU
-    weight of containers on another curve than the kubelet does for pods.
+  - C(status.qosClass) is ignored. The result is the class of a newly created pod.
+  - LimitRanges in the input add their defaults. Other admission control, such as webhooks, is ignored.
+  - The cgroup values assume the kubelet's defaults. Newer container runtimes compute a different C(cpu.weight).
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -36,18 +31,18 @@ author:
 """
 
 EXAMPLES = r"""
-- name: Judge all manifests of a folder
+- name: Get the QoS classes of all manifests in a directory
   quorum.kube.pod_qos_info:
     src: ["{{ playbook_dir }}/manifests"]
     node_memory: 16Gi
   register: qos
 
-- name: Stop when something is left to chance
+- name: Fail if a pod is BestEffort
   ansible.builtin.assert:
     that: qos.summary.BestEffort == 0
     fail_msg: "{{ qos.pods | selectattr('qos_class', 'equalto', 'BestEffort') | map(attribute='name') | join(', ') }}"
 
-- name: Judge a pod for an older release
+- name: Get the QoS class in an older Kubernetes version
   quorum.kube.pod_qos_info:
     definition:
       apiVersion: v1
@@ -62,7 +57,7 @@ EXAMPLES = r"""
               limits: {cpu: 500m, memory: 256Mi}
     kubernetes_version: "1.33"
 
-- name: Judge the workers of a custom resource
+- name: Get the QoS classes of a custom resource
   quorum.kube.pod_qos_info:
     definition: "{{ lookup('ansible.builtin.file', 'training.yml') }}"
     pod_template_paths:
@@ -71,134 +66,103 @@ EXAMPLES = r"""
 
 RETURN = r"""
 pods:
-  description: One entry for each pod and pod template, in the order of the input.
+  description: One entry for each pod and pod template, in input order.
   returned: always
   type: list
   elements: dict
   contains:
     kind:
-      description: The kind of the object that holds the pod.
+      description: Kind of the object that contains the pod.
       type: str
-      sample: Deployment
     api_version:
-      description: The API version of that object.
+      description: API version of that object.
       type: str
-      sample: apps/v1
     name:
-      description: The name of that object.
+      description: Name of that object.
       type: str
-      sample: web
     namespace:
-      description: Its namespace.
+      description: Namespace of that object.
       type: str
-      sample: default
     source:
-      description: Where the object was read. The line is null where there is no text.
+      description: The C(file), C(document) and C(line) of that object. The line is null if the input is not text.
       type: dict
-      sample: {file: manifests/web.yml, document: 1, line: 3}
     template:
-      description: The field path of the pod template. Empty for a pod.
+      description: Field path of the pod template, such as V(spec.template). Empty for a Pod.
       type: str
-      sample: spec.template
     qos_class:
       description: V(Guaranteed), V(Burstable) or V(BestEffort).
       type: str
-      sample: Burstable
     reason:
-      description: Why it is that class.
+      description: Why the pod has that class.
       type: str
       sample: container "web" has a memory request (64Mi) that isn't its limit (128Mi)
     limit_ranges:
-      description: The LimitRange objects of the input that apply to the pod.
+      description: Names of the LimitRanges in the input that apply to the pod.
       type: list
       elements: str
-      sample: []
     forbidden:
-      description: Why these limit ranges refuse the pod, in the API's own words.
+      description: The API server's errors for violations of these LimitRanges.
       type: list
       elements: str
-      sample: []
     requests:
-      description: The effective requests of the whole pod, overhead included.
+      description: Effective requests of the pod, including overhead.
       type: dict
       sample: {cpu: 250m, memory: 64Mi}
     limits:
-      description: The effective limits of the whole pod.
+      description: Effective limits of the pod.
       type: dict
       sample: {cpu: 250m, memory: 128Mi}
     cgroup:
-      description: What the kubelet writes into the pod's control group, for both versions of control groups.
+      description: The pod's cgroup settings.
       type: dict
       sample:
         v1: {cpu.shares: 256, cpu.cfs_period_us: 100000, cpu.cfs_quota_us: 25000, memory.limit_in_bytes: 134217728}
         v2: {cpu.weight: 10, cpu.max: 25000 100000, memory.max: 134217728}
     containers:
-      description: Each container of the pod.
+      description: The containers of the pod.
       type: list
       elements: dict
       contains:
         name:
-          description: The name of the container.
+          description: Name of the container.
           type: str
-          sample: web
         role:
           description: V(init), V(sidecar), V(container) or V(ephemeral).
           type: str
-          sample: container
         requests:
-          description: Its requests after defaulting.
+          description: Requests after defaulting.
           type: dict
-          sample: {cpu: 250m, memory: 64Mi}
         limits:
-          description: Its limits after defaulting.
+          description: Limits after defaulting.
           type: dict
-          sample: {cpu: 250m, memory: 128Mi}
         oom_score_adj:
-          description: What the kernel's out-of-memory killer is told. Null without O(node_memory).
+          description: Score adjustment for the kernel's OOM killer. Null without O(node_memory).
           type: int
-          sample: 993
         exclusive_cpus:
-          description: How many CPUs it gets for itself where the CPU manager's static policy is on.
+          description: Number of exclusive CPUs under the static policy of the CPU manager.
           type: int
-          sample: 0
         cgroup:
-          description: What the kubelet asks the runtime to write into the container's control group.
+          description: The container's cgroup settings, in the format of RV(pods[].cgroup).
           type: dict
-          sample:
-            v1: {cpu.shares: 256, cpu.cfs_period_us: 100000, cpu.cfs_quota_us: 25000, memory.limit_in_bytes: 134217728}
-            v2: {cpu.weight: 10, cpu.max: 25000 100000, memory.max: 134217728, memory.swap.max: 0}
     to_guaranteed:
       description:
-        - The smallest changes of the manifest that make the pod Guaranteed. Empty if it is already.
-        - A request is raised to the limit. Where there is neither, the values are those that the scheduler assumes,
-          V(100m) and V(200Mi), and have to be thought about.
+        - The smallest changes that make the pod Guaranteed, each with C(field), C(from) (null if unset) and C(to).
+        - Requests are raised to the limits. If both are missing, V(100m) and V(200Mi) are suggested as placeholders.
       type: list
       elements: dict
-      contains:
-        field:
-          description: The path of the field.
-          type: str
-          sample: spec.template.spec.containers[0].resources.requests.memory
-        from:
-          description: What the manifest says. Null if nothing.
-          type: str
-          sample: 64Mi
-        to:
-          description: What it should say.
-          type: str
-          sample: 128Mi
+      sample: [{field: "spec.containers[0].resources.requests.memory", from: 64Mi, to: 128Mi}]
 summary:
-  description: How many pods there are of each class.
+  description: Number of pod templates per QoS class.
   returned: always
   type: dict
   sample: {Guaranteed: 1, Burstable: 1, BestEffort: 0}
 skipped_kinds:
-  description: How many objects there were of kinds without pods.
+  description: Number of objects per kind that contain no pods.
   returned: always
   type: dict
   sample: {Service: 2}
 unreadable:
-  description: What could not be read. If there is anything, the module fails and has judged the rest.
+  description: Documents that cannot be read. If there are any, the module checks the rest and then fails.
   returned: always
   type: list
   elements: dict

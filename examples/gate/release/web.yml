@@ -1,5 +1,5 @@
 ---
-# Two replicas that survive the loss of a node. The release in this folder has nothing wrong in it.
+# Two replicas that survive the loss of a node. This release has no findings.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-// Elements are made from texts only: nothing of the data is ever read as HTML.
+// DOM helpers. Data only becomes text nodes and is never parsed as HTML.
 const byId = (id) => document.getElementById(id);
 
 function make(tag, attributes = {}, ...children) {
@@ -13,7 +13,7 @@ function make(tag, attributes = {}, ...children) {
   return element;
 }
 
-const counted = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : noun.endsWith("s") ? "es" : "s"}`;
+const plural = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : noun.endsWith("s") ? "es" : "s"}`;
 
 function size(bytes) {
   if (bytes === 0) return "0";
@@ -26,21 +26,21 @@ function size(bytes) {
   return `${Number(bytes.toFixed(bytes < 10 ? 1 : 0))}${units[unit]}`;
 }
 
-// A long name is cut before its end, where names differ.
+// Truncate long names in the middle, because names often differ only at the end.
 const END = 8;
-const ended = (name) => name.length <= END ? [name] : [make("span", { class: "start" }, name.slice(0, -END)), make("span", { class: "end" }, name.slice(-END))];
+const truncatable = (name) => name.length <= END ? [name] : [make("span", { class: "start" }, name.slice(0, -END)), make("span", { class: "end" }, name.slice(-END))];
 
-// A long list in parts: the first is shown, a button adds the next.
-function inParts(list, build, part, parent) {
+// Show the first page of a list, and a button that adds the next.
+function paginate(list, build, pageSize, parent) {
   let shown = 0;
   const button = make("button", { type: "button", class: "more", onclick: more });
   function more() {
-    const next = list.slice(shown, shown + part).map(build);
+    const next = list.slice(shown, shown + pageSize).map(build);
     shown += next.length;
     parent.append(...next);
     button.remove();
     if (shown < list.length) {
-      button.textContent = `Show ${Math.min(part, list.length - shown)} more of ${(list.length - shown).toLocaleString("en")}`;
+      button.textContent = `Show ${Math.min(pageSize, list.length - shown)} more of ${(list.length - shown).toLocaleString("en")}`;
       parent.append(button);
     }
     return next;
@@ -52,7 +52,7 @@ function inParts(list, build, part, parent) {
   more();
 }
 
-// One tooltip for the whole page: what `describe` says of the element under the pointer or with the focus.
+// One shared tooltip. `describe` returns its content for the hovered or focused element.
 const tip = byId("tip");
 const describers = new WeakMap();
 let described = null;
@@ -62,7 +62,7 @@ function withTip(element, describe) {
   return element;
 }
 
-function tipped(target) {
+function closestWithTip(target) {
   for (let element = target; element && element !== document.body; element = element.parentElement) {
     if (describers.has(element)) return element;
   }
@@ -70,7 +70,7 @@ function tipped(target) {
 }
 
 function showTip(event) {
-  const element = tipped(event.target);
+  const element = closestWithTip(event.target);
   if (element === described) return;
   hideTip();
   if (!element) return;

@@ -1,17 +1,17 @@
-// What is chosen, and who wants to know of it. Every part of the report shows the chosen only.
-const chosen = { words: "", namespace: "", qos: new Set(), severity: new Set() };
+// The filter state and its listeners. Filters apply to all tabs.
+const selected = { words: "", namespace: "", qos: new Set(), severity: new Set() };
 const listeners = [];
 const onFilter = (listener) => listeners.push(listener);
 const STATES = [...SEVERITIES, "waived"];
 const LABELS = { error: "Errors", warning: "Warnings", note: "Notes", waived: "Waived" };
 
-function fits(entry) {
-  return (!chosen.namespace || entry.namespace === chosen.namespace)
-    && (!chosen.qos.size || chosen.qos.has(entry.qos))
-    && (!chosen.words || haystack(entry).includes(chosen.words));
+function matches(entry) {
+  return (!selected.namespace || entry.namespace === selected.namespace)
+    && (!selected.qos.size || selected.qos.has(entry.qos))
+    && (!selected.words || haystack(entry).includes(selected.words));
 }
 
-const fitsFinding = (finding) => fits(finding) && (!chosen.severity.size || chosen.severity.has(finding.state));
+const matchesFinding = (finding) => matches(finding) && (!selected.severity.size || selected.severity.has(finding.state));
 
 const haystacks = new WeakMap();
 function haystack(entry) {
@@ -22,26 +22,26 @@ function haystack(entry) {
   return haystacks.get(entry);
 }
 
-// Pods have no severity: they are chosen by the findings about them.
-let troubled = null;
-function fitsPod(pod) {
-  if (!fits(pod)) return false;
-  if (!chosen.severity.size) return true;
-  troubled ??= new Set(findings.filter(fitsFinding).map((finding) => finding.object));
-  return troubled.has(pod.object);
+// Pods have no severity: they match through their findings.
+let objectsWithFindings = null;
+function matchesPod(pod) {
+  if (!matches(pod)) return false;
+  if (!selected.severity.size) return true;
+  objectsWithFindings ??= new Set(findings.filter(matchesFinding).map((finding) => finding.object));
+  return objectsWithFindings.has(pod.object);
 }
 
-function changed() {
-  troubled = null;
+function applyFilters() {
+  objectsWithFindings = null;
   hideTip();
   for (const listener of listeners) listener();
-  const shown = findings.filter(fitsFinding).length;
-  byId("said").textContent = `${counted(shown, "finding")} shown`;
+  const shown = findings.filter(matchesFinding).length;
+  byId("status").textContent = `${plural(shown, "finding")} shown`;
 }
 
 function toggle(set, value) {
   if (!set.delete(value)) set.add(value);
-  changed();
+  applyFilters();
 }
 
 function chip(set, value, label, kind) {
@@ -51,25 +51,25 @@ function chip(set, value, label, kind) {
 }
 
 function buildFilters() {
-  const search = make("input", { type: "search", id: "words", placeholder: "Search", "aria-label": "Search in all parts", autocomplete: "off" });
-  search.addEventListener("input", () => { chosen.words = search.value.trim().toLowerCase(); changed(); });
+  const search = make("input", { type: "search", id: "words", placeholder: "Search", "aria-label": "Search all tabs", autocomplete: "off" });
+  search.addEventListener("input", () => { selected.words = search.value.trim().toLowerCase(); applyFilters(); });
   const select = make("select", { id: "namespace", "aria-label": "Namespace" }, make("option", { value: "" }, "All namespaces"), namespaces.map((name) => make("option", { value: name }, name)));
-  select.addEventListener("change", () => { chosen.namespace = select.value; changed(); });
+  select.addEventListener("change", () => { selected.namespace = select.value; applyFilters(); });
   const reset = make("button", { type: "button", class: "quiet", id: "reset", hidden: true, onclick: () => {
-    Object.assign(chosen, { words: "", namespace: "" });
-    chosen.qos.clear();
-    chosen.severity.clear();
+    Object.assign(selected, { words: "", namespace: "" });
+    selected.qos.clear();
+    selected.severity.clear();
     search.value = select.value = "";
-    changed();
+    applyFilters();
     search.focus();
   } }, "Clear");
-  onFilter(() => { reset.hidden = !(chosen.words || chosen.namespace || chosen.qos.size || chosen.severity.size); });
+  onFilter(() => { reset.hidden = !(selected.words || selected.namespace || selected.qos.size || selected.severity.size); });
   const present = STATES.filter((state) => findings.some((finding) => finding.state === state));
   byId("filters").append(
     search,
     select,
-    make("div", { class: "chips", role: "group", "aria-label": "Severity" }, present.map((state) => chip(chosen.severity, state, LABELS[state], state))),
-    make("div", { class: "chips", role: "group", "aria-label": "Quality of service class" }, CLASSES.filter((name) => pods.some((pod) => pod.qos === name)).map((name) => chip(chosen.qos, name, name, name))),
+    make("div", { class: "chips", role: "group", "aria-label": "Severity" }, present.map((state) => chip(selected.severity, state, LABELS[state], state))),
+    make("div", { class: "chips", role: "group", "aria-label": "Quality of service class" }, CLASSES.filter((name) => pods.some((pod) => pod.qos === name)).map((name) => chip(selected.qos, name, name, name))),
     reset,
   );
 }

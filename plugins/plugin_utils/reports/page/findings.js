@@ -1,15 +1,15 @@
-// The findings, worst first: what is wrong, where it stands in its manifest, and what mends it.
-const WORDS = { error: "Error", warning: "Warning", note: "Note", waived: "Waived" };
+// The Findings tab: message, manifest lines and fix, the most severe first.
+const SEVERITY_NAMES = { error: "Error", warning: "Warning", note: "Note", waived: "Waived" };
 
 function buildFindings(panel) {
   const list = make("div", { class: "findings" });
   panel.append(list);
   const draw = () => {
-    const found = findings.filter(fitsFinding);
+    const found = findings.filter(matchesFinding);
     list.replaceChildren();
-    if (found.length) inParts(found, card, 40, list);
-    else list.append(make("p", { class: "empty" }, findings.length ? "No finding fits these filters." : "Nothing was found: every object may be applied."));
-    if (data.left_out.findings) list.append(make("p", { class: "empty" }, `${counted(data.left_out.findings, "more finding")} are in the JSON report.`));
+    if (found.length) paginate(found, card, 40, list);
+    else list.append(make("p", { class: "empty" }, findings.length ? "No finding matches these filters." : "No findings."));
+    if (data.left_out.findings) list.append(make("p", { class: "empty" }, `${plural(data.left_out.findings, "more finding")} are in the JSON report.`));
   };
   onFilter(draw);
   draw();
@@ -17,23 +17,23 @@ function buildFindings(panel) {
 
 function card(finding) {
   const place = finding.file ? `${shortFile(finding.file)}${finding.line ? `:${finding.line}` : ""}` : "";
-  return make("article", { class: `finding ${finding.state}`, tabindex: "-1", "aria-label": `${WORDS[finding.state]}: ${titleOf(finding)}` },
-    make("div", { class: "said" },
+  return make("article", { class: `finding ${finding.state}`, tabindex: "-1", "aria-label": `${SEVERITY_NAMES[finding.state]}: ${titleOf(finding)}` },
+    make("div", { class: "details" },
       make("header", {},
-        make("span", { class: `tag ${finding.state}` }, WORDS[finding.state]),
+        make("span", { class: `tag ${finding.state}` }, SEVERITY_NAMES[finding.state]),
         make("code", { class: "rule" }, finding.rule),
         finding.certainty ? make("span", { class: "certainty" }, finding.certainty) : null),
       make("h2", {}, finding.kind ? make("span", { class: "kind" }, finding.kind) : null, `${finding.namespace ? `${finding.namespace}/` : ""}${finding.name || place}`,
         finding.qos ? make("span", { class: `qos ${finding.qos}` }, finding.qos) : null),
       make("p", { class: "message" }, finding.message),
-      finding.field ? make("p", { class: "field" }, make("code", {}, ...broken(finding.field))) : null,
+      finding.field ? make("p", { class: "field" }, make("code", {}, ...breakable(finding.field))) : null,
       finding.fix ? make("p", { class: "fix" }, make("b", {}, "Fix"), make("span", {}, finding.fix)) : null,
-      finding.waived ? make("p", { class: "waiver" }, make("b", {}, finding.waived.runs ? `Waived until ${finding.waived.until}` : `Waiver ended ${finding.waived.until}`), make("span", {}, finding.waived.reason)) : null),
+      finding.waived ? make("p", { class: "waiver" }, make("b", {}, finding.waived.active ? `Waived until ${finding.waived.until}` : `Waiver expired ${finding.waived.until}`), make("span", {}, finding.waived.reason)) : null),
     source(finding, place));
 }
 
-// Long paths may break behind a dot.
-const broken = (path) => path.split(/(?<=\.)/).flatMap((part) => [part, make("wbr")]);
+// Long paths may break after a dot.
+const breakable = (path) => path.split(/(?<=\.)/).flatMap((part) => [part, make("wbr")]);
 
 function source(finding, place) {
   if (!place) return null;

@@ -3,17 +3,17 @@
 function buildOverview() {
   const counts = { error: data.summary.errors, warning: data.summary.warnings, note: data.summary.notes, waived: data.summary.waived };
   const tiles = STATES.map((state) => {
-    const button = make("button", { type: "button", class: `tile ${state}`, "aria-pressed": "false", disabled: !findings.some((finding) => finding.state === state), onclick: () => { toggle(chosen.severity, state); open("findings"); } }, make("b", { class: counts[state] > 999 ? "long" : null }, counts[state].toLocaleString("en")), make("span", {}, LABELS[state]));
-    onFilter(() => button.setAttribute("aria-pressed", String(chosen.severity.has(state))));
+    const button = make("button", { type: "button", class: `tile ${state}`, "aria-pressed": "false", disabled: !findings.some((finding) => finding.state === state), onclick: () => { toggle(selected.severity, state); open("findings"); } }, make("b", { class: counts[state] > 999 ? "long" : null }, counts[state].toLocaleString("en")), make("span", {}, LABELS[state]));
+    onFilter(() => button.setAttribute("aria-pressed", String(selected.severity.has(state))));
     return button;
   });
   byId("overview").append(
     make("div", { class: "tiles4" }, tiles),
     bars("Quality of service", CLASSES.map((name) => [name, data.summary.classes[name] ?? 0, name])),
-    bars(`Placement of ${counted(Object.values(data.summary.schedulable).reduce((all, count) => all + count, 0), "pod")}`, [["fit a node", data.summary.schedulable.yes ?? 0, "good"], ["fit nowhere", data.summary.schedulable.no ?? 0, "error"], ["unknown", data.summary.schedulable.unknown ?? 0, "note"], ["wait", data.summary.schedulable.waiting ?? 0, "warning"]]),
+    bars(`Placement of ${plural(Object.values(data.summary.schedulable).reduce((all, count) => all + count, 0), "pod")}`, [["fit a node", data.summary.schedulable.yes ?? 0, "good"], ["fit nowhere", data.summary.schedulable.no ?? 0, "error"], ["unknown", data.summary.schedulable.unknown ?? 0, "note"], ["wait", data.summary.schedulable.waiting ?? 0, "warning"]]),
   );
   const skipped = data.skipped.reduce((total, [, count]) => total + count, 0);
-  byId("facts").replaceChildren(...[`Kubernetes ${data.release}`, counted(data.summary.pods, "pod template"), nodeCount ? counted(nodeCount, "node") : "no nodes given", skipped ? `${counted(skipped, "other object")}` : "", data.cases].filter(Boolean).map((fact) => make("span", {}, fact)));
+  byId("facts").replaceChildren(...[`Kubernetes ${data.release}`, plural(data.summary.pods, "pod template"), nodeCount ? plural(nodeCount, "node") : "no nodes given", skipped ? `${plural(skipped, "other object")}` : "", data.cases].filter(Boolean).map((fact) => make("span", {}, fact)));
 }
 
 function bars(title, parts) {
@@ -22,19 +22,19 @@ function bars(title, parts) {
   return make("section", { class: "share" },
     make("h2", {}, title),
     make("div", { class: "stack", "aria-hidden": "true" }, total ? present.map(([, count, kind]) => make("i", { class: kind, size: `${(100 * count) / total}%` })) : make("i", { class: "none", size: "100%" })),
-    make("ul", {}, total ? present.map(([label, count, kind]) => make("li", {}, make("i", { class: `dot ${kind}`, "aria-hidden": "true" }), make("b", {}, count.toLocaleString("en")), ` ${label}`)) : make("li", { class: "dim" }, "not judged: no nodes were given")));
+    make("ul", {}, total ? present.map(([label, count, kind]) => make("li", {}, make("i", { class: `dot ${kind}`, "aria-hidden": "true" }), make("b", {}, count.toLocaleString("en")), ` ${label}`)) : make("li", { class: "dim" }, "not checked: no nodes given")));
 }
 
-const PARTS = [
-  ["findings", "Findings", () => true, buildFindings, () => findings.filter(fitsFinding).length],
-  ["placement", "Placement", () => nodes.length > 0 && pods.length > 0, buildMatrix, () => pods.filter(fitsPod).length],
-  ["classes", "Classes", () => standings.length > 0, buildClasses, () => standings.filter(fitsPod).length],
+const TABS = [
+  ["findings", "Findings", () => true, buildFindings, () => findings.filter(matchesFinding).length],
+  ["placement", "Placement", () => nodes.length > 0 && pods.length > 0, buildMatrix, () => pods.filter(matchesPod).length],
+  ["classes", "Classes", () => evictionOrder.length > 0, buildClasses, () => evictionOrder.filter(matchesPod).length],
   ["plans", "Resilience", () => data.survival.length + data.rollouts.length > 0, buildPlans, () => data.losses + data.rollouts.length],
 ];
 const redraw = {};
 
-function buildParts() {
-  const parts = PARTS.filter(([, , exists]) => exists());
+function buildTabs() {
+  const parts = TABS.filter(([, , exists]) => exists());
   for (const [name, label, , build, count] of parts) {
     const number = make("span", { class: "count" });
     const tab = make("button", { type: "button", role: "tab", id: `tab-${name}`, "aria-controls": name, onclick: () => open(name) }, label, number);
@@ -79,9 +79,9 @@ function buildTheme() {
 
 buildOverview();
 buildFilters();
-buildParts();
+buildTabs();
 buildTheme();
-changed();
-byId("said").textContent = "";
+applyFilters();
+byId("status").textContent = "";
 open("findings");
 document.documentElement.dataset.ready = "";

@@ -1,10 +1,10 @@
-// Pods and nodes: one row a pod, one column a node (or several alike). Only the rows in view are in the page.
+// The Placement tab: a row per pod, a column per node or group of equal nodes. Only visible rows are in the DOM.
 const ROW = 30;
-const ROOMY = 7; // so few columns have room for words
+const ROOMY = 7; // up to this many columns, cells show their label
 const GLYPHS = {
   fits: ["✓", "good", "fits"],
-  unknown: ["?", "open", "not decided"],
-  none: ["·", "open", "not told"],
+  unknown: ["?", "open", "unknown"],
+  none: ["·", "open", "no details"],
   NodeResourcesFit: ["R", "full", "resources"],
   NodePorts: ["H", "full", "host ports"],
   VolumeBinding: ["V", "full", "volumes"],
@@ -19,22 +19,22 @@ const GLYPHS = {
   NodeName: ["N", "kept", "node name"],
   NodeUnschedulable: ["C", "kept", "cordoned"],
 };
-const glyph = (kind) => GLYPHS[kind] ?? ["×", "full", kind === "refused" ? "refused" : kind];
+const glyph = (kind) => GLYPHS[kind] ?? ["×", "full", kind === "refused" ? "unschedulable" : kind];
 
 function buildMatrix(panel) {
   const body = make("tbody");
   const head = make("tr", {}, make("th", { class: "corner", scope: "col" }, "Pod"), make("th", { class: "fit", scope: "col" }, "Fits"), nodes.map((names) => withTip(make("th", { scope: "col", class: "node" }, make("span", {}, names.length > 1 ? `${names.length} nodes` : names[0])), () => nodeTip(names))));
   const table = make("table", { role: "grid", "aria-label": "Pods and the nodes on which they can run", "aria-colcount": nodes.length + 2 }, make("thead", {}, head), body);
   const frame = make("div", { class: nodes.length <= ROOMY ? "matrix roomy" : "matrix" }, table);
-  const note = make("p", { class: "empty", hidden: true }, "No pod fits these filters.");
+  const note = make("p", { class: "empty", hidden: true }, "No pod matches these filters.");
   const view = { rows: [], row: 0, column: 0, body, table };
   panel.append(legend(), frame, note);
-  const told = nodes.reduce((sum, names) => sum + names.length, 0);
-  if (told < nodeCount) panel.append(make("p", { class: "empty" }, `${counted(nodeCount - told, "more node")} are in the JSON report.`));
-  if (data.left_out.pods) panel.append(make("p", { class: "empty" }, `${counted(data.left_out.pods, "more pod")} are in the JSON report.`));
+  const shownNodes = nodes.reduce((sum, names) => sum + names.length, 0);
+  if (shownNodes < nodeCount) panel.append(make("p", { class: "empty" }, `${plural(nodeCount - shownNodes, "more node")} are in the JSON report.`));
+  if (data.left_out.pods) panel.append(make("p", { class: "empty" }, `${plural(data.left_out.pods, "more pod")} are in the JSON report.`));
   const draw = () => drawRows(view, frame);
   onFilter(() => {
-    view.rows = pods.filter(fitsPod);
+    view.rows = pods.filter(matchesPod);
     view.row = view.column = 0;
     table.setAttribute("aria-rowcount", view.rows.length + 1);
     note.hidden = view.rows.length > 0;
@@ -64,9 +64,9 @@ const gap = (rows) => make("tr", { class: "gap", "aria-hidden": "true", size: `$
 
 function line(view, pod, number) {
   const stop = (column) => ({ tabindex: view.row === number && view.column === column ? "0" : "-1", "data-column": column });
-  const name = make("th", { scope: "row", ...stop(0) }, make("i", { class: `dot ${pod.qos}`, "aria-hidden": "true" }), make("span", { class: "name" }, make("b", {}, ...ended(pod.name)), make("small", {}, `${pod.namespace} · ${pod.kind}${pod.count > 1 ? ` ×${pod.count}` : ""}`)));
-  const verdict = make("td", { class: `fit ${pod.answer}` }, pod.answer === "yes" ? `${pod.feasible}/${nodeCount}` : pod.answer || "–");
-  const row = make("tr", { "data-row": number, "aria-rowindex": number + 2 }, withTip(name, () => podTip(pod)), verdict);
+  const name = make("th", { scope: "row", ...stop(0) }, make("i", { class: `dot ${pod.qos}`, "aria-hidden": "true" }), make("span", { class: "name" }, make("b", {}, ...truncatable(pod.name)), make("small", {}, `${pod.namespace} · ${pod.kind}${pod.count > 1 ? ` ×${pod.count}` : ""}`)));
+  const fitCell = make("td", { class: `fit ${pod.outcome}` }, pod.outcome === "yes" ? `${pod.feasible}/${nodeCount}` : pod.outcome || "–");
+  const row = make("tr", { "data-row": number, "aria-rowindex": number + 2 }, withTip(name, () => podTip(pod)), fitCell);
   cellsOf(pod).forEach((cell, index) => {
     const [sign, kind, label] = glyph(cells[cell].kind);
     const names = nodes[index];
@@ -83,7 +83,7 @@ function move(event, view, frame) {
   const step = STEPS[event.key];
   if (!step) return;
   event.preventDefault();
-  const within = (value, most) => Math.max(0, Math.min(most, value));
+  const within = (value, max) => Math.max(0, Math.min(max, value));
   view.row = within(view.row + step[0], view.rows.length - 1);
   view.column = within(view.column + step[1], nodes.length);
   const top = view.row * ROW;
@@ -118,4 +118,4 @@ function cellTip(pod, names, cell) {
   return [make("strong", {}, `${pod.name} on ${where}`), ...cell.reason.split("\n").map((part, index) => make("p", { class: index ? "dim" : null }, part))];
 }
 
-const nodeTip = (names) => [make("strong", {}, names.length > 1 ? `${names.length} nodes that fare alike` : names[0]), make("p", {}, names.length > 1 ? names.slice(0, 12).join(", ") + (names.length > 12 ? " …" : "") : `${pods.filter((pod) => cells[cellsOf(pod)[nodes.indexOf(names)]]?.kind === "fits").length} of ${pods.length} pods fit`)];
+const nodeTip = (names) => [make("strong", {}, names.length > 1 ? `${names.length} nodes with equal results` : names[0]), make("p", {}, names.length > 1 ? names.slice(0, 12).join(", ") + (names.length > 12 ? " …" : "") : `${pods.filter((pod) => cells[cellsOf(pod)[nodes.indexOf(names)]]?.kind === "fits").length} of ${pods.length} pods fit`)];
