@@ -1,11 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judges a whole input on the controller, and applies it through kubernetes.core when nothing stands against it."""
+"""Run the gate on the controller, which has the manifests, snapshots and reports."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -13,64 +13,51 @@ from ansible.utils.color import ANSIBLE_COLOR
 
 from ..module_utils._input.manifest_options import REQUIRED_ONE_OF
 from ..module_utils._kube.api.errors import InputError
-from ..plugin_utils.gate.answers import CallFailedError
-from ..plugin_utils.gate.reading import GATE_ARGUMENT_SPEC, mistyped
+from ..module_utils._kube.results.gate import GATED
+from ..plugin_utils.gate.k8s_results import ModuleFailedError, ansible_diff
+from ..plugin_utils.gate.options import GATE_ARGUMENT_SPEC, GateOptions, type_problems
 from ..plugin_utils.gate.run import run_gate
-from ..plugin_utils.gate.target import GATED
 from ..plugin_utils.plain import plain
+from ..plugin_utils.reports import text
 
 K8S = "kubernetes.core.k8s"
-REMOTE = (
-    "the gate asks and changes the cluster from the controller, and this host has the connection {transport!r} "
+NOT_LOCAL = (
+    "the gate changes the cluster from the controller, but this host has the connection {!r} "
     "(expected hosts: localhost, connection: local or delegate_to: localhost)"
 )
 
 
 class ActionModule(ActionBase):
-    """Manifests, snapshots and reports are files of the controller; the cluster is spoken with from there as well."""
-
     _supports_check_mode = True
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
-        wrong = list(mistyped(plain(self._task.args)))
-        untyped = {problem.place: {"type": "raw"} for problem in wrong}
-        dummy, options = self.validate_argument_spec(
-            {**GATE_ARGUMENT_SPEC, **untyped},
+        # Ansible stops at a mistyped option. Continue with its default, to report all problems at once.
+        problems = list(type_problems(plain(self._task.args)))
+        defaults = {each.place: GATE_ARGUMENT_SPEC[each.place].get("default") for each in problems}
+        dummy, params = self.validate_argument_spec(
+            {**GATE_ARGUMENT_SPEC, **{name: {"type": "raw"} for name in defaults}},
             required_one_of=REQUIRED_ONE_OF,
             required_by={"node_swap": "node_memory"},
         )
-        params = {**plain(options), **{name: GATE_ARGUMENT_SPEC[name].get("default") for name in untyped}}
-        if params["state"] != GATED and self._connection.transport != "local":
-            return {**result, "failed": True, "msg": REMOTE.format(transport=self._connection.transport)}
-
-        def execute(arguments: dict[str, Any], check: bool) -> Mapping[str, Any]:
-            return self._k8s(arguments, check, task_vars or {})
-
+        options = GateOptions.from_params({**plain(params), **defaults})
+        if options.state != GATED and self._connection.transport != "local":
+            return {**result, "failed": True, "msg": NOT_LOCAL.format(self._connection.transport)}
         try:
-            outcome = run_gate(params, execute, bool(self._task.check_mode), self._screen(), wrong)
+            run = run_gate(options, partial(self._run_k8s, task_vars or {}), bool(self._task.check_mode), problems)
         except InputError as error:
-            problems = [problem._asdict() for problem in error.problems]
-            return {**result, "failed": True, "msg": str(error), "problems": problems}
-        except CallFailedError as error:
+            return dict(result, failed=True, msg=str(error), problems=[each._asdict() for each in error.problems])
+        except ModuleFailedError as error:
             return {**result, "failed": True, "msg": f"{K8S}: {error}"}
         if not self._task.no_log:
-            self._display.display(outcome.text)
-        return {**result, **outcome.returned}
+            self._display.display(text.render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
+        result.update(run.result.as_dict(), failed=not run.passed, passed=run.passed, msg=run.message)
+        return {**result, "changed": bool(run.changes), "diff": [ansible_diff(each) for each in run.changes]}
 
-    def _k8s(self, arguments: dict[str, Any], check: bool, task_vars: dict[str, Any]) -> Mapping[str, Any]:
-        """The module's answer; check mode holds for this one call, and diffs are always wanted to tell a change."""
-        task = self._task
-        before = task.check_mode
-        task.check_mode = check or before
+    def _run_k8s(self, task_vars: dict[str, Any], arguments: dict[str, Any], check_mode: bool) -> Any:
+        previous = self._task.check_mode
+        self._task.check_mode = check_mode or previous
         try:
-            answer: Mapping[str, Any] = plain(
-                self._execute_module(module_name=K8S, module_args=arguments, task_vars=task_vars)
-            )
+            return plain(self._execute_module(module_name=K8S, module_args=arguments, task_vars=task_vars))
         finally:
-            task.check_mode = before
-        return answer
-
-    def _screen(self) -> dict[str, Any]:
-        """Colours where Ansible itself writes some, and the width of the terminal."""
-        return {"colour": bool(ANSIBLE_COLOR), "width": self._display.columns}
+            self._task.check_mode = previous

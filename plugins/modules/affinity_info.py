@@ -135,14 +135,14 @@ unreadable:
 from typing import Any
 
 from ..module_utils._host.host import Host
-from ..module_utils._input.manifest_options import ARGUMENT_SPEC, read_input
+from ..module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ..module_utils._input.manifests import Document
 from ..module_utils._kube.results.validity import ValidityChecker
 from ..module_utils._module import Params, run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:
-    manifests = read_input(params, lambda document: document.get("kind") == "Node")
+    manifests = ManifestOptions.from_params(params).read(lambda document: document.get("kind") == "Node")
     checker = ValidityChecker(manifests.gates, manifests.template_paths, manifests.namespace)
     results = checker.check(manifests.documents.documents)
     if params["labels"] is not None:

@@ -183,7 +183,7 @@ unreadable:
 from typing import Any, Optional
 
 from ..module_utils._host.host import Host
-from ..module_utils._input.manifest_options import byte_option
+from ..module_utils._input.manifest_options import parse_bytes
 from ..module_utils._input.manifests import load
 from ..module_utils._kube.api.errors import Problem
 from ..module_utils._kube.api.versions import parse_feature_gates
@@ -229,7 +229,7 @@ def work(host: Host, params: Params) -> dict[str, Any]:
     elif loaded.documents or loaded.unreadable:
         node.problems.append(Problem("stats_summary", "not set", "the kubelet's summary for src and definition"))
     layout = DiskLayout(params["dedicated_image_fs"], params["split_image_fs"])
-    memory = byte_option(params, "node_memory")
+    memory = parse_bytes("node_memory", params["node_memory"])
     threshold = None if params["threshold"] is None else read_threshold(params, node)
     result = node.predict(params["signal"], params["signals"], layout, memory, threshold, params["conditions"])
     return {**result.as_dict(), "unreadable": loaded.unreadable, "failed": bool(loaded.unreadable)}
@@ -240,7 +240,7 @@ def read_threshold(params: Params, node: NodePods) -> Optional[thresholds.Thresh
     signal = params["signal"] or ""
     observed = thresholds.parse_observation(params["observed"], node.problems)
     observed = observed or thresholds.observation_from_summary(params["stats_summary"], signal)
-    hugepages = byte_option(params, "hugepages")
+    hugepages = parse_bytes("hugepages", params["hugepages"])
     if observed and hugepages and signal == thresholds.MEMORY_AVAILABLE and node.gates.enabled("HugepageAwareEviction"):
         observed = observed.without_hugepages(hugepages)
     return thresholds.parse_threshold(params["threshold"], observed, node.problems)

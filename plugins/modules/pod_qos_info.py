@@ -172,17 +172,17 @@ unreadable:
 from typing import Any
 
 from ..module_utils._host.host import Host
-from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, byte_option, read_input
+from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, ManifestOptions, parse_bytes
 from ..module_utils._kube.kubelet.cgroups import NodeMemory
 from ..module_utils._kube.resources.limit_ranges import is_limit_range
-from ..module_utils._kube.results.qos import told_documents
+from ..module_utils._kube.results.qos import qos_report
 from ..module_utils._module import Params, run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:
-    found = read_input(params, is_limit_range)
-    node = NodeMemory(*(byte_option(params, name) for name in ("node_memory", "node_swap")))
-    return told_documents(found.documents, found.gates, found.template_paths, found.namespace, node)
+    manifests = ManifestOptions.from_params(params).read(is_limit_range)
+    node = NodeMemory(*(parse_bytes(name, params[name]) for name in ("node_memory", "node_swap")))
+    return qos_report(*manifests, node).as_dict()
 
 
 def main() -> None:

@@ -260,16 +260,16 @@ from typing import Any
 
 from ..module_utils._clients.kube_api import ClusterAccess
 from ..module_utils._host.host import Host
-from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, read_input
+from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, ManifestOptions
 from ..module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options, schedule_request
-from ..module_utils._input.snapshot import SNAPSHOT_REQUIRED_ONE_OF, fetch_live, read_cluster_options
+from ..module_utils._input.snapshot import SNAPSHOT_REQUIRED_ONE_OF, ClusterOptions, fetch_live, read_cluster
 from ..module_utils._kube.results.schedule import affects_scheduling, schedule_report
 from ..module_utils._module import Params, run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:
-    cluster = fetch_live(read_cluster_options(params))
-    manifests = read_input(params, affects_scheduling)
+    cluster = fetch_live(read_cluster(ClusterOptions.from_params(params)))
+    manifests = ManifestOptions.from_params(params).read(affects_scheduling)
     report = schedule_report(schedule_request(manifests, cluster, read_schedule_options(params)))
     result = report._replace(unreadable=cluster.unreadable + report.unreadable).as_dict()
     return {**result, "warnings": cluster.warnings} if cluster.warnings else result

@@ -13,7 +13,7 @@ from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ..module_utils._kube.api.workloads import pod_templates
 from ..module_utils._kube.resources.defaulting import default_pod_spec
 from ..module_utils._kube.resources.qos import qos_class
-from ..module_utils._kube.results.qos import mistakes_of
+from ..module_utils._kube.results.qos import decoding_errors
 from .plain import plain
 
 
@@ -29,7 +29,7 @@ def stored_pod(
     if len(refs) != 1:
         kind = document.get("kind") or "a mapping without kind"
         raise ValueError(f"expected a pod or workload, found {kind}" + (f" with {len(refs)} pods" if refs else ""))
-    errors = mistakes_of(refs[0])
+    errors = decoding_errors(refs[0])
     if errors:
         raise ValueError("; ".join(errors))
     return default_pod_spec(refs[0].spec, gates), gates

@@ -5,7 +5,7 @@
 
 Everything is in it: loading, validity, classes, relations, the policy without rules, and the text report. CPU time of
 one process, parse and gate in turns; the ratio is the median of those of each round. The same against nodes, with every
-replica placed in turn, is told and not bounded, since it grows with the nodes. Folders: the real manifests that
+replica placed in turn, is shown and not bounded, since it grows with the nodes. Inputs: the real manifests that
 QUORUM_KUBE_CORPUS names, where there are any, and a thousand generated pods in as many files.
 
 Then the gate and other tools in a process each, which starts with nothing in memory: CPU time, largest resident size,
@@ -23,9 +23,10 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import judge
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import GATE_ARGUMENT_SPEC, read_request
-from ansible_collections.quorum.kube.plugins.plugin_utils.reports import render
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import run_checks
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.options import GATE_ARGUMENT_SPEC, GateOptions
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.request import read_request
+from ansible_collections.quorum.kube.plugins.plugin_utils.reports import text
 from ansible_collections.quorum.kube.tests.bench.bench_validation import (
     ROUNDS,
     cpu_seconds,
@@ -50,11 +51,11 @@ for path in sys.argv[1:]:
 DEFAULTS = {name: option.get("default") for name, option in GATE_ARGUMENT_SPEC.items()}
 
 
-def gate(folder: Path, **more: Any) -> dict[str, Any]:
-    """The gate's result, after its text has been written as well."""
-    result = judge(read_request({**DEFAULTS, "src": [str(folder)], **more}), TODAY).result
-    render("text", result)
-    return result
+def gate(directory: Path, **more: Any) -> dict[str, Any]:
+    """Run the checks, render the text report, and return the serialized result."""
+    result = run_checks(read_request(GateOptions.from_params({**DEFAULTS, "src": [str(directory)], **more})), TODAY)
+    text.render(result)
+    return result.as_dict()
 
 
 def nodes() -> list[dict[str, Any]]:
@@ -70,43 +71,43 @@ def nodes() -> list[dict[str, Any]]:
     ]
 
 
-def measure(name: str, folder: Path, bound: float) -> bool:
-    """Prints the ratios of a folder; tells whether the gate is within its bound."""
+def measure(name: str, directory: Path, bound: float) -> bool:
+    """Print the ratios for a directory, and return whether the gate is within its bound."""
     cluster = nodes()
-    result = gate(folder)
-    parsed, judged, placed = [], [], []
+    result = gate(directory)
+    parsed, checked, placed = [], [], []
     for _round in range(ROUNDS):
-        parsed.append(cpu_seconds(lambda: parse(folder)))
-        judged.append(cpu_seconds(lambda: gate(folder)))
-        placed.append(cpu_seconds(lambda: gate(folder, cluster_objects=cluster)))
+        parsed.append(cpu_seconds(lambda: parse(directory)))
+        checked.append(cpu_seconds(lambda: gate(directory)))
+        placed.append(cpu_seconds(lambda: gate(directory, cluster_objects=cluster)))
     base, found = sorted(parsed)[len(parsed) // 2], len(result["findings"])
-    print(f"{name}: {len(files_of(folder))} files, {len(result['objects'])} objects judged, {found} findings")
+    print(f"{name}: {len(files_of(directory))} files, {len(result['objects'])} objects checked, {found} findings")
     print(f"    bare parse             {base:5.2f} s of CPU")
-    good = ratio(judged, parsed) <= bound
+    good = ratio(checked, parsed) <= bound
     print(
-        f"    whole gate             {ratio(judged, parsed):5.2f} x  of {bound:.1f} x  {'ok' if good else 'TOO LONG'}"
+        f"    whole gate             {ratio(checked, parsed):5.2f} x  of {bound:.1f} x  {'ok' if good else 'TOO LONG'}"
     )
     print(f"    against {NODES} nodes       {ratio(placed, parsed):5.2f} x")
     return good
 
 
-def compare(name: str, folder: Path, others: Mapping[str, Tool | LeftOut]) -> None:
+def compare(name: str, directory: Path, others: Mapping[str, Tool | LeftOut]) -> None:
     """Prints what the gate, a bare parse and each of the others cost with the same files."""
-    files = files_of(folder)
+    files = files_of(directory)
     print(f"{name}, a process each:")
-    whole = typical([sys.executable, __file__, str(folder)])
-    print(f"    whole gate             {told(whole)}")
-    started = typical(["ansible-playbook", "quorum.kube.gate", "-e", f"kube_gate_src={folder}"])
-    print(f"    as a playbook          {told(started)}")
+    whole = typical([sys.executable, __file__, str(directory)])
+    print(f"    whole gate             {format_cost(whole)}")
+    started = typical(["ansible-playbook", "quorum.kube.gate", "-e", f"kube_gate_src={directory}"])
+    print(f"    as a playbook          {format_cost(started)}")
     parsed = typical([sys.executable, "-c", BARE_PARSE, *map(str, files)])
-    print(f"    bare parse             {told(parsed)}  gate {beside(whole, parsed)}")
+    print(f"    bare parse             {format_cost(parsed)}  gate {beside(whole, parsed)}")
     for title, tool in others.items():
         if isinstance(tool, LeftOut):
             print(f"    {title:<22} left out: {tool}")
             continue
         given = tool.readable(files)
         cost = typical(tool.command(given))
-        print(f"    {tool.name:<22} {told(cost)}  gate {beside(whole, cost)}")
+        print(f"    {tool.name:<22} {format_cost(cost)}  gate {beside(whole, cost)}")
         fewer = f"; with the {len(given)} of {len(files)} files that do not stop it" if len(given) < len(files) else ""
         print(f"        {tool.note}{fewer}")
 
@@ -117,7 +118,7 @@ def typical(command: Sequence[str]) -> Cost:
     return costs[len(costs) // 2]
 
 
-def told(cost: Cost) -> str:
+def format_cost(cost: Cost) -> str:
     return f"{cost.cpu:6.2f} s of CPU {cost.mebibytes:5} MiB"
 
 
@@ -130,20 +131,20 @@ def main() -> int:
         gate(Path(sys.argv[1]))
         return 0
     good = True
-    with tempfile.TemporaryDirectory(prefix="quorum-kube-bench-") as folder:
-        generate(Path(folder))
-        folders = {"generated pods": Path(folder)}
-        good = measure("generated pods", Path(folder), 3.0) and good
+    with tempfile.TemporaryDirectory(prefix="quorum-kube-bench-") as directory:
+        generate(Path(directory))
+        directories = {"generated pods": Path(directory)}
+        good = measure("generated pods", Path(directory), 3.0) and good
         if CORPUS.is_dir():
-            folders["real manifests"] = CORPUS
+            directories["real manifests"] = CORPUS
             good = measure("real manifests", CORPUS, 1.5) and good
         else:
-            print(f"real manifests: left out, {CORPUS} is no folder (QUORUM_KUBE_CORPUS names another)")
+            print(f"real manifests: left out, {CORPUS} is no directory (QUORUM_KUBE_CORPUS names another)")
         used = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
         small = used <= MOST_MEMORY_MIB
         print(f"memory at most           {used} MiB of {MOST_MEMORY_MIB} MiB  {'ok' if small else 'TOO MUCH'}")
         with tools() as others:
-            for name, each in folders.items():
+            for name, each in directories.items():
                 compare(name, each, others)
     return 0 if good and small else 1
 

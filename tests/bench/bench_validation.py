@@ -25,7 +25,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.manifests impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import qos_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
@@ -53,7 +53,7 @@ def loaded(directory: Path) -> Documents:
 def run_checks(documents: Documents) -> int:
     """Compute the results as the modules do, and return the number of objects."""
     schemas = SchemaCache()
-    told_documents(documents, GATES, {}, "default", NodeMemory(), schemas)
+    qos_report(documents, GATES, {}, "default", NodeMemory(), schemas).as_dict()
     report = ValidityChecker(GATES, {}, "default", schemas)
     return len([result.as_dict() for result in report.check(documents.documents)])
 

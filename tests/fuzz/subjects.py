@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Optional
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, Documents
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import qos_report
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
@@ -53,7 +53,7 @@ def check_object(value: dict[str, Any], seed: int) -> bool:
     told = report.check([document])[0].as_dict()
     json.dumps(told, default=str)
     if value.get("kind") != "Node":
-        told_documents(Documents([document], [], {}), gates, {}, "default", NodeMemory())
+        qos_report(Documents([document], [], {}), gates, {}, "default", NodeMemory()).as_dict()
     return not told["valid"]
 
 

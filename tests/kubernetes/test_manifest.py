@@ -17,7 +17,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 
 SECONDS = 20
-STANDING = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": faults.NAMESPACE}}
+NAMESPACE = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": faults.NAMESPACE}}
 ALL_APPLIED = {"findings": {"*": "note"}}
 """A policy that lets everything pass which the API server accepts."""
 
@@ -28,7 +28,7 @@ Gate = Callable[..., dict[str, Any]]
 @pytest.fixture(scope="module")
 def plane(programs: Programs) -> Iterator[ControlPlane]:
     with ControlPlane(programs) as running:
-        for value in (*faults.NODES, STANDING):
+        for value in (*faults.NODES, NAMESPACE):
             must(running.client.create(value))
         yield running
 
@@ -47,7 +47,7 @@ def gate(plane: ControlPlane) -> Iterator[Gate]:
         yield run
 
 
-def standing(client: Client) -> dict[str, str]:
+def resource_versions(client: Client) -> dict[str, str]:
     """Every object of the kinds that the tables use, with its version: nothing was made, changed or removed."""
     kinds = [(version, kind) for version, kinds in RESOURCES.items() for kind in kinds if kind not in ("Event", "Node")]
     found = (each for version, kind in kinds for each in client.list(kind, version))
@@ -83,7 +83,7 @@ def rules_of(result: dict[str, Any], severity: str = "error") -> list[str]:
 @pytest.fixture(scope="module")
 def before(plane: ControlPlane) -> dict[str, str]:
     """What stands before the first fault, and has to stand after each."""
-    return standing(plane.client)
+    return resource_versions(plane.client)
 
 
 @pytest.mark.parametrize("fault", list(faults.faults()), ids=lambda fault: fault.name)
@@ -95,10 +95,10 @@ def test_one_fault_and_nothing_is_applied(
     errors = [each for each in result["findings"] if each["severity"] == "error"]
     assert result["failed"] and not result["changed"]
     assert fault.rule in [each["rule"] for each in errors], errors
-    told = [f"{each['field']}: {each['message']}" for each in errors if each["rule"] == fault.rule]
-    assert any(fault.sentence in each for each in told), told
+    actual = [f"{each['field']}: {each['message']}" for each in errors if each["rule"] == fault.rule]
+    assert any(fault.sentence in each for each in actual), actual
     assert "beside" not in {each["object"]["name"] for each in errors}
-    assert before == standing(plane.client)
+    assert before == resource_versions(plane.client)
 
 
 @pytest.mark.parametrize(("name", "text"), list(faults.texts()))
@@ -108,15 +108,15 @@ def test_what_cannot_be_read_keeps_the_rest_from_being_applied(
     result = gate(text)
 
     assert ["unreadable"] == rules_of(result), name
-    assert before == standing(plane.client)
+    assert before == resource_versions(plane.client)
 
 
-def test_what_is_good_is_applied_once_and_runs_where_it_was_said(plane: ControlPlane, gate: Gate) -> None:
+def test_valid_objects_are_applied_once_and_run_as_predicted(plane: ControlPlane, gate: Gate) -> None:
     objects = list(faults.good())
-    before = standing(plane.client)
+    before = resource_versions(plane.client)
 
     checked = gate(objects, check=True)
-    after_check = standing(plane.client)
+    after_check = resource_versions(plane.client)
     applied = gate(objects)
     again = gate(objects)
 
@@ -124,7 +124,7 @@ def test_what_is_good_is_applied_once_and_runs_where_it_was_said(plane: ControlP
     assert [] == rules_of(applied), applied["findings"]
     assert (True, True, False) == (checked["changed"], applied["changed"], again["changed"])
     assert before == after_check
-    assert len(objects) == len(applied["applied"]) == len(standing(plane.client)) - len(before)
+    assert len(objects) == len(applied["applied"]) == len(resource_versions(plane.client)) - len(before)
     assert len(objects) == len(checked["diff"])
     feasible = {each["name"]: each["feasible"] for each in applied["results"]}
     for value in objects:
@@ -161,13 +161,13 @@ def test_pending_pods_are_explained_in_the_words_of_their_event(plane: ControlPl
 
     assert not refused["changed"] and "unschedulable" in rules_of(refused)
     assert ["rollout-hangs"] * len(objects) == rules_of(result)
-    told = {each["name"]: each["pods"][0] for each in result["hanging"]}
+    actual = {each["name"]: each["pods"][0] for each in result["hanging"]}
     for value in objects:
         name = value["metadata"]["name"]
         sentence = condition_of(pod_of(plane.client, value, lambda pod: bool(condition_of(pod))))
-        assert (name, sentence) == (name, told[name]["message"])
+        assert (name, sentence) == (name, actual[name]["message"])
         if name != "gated":
-            assert (name, sentence) == (name, told[name]["explanation"])
+            assert (name, sentence) == (name, actual[name]["explanation"])
 
 
 def test_a_release_makes_its_own_namespace_definitions_and_accounts(plane: ControlPlane, gate: Gate) -> None:
@@ -241,7 +241,7 @@ def test_a_release_brings_what_admission_wants_of_its_pods(plane: ControlPlane, 
     assert {"cpu": "10m"} == stored["p"]["spec"]["containers"][0]["resources"]["requests"]
 
 
-def test_a_refusal_in_the_middle_is_told_with_what_had_been_changed(plane: ControlPlane, gate: Gate) -> None:
+def test_a_late_rejection_reports_the_earlier_changes(plane: ControlPlane, gate: Gate) -> None:
     """A quota lets the dry run of each pod pass, and refuses the second for good."""
     narrow = {"name": "one", "namespace": "narrow"}
     quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": narrow, "spec": {"hard": {"pods": "1"}}}
@@ -263,7 +263,7 @@ def test_a_refusal_in_the_middle_is_told_with_what_had_been_changed(plane: Contr
         (each["name"], each["changed"], bool(each["error"])) for each in result["applied"]
     ]
     assert "exceeded quota: one" in result["applied"][1]["error"]
-    assert result["msg"].endswith("1 of 3 objects had been changed when it stopped: 1 refused, 1 not begun")
+    assert result["msg"].endswith("stopped after 1 of 3 objects changed: 1 rejected, 1 skipped")
 
 
 def test_pods_of_the_release_itself_do_not_stand_in_its_way(plane: ControlPlane, gate: Gate) -> None:
@@ -288,7 +288,7 @@ def test_pods_of_the_release_itself_do_not_stand_in_its_way(plane: ControlPlane,
     assert ["unschedulable"] == rules_of(other)
 
 
-def test_a_cluster_that_cannot_be_asked_is_one_clear_error(gate: Gate) -> None:
+def test_an_unreachable_cluster_is_one_clear_error(gate: Gate) -> None:
     result = gate(faults.pod("p"), kubeconfig="/nowhere/kubeconfig")
 
     assert result["failed"] and result["msg"].startswith("kubeconfig: /nowhere/kubeconfig does not exist")

@@ -22,9 +22,9 @@ SECONDS = 30
 # Chromium reads commands from descriptor 3 and answers on descriptor 4.
 STARTER = """
 import fcntl, os, sys
-ours = [fcntl.fcntl(int(number), fcntl.F_DUPFD, 10) for number in sys.argv[1:3]]
-os.dup2(ours[0], 3)
-os.dup2(ours[1], 4)
+pipes = [fcntl.fcntl(int(number), fcntl.F_DUPFD, 10) for number in sys.argv[1:3]]
+os.dup2(pipes[0], 3)
+os.dup2(pipes[1], 4)
 os.execv(sys.argv[3], sys.argv[3:])
 """
 
@@ -78,10 +78,10 @@ class Browser:
 
     def value(self, expression: str) -> Any:
         """What an expression of JavaScript is in the page."""
-        told = self.call("Runtime.evaluate", {"expression": expression, "returnByValue": True, "awaitPromise": True})
-        if "exceptionDetails" in told:
-            raise PageError(str(told["exceptionDetails"].get("exception", {}).get("description")))
-        return told["result"].get("value")
+        actual = self.call("Runtime.evaluate", {"expression": expression, "returnByValue": True, "awaitPromise": True})
+        if "exceptionDetails" in actual:
+            raise PageError(str(actual["exceptionDetails"].get("exception", {}).get("description")))
+        return actual["result"].get("value")
 
     def press(self, key: str, code: int, text: str = "") -> None:
         """Presses and releases a key."""
@@ -118,13 +118,13 @@ class Browser:
             message["sessionId"] = session
         os.write(self._write, json.dumps(message).encode() + b"\0")
         while True:
-            told = self._next()
-            if told.get("id") == number:
-                if "error" in told:
-                    raise PageError(f"{method}: {told['error']['message']}")
-                result: dict[str, Any] = told["result"]
+            actual = self._next()
+            if actual.get("id") == number:
+                if "error" in actual:
+                    raise PageError(f"{method}: {actual['error']['message']}")
+                result: dict[str, Any] = actual["result"]
                 return result
-            self._heard(told.get("method", ""), told.get("params", {}))
+            self._heard(actual.get("method", ""), actual.get("params", {}))
 
     def _next(self) -> dict[str, Any]:
         while b"\0" not in self._rest:
@@ -133,18 +133,18 @@ class Browser:
                 raise PageError("the browser has ended")
             self._rest += part
         message, _zero, self._rest = self._rest.partition(b"\0")
-        told: dict[str, Any] = json.loads(message)
-        return told
+        actual: dict[str, Any] = json.loads(message)
+        return actual
 
-    def _heard(self, method: str, told: dict[str, Any]) -> None:
+    def _heard(self, method: str, actual: dict[str, Any]) -> None:
         if method == "Runtime.consoleAPICalled":
-            self.console.append(f"{told['type']}: {[each.get('value') for each in told['args']]}")
+            self.console.append(f"{actual['type']}: {[each.get('value') for each in actual['args']]}")
         elif method == "Runtime.exceptionThrown":
-            self.console.append(f"exception: {told['exceptionDetails'].get('exception', {}).get('description')}")
+            self.console.append(f"exception: {actual['exceptionDetails'].get('exception', {}).get('description')}")
         elif method == "Log.entryAdded":
-            self.console.append(f"{told['entry']['level']}: {told['entry']['text']}")
+            self.console.append(f"{actual['entry']['level']}: {actual['entry']['text']}")
         elif method == "Network.requestWillBeSent":
-            self.requests.append(told["request"]["url"])
+            self.requests.append(actual["request"]["url"])
 
 
 @contextlib.contextmanager

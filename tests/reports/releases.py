@@ -5,52 +5,56 @@
 
 from __future__ import annotations
 
-import copy
-from datetime import date
 from typing import Any
 
 import yaml
-from ansible_collections.quorum.kube.plugins.plugin_utils import policy, reports
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import MANIFESTS, Gated, gated
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.gate import Excerpt, GateResult
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import run_checks
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.request import read_request
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import (
+    MANIFESTS,
+    NODES,
+    TODAY,
+    gated,
+    options,
+    with_excerpts,
+)
 
-DAY = date(2027, 1, 15)
 WAIVER = '[{rules: "policy/memory-limited", reason: a job of an hour, until: 2027-06-30}]'
 
 
-def judged(found: Gated, rules: Any, text: str = "") -> dict[str, Any]:
-    """The result with a policy's findings and the lines of all; the text is that of a definition."""
-    findings = policy.judge(policy.read(rules), found.result, found.documents, DAY)
-    summary = {**found.result["summary"], **policy.counted(findings)}
-    result = {**found.result, "findings": [each.as_dict() for each in findings], "summary": summary}
-    return reports.located(result, {"definition": text} if text else None)
+def check(policy: Any, definition: Any, **params: Any) -> GateResult:
+    """Return the gate's result with the manifest lines of its findings."""
+    result = gated(definition=definition, policy=policy, **params)
+    return with_excerpts(result, definition) if isinstance(definition, str) else result
 
 
-def examples() -> dict[str, Any]:
+def examples() -> GateResult:
     """The manifests of the examples on the five hosts, by the policy for production, with one waiver."""
-    found = gated([str(MANIFESTS)], survive=1, rollout=True)
-    documents = [
-        each._replace(value=_waived(each.value)) if each.value["kind"] == "CronJob" else each
-        for each in found.documents
-    ]
-    return judged(found._replace(documents=documents), {"extends": "production"})
+    params = {"mode": "each", "survive": 1, "rollout": True, "policy": {"extends": "production"}}
+    request = read_request(options(src=[str(MANIFESTS)], snapshot=[str(NODES)], node_memory="8Gi", **params))
+    for document in request.manifests.documents.documents:
+        if document.value["kind"] == "CronJob":
+            document.value["metadata"]["annotations"] = {"quorum.kube/waive": WAIVER}
+    return with_excerpts(run_checks(request, TODAY))
 
 
-def placed() -> dict[str, Any]:
+def placed() -> GateResult:
     """The examples with every replica on its node."""
-    return judged(gated([str(MANIFESTS)], in_turn=True), {"extends": "baseline"})
+    return with_excerpts(gated([str(MANIFESTS)], mode="sequence", policy={"extends": "baseline"}))
 
 
-def nothing() -> dict[str, Any]:
+def nothing() -> GateResult:
     """Nothing but a pod that is as it should be."""
     pod = container("web", {"limits": {"cpu": "1", "memory": "1Gi"}})
-    return judged(gated(definition=pod), None)
+    return gated(definition=pod)
 
 
 LONGEST = "x" * 63
 """A label of DNS that nothing breaks."""
 
 
-def long_names() -> dict[str, Any]:
+def long_names() -> GateResult:
     """Everything has the longest name that Kubernetes takes."""
     name = ".".join([LONGEST] * 3 + ["y" * 61])
     nodes = [node(number) for number in range(2)]
@@ -65,11 +69,12 @@ def long_names() -> dict[str, Any]:
     ]
     named += [{**large, "metadata": {"name": LONGEST, "namespace": LONGEST}}]
     text = "---\n".join(yaml.safe_dump(each) for each in named)
-    found = gated(definition=text, cluster=nodes, in_turn=True, survive=1, rollout=True)
-    result = judged(found, _POLICY, text)
-    for finding in result["findings"]:
-        finding["object"]["source"]["file"] = f"{LONGEST}/{name}.yml"
-    return result
+    result = check(_POLICY, text, cluster=nodes, mode="sequence", survive=1, rollout=True)
+    file = f"{LONGEST}/{name}.yml"
+    excerpts = {
+        each._replace(object=each.object._replace(file=file)): result.excerpts[each] for each in result.findings
+    }
+    return result._replace(findings=list(excerpts), excerpts=excerpts)
 
 
 HOSTILE = (
@@ -77,7 +82,7 @@ HOSTILE = (
 )
 
 
-def hostile() -> dict[str, Any]:
+def hostile() -> GateResult:
     """Everything that a manifest decides is an attempt to run a script."""
     pod = container(HOSTILE, {})
     pod["metadata"] = {"name": HOSTILE, "namespace": HOSTILE, "annotations": {HOSTILE: HOSTILE}}
@@ -88,19 +93,16 @@ def hostile() -> dict[str, Any]:
         "metadata": {"name": HOSTILE, "labels": {}},
         "status": {"allocatable": {"cpu": "1", "memory": "1Gi", "pods": "9"}},
     }
-    result = judged(gated(definition=pod, cluster=[node]), {"extends": "production"})
-    for finding in result["findings"]:
-        finding["object"]["source"]["file"] = HOSTILE
-        finding["lines"] = {"first": 1, "last": 1, "line": 1, "text": [HOSTILE]}
-        finding["fix"] = HOSTILE
-    return result
+    result = check({"extends": "production"}, pod, cluster=[node])
+    findings = [each._replace(object=each.object._replace(file=HOSTILE), fix=HOSTILE) for each in result.findings]
+    return result._replace(findings=findings, excerpts=dict.fromkeys(findings, Excerpt(1, 1, 1, [HOSTILE])))
 
 
-def large(pods: int = 1000, nodes: int = 100) -> dict[str, Any]:
+def large(pods: int = 1000, nodes: int = 100) -> GateResult:
     """A thousand workloads of many kinds, every replica on its node of a hundred, with thousands of findings."""
     text = "---\n".join(yaml.safe_dump(each) for each in workloads(pods))
     cluster = [node(number) for number in range(nodes)]
-    return judged(gated(definition=text, cluster=cluster, in_turn=True), _POLICY, text)
+    return check(_POLICY, text, cluster=cluster, mode="sequence")
 
 
 _POLICY = {"extends": "production", "rules": [{"name": "guaranteed", "require": {"qos": "Guaranteed"}}]}
@@ -152,9 +154,3 @@ def container(name: str, resources: dict[str, Any]) -> dict[str, Any]:
     """A pod of one container."""
     spec = {"containers": [{"name": "main", "image": "registry.example.com/app:1.0", "resources": resources}]}
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "default"}, "spec": spec}
-
-
-def _waived(value: Any) -> dict[str, Any]:
-    changed: dict[str, Any] = copy.deepcopy(dict(value))
-    changed["metadata"]["annotations"] = {"quorum.kube/waive": WAIVER}
-    return changed

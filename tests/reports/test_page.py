@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import releases
-from ansible_collections.quorum.kube.plugins.plugin_utils import reports
+from ansible_collections.quorum.kube.plugins.plugin_utils.reports import html_page
 from browser import Browser
 
 SIZES = {"desktop": (1280, 900), "telephone": (390, 844)}
@@ -24,12 +24,12 @@ Page = Callable[[str], Path]
 @pytest.fixture(scope="session")
 def page(tmp_path_factory: pytest.TempPathFactory) -> Page:
     """The page of a release by its name, made once."""
-    folder = tmp_path_factory.mktemp("pages")
+    directory = tmp_path_factory.mktemp("pages")
 
     def made(name: str) -> Path:
-        path = folder / f"{name}.html"
+        path = directory / f"{name}.html"
         if not path.exists():
-            path.write_text(reports.render("html", getattr(releases, name)()), encoding="utf-8")
+            path.write_text(html_page.render(getattr(releases, name)()), encoding="utf-8")
         return path
 
     return made
@@ -41,8 +41,8 @@ def texts(browser: Browser, selector: str) -> list[str]:
         f"JSON.stringify([...document.querySelectorAll({json.dumps(selector)})]"
         ".filter((e) => e.offsetParent !== null).map((e) => e.textContent))"
     )
-    told: list[str] = json.loads(listed)
-    return told
+    actual: list[str] = json.loads(listed)
+    return actual
 
 
 def count(browser: Browser, name: str) -> int:
@@ -87,12 +87,12 @@ def test_readable(chromium: Browser, page: Page, tab: str, size: str, dark: bool
     open_page(chromium, page("examples"), width=width, height=height, dark=dark)
     chromium.click(f"#tab-{tab}")
 
-    told = chromium.value(READABLE)
+    actual = chromium.value(READABLE)
 
-    assert width == told["width"], f"the page scrolls sideways: {told['wide']}"
-    assert [] == told["cut"]
-    assert [] == told["small"]
-    assert [] == told["pale"]
+    assert width == actual["width"], f"the page scrolls sideways: {actual['wide']}"
+    assert [] == actual["cut"]
+    assert [] == actual["small"]
+    assert [] == actual["pale"]
 
 
 @pytest.mark.parametrize("size", SIZES)
@@ -102,8 +102,8 @@ def test_long_names_have_room(chromium: Browser, page: Page, size: str) -> None:
 
     for tab in TABS:
         chromium.click(f"#tab-{tab}")
-        told = chromium.value(READABLE)
-        assert [width, [], []] == [told["width"], told["wide"], told["cut"]], tab
+        actual = chromium.value(READABLE)
+        assert [width, [], []] == [actual["width"], actual["wide"], actual["cut"]], tab
     assert chromium.value("document.querySelector('.matrix tbody tr:nth-child(2)').clientHeight") < 40
 
 
@@ -112,15 +112,15 @@ def test_large_numbers_have_room(chromium: Browser, page: Page, size: str) -> No
     width, height = SIZES[size]
     open_page(chromium, page("large"), width=width, height=height)
 
-    told = chromium.value(READABLE)
+    actual = chromium.value(READABLE)
 
-    assert [width, []] == [told["width"], told["cut"]]
+    assert [width, []] == [actual["width"], actual["cut"]]
 
 
 # Every visible text with its size in pixels and its contrast by WCAG 2.2 (1.4.3: 4.5, and 3 for large text).
 READABLE = r"""
 (() => {
-  const told = { width: document.documentElement.scrollWidth, wide: [], small: [], pale: [], cut: [] };
+  const actual = { width: document.documentElement.scrollWidth, wide: [], small: [], pale: [], cut: [] };
   const parsed = (text) => {
     const parts = (text.match(/[\d.]+/g) ?? []).map(Number);
     return [parts.slice(0, 3), parts[3] ?? 1];
@@ -143,30 +143,30 @@ READABLE = r"""
     if (!words || hidden || !element.checkVisibility() || element.closest(":disabled")) continue;
     const style = getComputedStyle(element);
     const size = parseFloat(style.fontSize);
-    if (size < 10) told.small.push(`${words.slice(0, 30)}: ${size}`);
+    if (size < 10) actual.small.push(`${words.slice(0, 30)}: ${size}`);
     const [one, other] = [light(parsed(style.color)[0]), light(behind(element))].sort((a, b) => b - a);
     const contrast = (one + 0.05) / (other + 0.05);
     const large = size >= 24 || (size >= 18.66 && style.fontWeight >= 700);
-    if (contrast < (large ? 3 : 4.5)) told.pale.push(`${words.slice(0, 30)}: ${contrast.toFixed(2)}`);
+    if (contrast < (large ? 3 : 4.5)) actual.pale.push(`${words.slice(0, 30)}: ${contrast.toFixed(2)}`);
     if (element.getBoundingClientRect().right > innerWidth + 1 && !element.closest(".matrix, .source, .tabs")) {
-      told.wide.push(words.slice(0, 30));
+      actual.wide.push(words.slice(0, 30));
     }
   }
-  for (const box of document.querySelectorAll(".overview > *, .tile, .chip, .tabs button, .lane, .plan, .said")) {
-    if (box.checkVisibility() && box.scrollWidth > box.clientWidth + 1) told.cut.push(box.textContent.slice(0, 30));
+  for (const box of document.querySelectorAll(".overview > *, .tile, .chip, .tabs button, .lane, .plan, .details")) {
+    if (box.checkVisibility() && box.scrollWidth > box.clientWidth + 1) actual.cut.push(box.textContent.slice(0, 30));
   }
-  return told;
+  return actual;
 })()
 """
 
 
-def test_the_overview_says_what_the_result_says(chromium: Browser, page: Page) -> None:
+def test_the_overview_matches_the_summary(chromium: Browser, page: Page) -> None:
     open_page(chromium, page("examples"))
 
-    summary = releases.examples()["summary"]
+    summary = releases.examples().as_dict()["summary"]
     numbers = [str(summary[name]) for name in ("errors", "warnings", "notes", "waived")]
     assert numbers == texts(chromium, ".tile b")
-    assert ["Release refused"] == texts(chromium, "h1")
+    assert ["Release rejected"] == texts(chromium, "h1")
     assert ["1 BestEffort", "3 Burstable", "2 Guaranteed"] == texts(chromium, ".share:nth-of-type(1) li")
 
 
@@ -174,7 +174,7 @@ def test_a_release_that_passes(chromium: Browser, page: Page) -> None:
     open_page(chromium, page("nothing"))
 
     assert ["Release accepted"] == texts(chromium, "h1")
-    assert ["Nothing was found: every object may be applied."] == texts(chromium, "#findings .empty")
+    assert ["No findings."] == texts(chromium, "#findings .empty")
 
 
 def test_severity_filter(chromium: Browser, page: Page) -> None:
@@ -182,7 +182,11 @@ def test_severity_filter(chromium: Browser, page: Page) -> None:
     chromium.click('.chip[data-filter="warning"]')
 
     assert {"Warning"} == set(texts(chromium, ".finding .tag"))
-    assert len(texts(chromium, ".finding")) == count(chromium, "findings") == releases.examples()["summary"]["warnings"]
+    assert (
+        len(texts(chromium, ".finding"))
+        == count(chromium, "findings")
+        == releases.examples().as_dict()["summary"]["warnings"]
+    )
     chromium.click('.chip[data-filter="waived"]')
     assert {"Warning", "Waived"} == set(texts(chromium, ".finding .tag"))
 
@@ -220,9 +224,9 @@ def test_search(chromium: Browser, page: Page) -> None:
     chromium.type("NVIDIA")
 
     assert [1, 0] == [count(chromium, "findings"), count(chromium, "classes")]
-    assert "1 finding shown" == chromium.value("document.getElementById('said').textContent")
+    assert "1 finding shown" == chromium.value("document.getElementById('status').textContent")
     chromium.type(" nothing")
-    assert ["No finding fits these filters."] == texts(chromium, "#findings .empty")
+    assert ["No finding matches these filters."] == texts(chromium, "#findings .empty")
 
 
 def test_the_reason_shows_under_the_pointer_and_the_focus(chromium: Browser, page: Page) -> None:
@@ -266,8 +270,8 @@ def test_everything_that_can_be_clicked_can_be_reached_by_keys(chromium: Browser
         chromium.press("Tab", 9)
         reached.add(chromium.value("document.activeElement.textContent || document.activeElement.id"))
 
-    wanted = set(texts(chromium, "button:not(:disabled):not([tabindex='-1'])")) | {"words"}
-    assert set() == wanted - reached
+    expected = set(texts(chromium, "button:not(:disabled):not([tabindex='-1'])")) | {"words"}
+    assert set() == expected - reached
 
 
 def test_lines_of_the_manifest_and_the_fix(chromium: Browser, page: Page) -> None:
@@ -297,7 +301,7 @@ def test_eviction_order_of_a_node(chromium: Browser, page: Page) -> None:
         ".value; e.dispatchEvent(new Event('change')); })()"
     )
 
-    on_it = [entry["pod"] for entry in releases.placed()["results"] if entry["node"] == "node-1"]
+    on_it = [entry["pod"] for entry in releases.placed().as_dict()["results"] if entry["node"] == "node-1"]
     shown = [name.rpartition("/")[2] for name in texts(chromium, ".ladder b")]
     assert sorted(on_it) == sorted(shown)
     assert ["1", "2"] == texts(chromium, ".ladder .rank")[:2]
@@ -322,7 +326,7 @@ def test_a_manifest_cannot_break_out_of_the_page(chromium: Browser, page: Page) 
     chromium.click("#tab-placement")
     chromium.point("td.cell")
 
-    assert chromium.value("document.title").startswith("Gate: refused")
+    assert chromium.value("document.title").startswith("Gate: rejected")
     assert 0 == chromium.value("document.querySelectorAll('img, iframe, a[href]:not(.skip)').length")
     assert 2 == chromium.value("document.scripts.length")
     assert releases.HOSTILE in "".join(texts(chromium, ".matrix tbody b"))

@@ -13,7 +13,7 @@ from typing import Any
 import jsonschema
 import pytest
 import releases
-from ansible_collections.quorum.kube.plugins.plugin_utils import reports
+from ansible_collections.quorum.kube.plugins.plugin_utils.reports import sarif
 
 RELEASES = ("examples", "nothing", "hostile")
 
@@ -30,13 +30,13 @@ def validator() -> Any:
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_valid(validator: Any, release: str) -> None:
-    log = json.loads(reports.render("sarif", getattr(releases, release)()))
+    log = json.loads(sarif.render(getattr(releases, release)()))
 
     assert [] == [f"{list(error.path)}: {error.message}" for error in validator.iter_errors(log)]
 
 
-def test_the_schema_refuses_what_is_wrong(validator: Any) -> None:
-    log = json.loads(reports.render("sarif", releases.examples()))
+def test_the_schema_rejects_what_is_wrong(validator: Any) -> None:
+    log = json.loads(sarif.render(releases.examples()))
     log["runs"][0]["results"][0]["level"] = "fatal"
 
     assert not validator.is_valid(log)

@@ -26,6 +26,25 @@ SNAPSHOT_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
 SNAPSHOT_REQUIRED_ONE_OF = [("snapshot", "cluster_objects", "live", "kubeconfig", "context", "host")]
 
 
+class ClusterOptions(NamedTuple):
+    """The values of `SNAPSHOT_ARGUMENT_SPEC`."""
+
+    snapshot: Sequence[str]
+    cluster_objects: Sequence[Mapping[str, Any]]
+    snapshot_complete: bool
+    scheduler_config: Any
+    live: bool
+    access: ClusterAccess
+
+    @classmethod
+    def from_params(cls, params: Mapping[str, Any], live_by_default: bool = False) -> ClusterOptions:
+        files, objects, live = params["snapshot"], params["cluster_objects"], params["live"]
+        access = ClusterAccess.from_params(params)
+        if live is None:
+            live = not (files or objects) and (access.is_set or live_by_default)
+        return cls(files, objects, params["snapshot_complete"], params["scheduler_config"], live, access)
+
+
 class ClusterInput(NamedTuple):
     """The target cluster. If it is `live`, its snapshot is empty until `fetch_live` reads it."""
 
@@ -37,26 +56,24 @@ class ClusterInput(NamedTuple):
     access: ClusterAccess
 
 
-def read_cluster_options(params: Mapping[str, Any]) -> ClusterInput:
+def read_cluster(options: ClusterOptions) -> ClusterInput:
     """Read the options and their files without contacting a cluster. Raise one InputError with all problems."""
     collector = ProblemCollector()
-    profiles = collector.collect(lambda: _read_profiles(params["scheduler_config"]), None)
-    files = collector.collect(lambda: _load(params["snapshot"], "snapshot"), Documents([], [], {}))
-    access = ClusterAccess.from_params(params)
-    offline = " and ".join(name for name in ("snapshot", "cluster_objects") if params[name])
-    live = params["live"] if params["live"] is not None else not offline and access.is_set
-    if live and offline:
+    profiles = collector.collect(lambda: _read_profiles(options.scheduler_config), None)
+    files = collector.collect(lambda: _load(options.snapshot, "snapshot"), Documents([], [], {}))
+    offline = " and ".join(name for name in ("snapshot", "cluster_objects") if getattr(options, name))
+    if options.live and offline:
         collector.problems.append(Problem("live", f"true together with {offline}", "a live cluster or a snapshot"))
-    elif live:
-        collector.collect(lambda: check_access(access), None)
-    objects = [*(document.value for document in files.documents), *params["cluster_objects"]]
-    snapshot = Snapshot(objects, complete=params["snapshot_complete"])
+    elif options.live:
+        collector.collect(lambda: check_access(options.access), None)
+    objects = [*(document.value for document in files.documents), *options.cluster_objects]
+    snapshot = Snapshot(objects, complete=options.snapshot_complete)
     if not snapshot.of("Node"):  # probably because of the unreadable files
         for entry in files.unreadable:
             place = f"snapshot: {entry['file']}" + ("" if entry["line"] is None else f":{entry['line']}")
             collector.problems.append(Problem(place, entry["message"], "cluster objects, including the nodes"))
     collector.raise_if_any()
-    return ClusterInput(snapshot, profiles, files.unreadable, [], live, access)
+    return ClusterInput(snapshot, profiles, files.unreadable, [], options.live, options.access)
 
 
 def fetch_live(cluster: ClusterInput) -> ClusterInput:

@@ -1,147 +1,117 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every judge of the collection over one input, in one order: the engine, the relations, the policy."""
+"""Run all checks in order: validation, QoS and scheduling, lint rules, policy."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from datetime import date
-from itertools import chain
-from typing import Any, NamedTuple
 
-from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifests import Document
-from ...module_utils._kube.api.findings import ERROR, Finding, Subject, sort_findings
+from ...module_utils._kube.api.errors import InputError
+from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.lint.engine import run_rules
 from ...module_utils._kube.lint.framework.context import CheckContext
-from ...module_utils._kube.resources.qos import QOS_CLASSES
+from ...module_utils._kube.lint.framework.objects import PATCH
+from ...module_utils._kube.results.gate import ABSENT, GateResult, PolicyTestCounts
+from ...module_utils._kube.results.schedule import ScheduleOptions, affects_scheduling
+from ...module_utils._kube.results.validity import ValidityChecker, ValidityResult
+from ...module_utils._kube.validation.objects.any_object import has_spec_validation
 from ...module_utils._kube.validation.schema.check import SchemaCache
-from ..policy import CaseResult, Policy, counted, run_cases
-from ..policy import judge as judge_policy
-from . import findings as verdicts
-from .engine import told_by_engine
-from .reading import Request, read_request
-from .target import ABSENT, GATED, NEEDS_CLUSTER
-
-Entry = Mapping[str, Any]
+from ..policy.evaluation import apply_policy, case_failures
+from ..policy.model import PolicyTest
+from .findings import scheduling_findings, unreadable_finding
+from .kinds import is_fully_validated, served_by_extension
+from .request import Request, read_request
+from .workloads import with_workloads
 
 
-class GateResult(NamedTuple):
-    """The gate's whole result, and its findings as values."""
-
-    result: dict[str, Any]
-    findings: Sequence[Finding]
-
-    @property
-    def stands(self) -> bool:
-        """Whether an error stands against the input."""
-        return bool(self.result["summary"]["errors"])
-
-    def with_findings(self, more: Iterable[Finding]) -> GateResult:
-        """The same judgement with what was found later, counted anew."""
-        findings = sort_findings(chain(self.findings, more))
-        summary = {**self.result["summary"], **counted(findings)}
-        told = {"findings": [each.as_dict() for each in findings], "summary": summary}
-        return GateResult({**self.result, **told}, findings)
-
-
-def judge(request: Request, today: date) -> GateResult:
-    """What every judge says of the input."""
+def run_checks(request: Request, today: date) -> GateResult:
+    """Return the result of all checks. `today` decides which waivers have expired."""
+    if request.options.state == ABSENT:  # Objects to delete only have to be readable.
+        result = _describe_input(request, request.manifests.documents.documents)
+        return result.with_findings(map(unreadable_finding, result.unreadable))
     policy = request.policy
-    told, documents = _judged(request, policy)
-    findings = told.pop("findings")
-    summary = _summary(told)
-    if request.state != ABSENT:
-        manifests = request.manifests
-        told_so_far = {**told, "findings": findings}
-        findings = judge_policy(policy, told_so_far, documents, today, manifests.namespace, manifests.template_paths)
-        if request.params["policy_test"]:
-            cases = _cases(request, policy, today)
-            findings = [*findings, *_of_cases(cases, request)]
-            summary["policy_test"] = {
-                "cases": len(cases),
-                "rules": len(policy.rules),
-                "unexpected": sum(not case.passed for case in cases),
-            }
-    result = {**told, "findings": [], "summary": summary, "applied": None, "hanging": []}
-    return GateResult(result, ()).with_findings(findings)
+    result = apply_policy(policy, _builtin_checks(request), today)
+    if not request.options.policy_test:
+        return result
+    failures = [finding for case in policy.test_cases for finding in _run_policy_test(request, case, today)]
+    counts = PolicyTestCounts(len(policy.test_cases), len(policy.rules), len(failures))
+    return result._replace(policy_test=counts).with_findings(failures)
 
 
-def _judged(request: Request, policy: Policy) -> tuple[dict[str, Any], Sequence[Document]]:
-    """Everything but the policy."""
-    shapes = SchemaCache()
-    told = told_by_engine(request, policy.losses, shapes)
-    told["findings"] = [*_of_engine(told), *_of_relations(request, told, shapes)]
-    return told, request.manifests.documents.documents
+def _builtin_checks(request: Request) -> GateResult:
+    loaded, gates, paths, namespace = request.manifests
+    schemas = SchemaCache()
+    objects, usable = _validate(request, schemas)
+    result = with_workloads(_describe_input(request, usable)._replace(objects=objects), request, usable, schemas)
 
-
-def _of_engine(told: Entry) -> Iterator[Finding]:
-    yield from verdicts.of_unreadable(told["unreadable"])
-    yield from verdicts.of_schedule(told["results"])
-
-
-def _of_relations(request: Request, told: dict[str, Any], shapes: SchemaCache) -> Iterable[Finding]:
-    if request.state == ABSENT:
-        return ()
-    manifests = request.manifests
-    results = told.pop("validity")
-    schedule = told.pop("schedule", None)
-    view = CheckContext(
-        documents=manifests.documents.documents,
-        snapshot=request.cluster.snapshot if request.cluster else None,
-        gates=manifests.gates,
-        template_paths=manifests.template_paths,
-        namespace=manifests.namespace,
-        schemas=shapes,
-        decoded=[result.document for result in results if result.decoded],
-        rollouts=schedule.rollouts if request.params["rollout"] and request.cluster else None,
-        survival=schedule.survival if schedule else (),
+    snapshot = request.cluster.snapshot if request.cluster else None
+    decoded = [each.document for each in objects if each.decoded]
+    rollouts = result.rollouts if request.options.schedule.rollout else None
+    lint = run_rules(
+        CheckContext(loaded.documents, snapshot, gates, paths, namespace, schemas, decoded, rollouts, result.survival)
     )
-    lint = run_rules(view)
-    told["objects"] = [result.with_warnings(lint).as_dict() for result in results]
-    return [*(finding for result in results for finding in result.error_findings()), *lint.findings]
+    findings = [
+        *map(unreadable_finding, result.unreadable),
+        *(finding for each in objects for finding in each.error_findings()),
+        *scheduling_findings(result.workloads),
+        *lint.findings,
+    ]
+    return result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
 
 
-def _cases(request: Request, policy: Policy, today: date) -> list[CaseResult]:
-    """What came of each case of `policy_test`, judged by the options of the request."""
-    reached = dict.fromkeys(ACCESS_ARGUMENT_SPEC)
-    alone: dict[str, Any] = {
-        **reached,
-        "src": [],
-        "snapshot": [],
-        "live": False,
-        "state": GATED,
-        "policy": None,
-        "policy_test": False,
-        "report": [],
-    }
-
-    def gate(objects: Sequence[Entry], cluster: Sequence[Entry]) -> tuple[Entry, Sequence[Document]]:
-        given = {"definition": list(objects), "cluster_objects": list(cluster)}
-        params = {**request.params, **alone, **given, **({} if cluster else dict.fromkeys(NEEDS_CLUSTER))}
-        return _judged(read_request(params), policy)
-
-    manifests = request.manifests
-    return run_cases(policy, gate, today, manifests.namespace, manifests.template_paths)
+def _validate(request: Request, schemas: SchemaCache) -> tuple[list[ValidityResult], list[Document]]:
+    """Return the results to report, and the documents without invalid supporting objects, which never take effect."""
+    loaded, gates, paths, namespace = request.manifests
+    checker = ValidityChecker(gates, paths, namespace, schemas)
+    is_served = served_by_extension((each.value for each in loaded.documents), request.snapshot)
+    results, usable = [], []
+    for document in loaded.documents:
+        if is_fully_validated(document.value, paths):
+            results.append(checker.validate(document))
+        elif PATCH not in document.value and (result := checker.validate_other(document, is_served)).errors:
+            results.append(result)
+            continue
+        usable.append(document)
+    return results, usable
 
 
-def _of_cases(cases: Iterable[CaseResult], request: Request) -> Iterator[Finding]:
-    """A case that comes out otherwise is an error: the rules do not do what they are there for."""
-    file = request.params["policy"] if isinstance(request.params["policy"], str) else "policy"
-    for case in cases:
-        if not case.passed:
-            subject = Subject("Policy", "", "", case.name, file)
-            fix = "Correct the rules, or what the case expects."
-            yield Finding("policy-test", ERROR, subject, f"the case {case.name}: {case.message}", fix, "policy_test")
+def _describe_input(request: Request, usable: list[Document]) -> GateResult:
+    loaded, gates, paths, namespace = request.manifests
+    others = (each.value for each in usable if not is_fully_validated(each.value, paths))
+    skipped = (each["kind"] for each in others if not (has_spec_validation(each) or affects_scheduling(each)))
+    return GateResult(
+        state=request.options.state,
+        version=str(gates.version),
+        namespace=namespace,
+        documents=loaded.documents,
+        unreadable=(request.cluster.unreadable if request.cluster else []) + loaded.unreadable,
+        skipped_kinds=dict(Counter(sorted(skipped))),
+        nodes=sorted(request.snapshot.by_name("Node")),
+    )
 
 
-def _summary(told: Entry) -> dict[str, Any]:
-    classes = Counter(pod["qos_class"] for pod in told["pods"])
-    answers = Counter("waiting" if each["waiting"] else each["schedulable"] for each in told["results"])
-    return {
-        "pods": len(told["pods"]),
-        "classes": {name: classes[name] for name in QOS_CLASSES},
-        "schedulable": {name: answers[name] for name in ("yes", "no", "unknown", "waiting")},
-    }
+def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterator[Finding]:
+    """Check the objects of a test case with the options of the task, and yield an error if the case fails."""
+    options = request.options
+    cluster = options.cluster._replace(snapshot=[], cluster_objects=case.cluster, live=False)
+    case_options = options._replace(
+        manifests=options.manifests._replace(src=[], definition=case.objects),
+        cluster=cluster if case.cluster else cluster._replace(snapshot_complete=False, scheduler_config=None),
+        schedule=options.schedule if case.cluster else ScheduleOptions(),
+        policy=None,
+        policy_test=False,
+        report=[],
+    )
+    try:
+        result = _builtin_checks(read_request(case_options)._replace(policy=request.policy))
+        message = "; ".join(case_failures(request.policy, case, result, today))
+    except InputError as error:
+        message = str(error)
+    if message:
+        subject = Subject("Policy", "", "", case.name, options.policy if isinstance(options.policy, str) else "policy")
+        fix = "Fix the rules or the test case."
+        yield Finding("policy-test", ERROR, subject, f"test case {case.name}: {message}", fix, "policy_test")

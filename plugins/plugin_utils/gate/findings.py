@@ -1,81 +1,51 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the engine says of an input, as findings: unreadable, refused by the API server, a trap, without a node."""
+"""Findings for unreadable documents and for pods that cannot be scheduled."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ...module_utils._kube.api.findings import BLOCKED, ERROR, FRAGILE, IMPOSSIBLE, NOTE, Finding, Subject
+from ...module_utils._kube.results.schedule import UNKNOWN, YES, Placement
+from ...module_utils._kube.results.workload import WorkloadReport
 
-Entry = Mapping[str, Any]
-
-_NEVER_CHANGES = frozenset(["NodeAffinity", "NodeName"])
-_PREEMPTS = "preemption: found a potential placement"
-
-
-def subject_of(entry: Entry) -> Subject:
-    """The object that an entry of the engine's results is about."""
-    source = entry.get("source") or {}
-    return Subject(
-        kind=entry.get("kind") or "",
-        api_version=entry.get("api_version") or "",
-        namespace=entry.get("namespace") or "",
-        name=entry.get("name") or "",
-        file=source.get("file") or "",
-        document=source.get("document") or 1,
-        line=source.get("line"),
-    )
+# What these plugins reject does not depend on the other pods in the cluster.
+_NODE_SELECTION_PLUGINS = {"NodeAffinity", "NodeName"}
 
 
-def of_unreadable(unreadable: Iterable[Entry]) -> Iterator[Finding]:
-    """One error for each document that cannot be read."""
-    for entry in unreadable:
-        subject = subject_of({"source": entry})
-        yield Finding("unreadable", ERROR, subject, entry["message"], "Mend the document; nothing is applied before.")
+def unreadable_finding(entry: Mapping[str, Any]) -> Finding:
+    """Return the error for a document that the loader cannot read."""
+    return Finding("unreadable", ERROR, Subject.from_object({}, entry), entry["message"], "Fix the document.")
 
 
-def of_schedule(results: Iterable[Entry]) -> Iterator[Finding]:
-    """One finding for each workload that has pods without a node, that wait, or of which it is not known."""
-    for group in _grouped(results).values():
-        yield from _of_workload(group)
+def scheduling_findings(workloads: Iterable[WorkloadReport]) -> Iterator[Finding]:
+    """Yield one finding for all pods of a workload that have the same problem."""
+    groups: dict[object, tuple[WorkloadReport, list[Placement]]] = {}
+    for workload in workloads:
+        for placement in workload.placements:
+            if placement.outcome != YES:
+                # Duplicate manifests are one object for the API server, so they share the finding.
+                api_object = workload.subject._replace(file="", document=1, line=None)
+                key = api_object, workload.template.path, placement.outcome, placement.waiting
+                groups.setdefault(key, (workload, []))[1].append(placement)
+    for workload, (first, *others) in groups.values():
+        finding = _finding(workload.subject, first)
+        more = f" (and {len(others)} more of its pods)" if others else ""
+        yield finding._replace(message=finding.message + more, field=workload.template.path)
 
 
-def _grouped(results: Iterable[Entry]) -> dict[tuple[Any, ...], list[Entry]]:
-    """The pods of each template that are alike in their verdict."""
-    groups: dict[tuple[Any, ...], list[Entry]] = {}
-    for entry in results:
-        verdict = entry["waiting"] or entry["schedulable"]
-        if verdict != "yes":
-            key = (entry["kind"], entry["api_version"], entry["namespace"], entry["name"], entry["template"], verdict)
-            groups.setdefault(key, []).append(entry)
-    return groups
-
-
-def _of_workload(group: Sequence[Entry]) -> Iterator[Finding]:
-    entry = group[0]
-    subject, field = subject_of(entry), entry["template"]
-    more = f" (and {len(group) - 1} more of its pods)" if len(group) > 1 else ""
-    if entry["waiting"]:
-        yield Finding("waiting", NOTE, subject, entry["waiting"] + more, field=field)
-    elif entry["schedulable"] == "unknown":
-        message = f"not known without {', '.join(entry['missing'])}{more}"
-        yield Finding("unknown", NOTE, subject, message, "Add it to the snapshot, or ask the cluster.", field)
-    elif _PREEMPTS in entry["message"]:
-        yield Finding.from_certainty("preempts", FRAGILE, subject, entry["message"] + more, _fix(entry), field)
-    else:
-        yield Finding.from_certainty(
-            "unschedulable", _certainty(entry), subject, entry["message"] + more, _fix(entry), field
-        )
-
-
-def _certainty(entry: Entry) -> str:
-    """Impossible where every node is refused for what the pod itself names; the rest may change with the cluster."""
-    plugins = {detail["plugin"] for detail in entry["details"].values()}
-    return IMPOSSIBLE if plugins and plugins <= _NEVER_CHANGES else BLOCKED
-
-
-def _fix(entry: Entry) -> str:
-    return "; or ".join(suggestion["text"] for suggestion in entry.get("suggestions", []))
+def _finding(subject: Subject, placement: Placement) -> Finding:
+    if placement.waiting:
+        return Finding("waiting", NOTE, subject, placement.waiting)
+    if placement.outcome == UNKNOWN:
+        message = f"not known without {', '.join(placement.missing)}"
+        return Finding("unknown", NOTE, subject, message, "Add it to the snapshot, or use the live cluster.")
+    fix = "; or ".join(suggestion.text for suggestion in placement.suggestions)
+    if placement.preemption:
+        return Finding.from_certainty("preempts", FRAGILE, subject, placement.message, fix)
+    plugins = {detail.plugin for detail in placement.details.values()}
+    certainty = IMPOSSIBLE if plugins and plugins <= _NODE_SELECTION_PLUGINS else BLOCKED
+    return Finding.from_certainty("unschedulable", certainty, subject, placement.message, fix)

@@ -1,116 +1,95 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The files that reports are written into."""
+"""Parse the `report` option, and write the report files."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from functools import partial
+from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
-from ..reports import FORMATS, render
+from ...module_utils._kube.api.objects import mapping, text
+from ...module_utils._kube.results.gate import GateResult
+from ..reports import FORMATS
 
-FORMAT_OF_SUFFIX = {".html": "html", ".json": "json", ".sarif": "sarif", ".txt": "text", ".xml": "junit"}
-FILE = "the path of a file that can be written"
-FOLDER = "a folder that can be made"
-ANOTHER = "a file that nothing else is read from or written to"
+_FORMAT_BY_SUFFIX = dict(sorted((each.suffix, name) for name, each in FORMATS.items()))
+WRITABLE_FILE = "the path of a writable file"
+DIRECTORY = "a directory that can be created"
+UNUSED_FILE = "a file that is neither an input nor another report"
 
 
-class WantedReport(NamedTuple):
-    """A report to be written: its format, its file, and the option that wants it."""
-
+class ReportFile(NamedTuple):
     format: str
     path: str
-    place: str
+    option: str  # Such as `report[0]`.
 
 
-def wanted_reports(entries: Sequence[Any], read: Iterable[str], mistakes: ProblemCollector) -> tuple[WantedReport, ...]:
-    """Formats and paths; an entry that is only a path has the format of its suffix. Nothing is made yet.
-
-    A report never takes the place of what the gate reads, nor of another report.
-    """
-    taken = {os.path.realpath(os.path.expanduser(path)) for path in set(read)} if entries else set()
-    found = []
+def parse_reports(entries: Sequence[Any], inputs: Iterable[str], collector: ProblemCollector) -> list[ReportFile]:
+    """Return the valid entries and collect the problems of the others. A report never overwrites `inputs`."""
+    used = {os.path.realpath(os.path.expanduser(path)) for path in set(inputs)} if entries else set()
+    reports = []
     for index, entry in enumerate(entries):
-        wanted = _wanted(f"report[{index}]", entry)
-        problem = wanted if isinstance(wanted, Problem) else _problem(wanted, taken)
-        if problem is not None:
-            mistakes.problems.append(problem)
-        elif isinstance(wanted, WantedReport):
-            taken.add(os.path.realpath(wanted.path))
-            found.append(wanted)
-    return tuple(found)
+        report = _parse_entry(f"report[{index}]", entry, used)
+        if isinstance(report, Problem):
+            collector.problems.append(report)
+        else:
+            used.add(os.path.realpath(report.path))
+            reports.append(report)
+    return reports
 
 
-def _wanted(place: str, entry: Any) -> WantedReport | Problem:
-    named = {"path": entry} if isinstance(entry, str) else entry if isinstance(entry, Mapping) else {}
-    path = os.path.expanduser(named["path"]) if isinstance(named.get("path"), str) else ""
-    suffix = os.path.splitext(path)[1].lower()
-    wanted = named.get("format") or FORMAT_OF_SUFFIX.get(suffix)
-    unknown = [name for name in named if name not in ("format", "path")]
-    if not path:
-        return Problem(place, f"{entry!r}", "a path, or a mapping with format and path")
-    if unknown:
-        return Problem(f"{place}.{unknown[0]}", "no such option", "format and path")
-    if not isinstance(wanted, str) or wanted not in FORMATS:
-        expected = f"format: {', '.join(FORMATS)}; or a path that ends in {', '.join(FORMAT_OF_SUFFIX)}"
-        return Problem(place, f"{named.get('format') or path!r} is no format", expected)
-    return WantedReport(wanted, path, place)
-
-
-def prepare(reports: Iterable[WantedReport]) -> None:
-    """Makes the folders of the reports; those that cannot be made raise one `InputError`."""
-    mistakes = ProblemCollector()
+def create_directories(reports: Iterable[ReportFile]) -> None:
+    """Create the parent directories of the reports. Raise one `InputError` with all failures."""
+    problems = []
     for report in reports:
-        mistakes.collect(partial(_make_folder, report), None)
-    mistakes.raise_if_any()
+        directory = os.path.dirname(report.path) or "."
+        try:
+            os.makedirs(directory, exist_ok=True)
+        except OSError as error:
+            problems.append(Problem(report.option, f"{directory}: {error.strerror or error}", DIRECTORY))
+    if problems:
+        raise InputError(problems)
 
 
-def _make_folder(report: WantedReport) -> None:
+def write_reports(reports: Iterable[ReportFile], result: GateResult) -> list[str]:
+    """Write the reports, and return a message for each that failed."""
+    failures = []
+    for report in reports:
+        content = FORMATS[report.format].render(result)
+        try:
+            # The names of manifest files can contain bytes that are not UTF-8.
+            with open(report.path, "w", encoding="utf-8", errors="backslashreplace") as file:
+                file.write(content)
+        except OSError as error:
+            failures.append(f"cannot write the report {report.path}: {error.strerror or error}")
+    return failures
+
+
+def _parse_entry(option: str, entry: Any, used: set[str]) -> ReportFile | Problem:
+    fields = {"path": entry} if isinstance(entry, str) else mapping(entry)
+    path = os.path.expanduser(text(fields.get("path")))
+    name = text(fields.get("format") or _FORMAT_BY_SUFFIX.get(os.path.splitext(path)[1].lower()))
+    if not path:
+        return Problem(option, repr(entry), "a path, or a mapping with format and path")
+    if unknown := [key for key in fields if key not in ("format", "path")]:
+        return Problem(f"{option}.{unknown[0]}", "no such option", "format and path")
+    if name not in FORMATS:
+        expected = f"format: {', '.join(FORMATS)}; or a path that ends in {', '.join(_FORMAT_BY_SUFFIX)}"
+        return Problem(option, f"unknown format {fields.get('format') or path!r}", expected)
+    return _path_problem(option, path, used) or ReportFile(name, path, option)
+
+
+def _path_problem(option: str, path: str, used: set[str]) -> Problem | None:
     try:
-        os.makedirs(os.path.dirname(report.path) or ".", exist_ok=True)
-    except OSError as error:
-        raise InputError([_no_folder(report, error)]) from None
-
-
-def write(report: WantedReport, result: Mapping[str, Any]) -> str:
-    """Writes the report, and returns why it could not be written; empty if it was.
-
-    Names of files may hold bytes that are no text; they are shown by their numbers.
-    """
-    text = render(report.format, result)
-    try:
-        with open(report.path, "w", encoding="utf-8", errors="backslashreplace") as file:
-            file.write(text)
-    except OSError as error:
-        return f"{report.path}: {error.strerror or error}"
-    return ""
-
-
-def _problem(report: WantedReport, taken: Collection[str]) -> Problem | None:
-    try:
-        file, folder = os.path.realpath(report.path), _nearest(os.path.dirname(os.path.abspath(report.path)))
+        file, ancestor = os.path.realpath(path), os.path.dirname(os.path.abspath(path))
     except (OSError, ValueError) as error:
-        return _no_folder(report, error)
-    if not os.path.isdir(folder):
-        return Problem(report.place, f"{folder} is no folder", FOLDER)
-    if os.path.isdir(file) or not os.access(file if os.path.exists(file) else folder, os.W_OK):
-        return Problem(report.place, f"{report.path} cannot be written", FILE)
-    if file in taken:
-        return Problem(report.place, f"{report.path} is there for something else", ANOTHER)
-    return None
-
-
-def _nearest(folder: str) -> str:
-    """The folder itself, or the one that exists above it."""
-    while not os.path.exists(folder) and os.path.dirname(folder) != folder:
-        folder = os.path.dirname(folder)
-    return folder
-
-
-def _no_folder(report: WantedReport, error: Exception) -> Problem:
-    folder = os.path.dirname(report.path) or "."
-    return Problem(report.place, f"{folder}: {getattr(error, 'strerror', None) or error}", FOLDER)
+        return Problem(option, f"{path!r}: {error}", DIRECTORY)
+    while not os.path.exists(ancestor):
+        ancestor = os.path.dirname(ancestor)
+    if not os.path.isdir(ancestor):
+        return Problem(option, f"{ancestor} is not a directory", DIRECTORY)
+    if os.path.isdir(file) or not os.access(file if os.path.exists(file) else ancestor, os.W_OK):
+        return Problem(option, f"{path} cannot be written", WRITABLE_FILE)
+    return Problem(option, f"{path} is already in use", UNUSED_FILE) if file in used else None

@@ -1,57 +1,58 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A policy as frozen values."""
+"""A parsed policy, and the rule IDs that it can refer to."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
-from .requirements import Requirement
+from ...module_utils._kube.lint.engine import FINDING_RULES
+from ...module_utils._kube.lint.framework.rule import TRAP
+from .requirements.requirement import Requirement
+from .requirements.survive_node_loss import SurviveNodeLoss
 
-PREFIX = "policy/"
-"""How the findings of a policy's rules are named: `policy/<name of the rule>`."""
+POLICY_PREFIX = "policy/"
+WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invalid", "waiver-unused"
+# The API server rejects invalid objects anyway, and a waiver must not waive its own errors.
+ALWAYS_ERRORS = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])
+SCHEDULING_RULES = frozenset(["preempts", "unknown", "unschedulable", "waiting"])
+CONFIGURABLE_RULES = SCHEDULING_RULES | {*FINDING_RULES, TRAP, WAIVER_UNUSED}
 
 
-@dataclass(frozen=True, slots=True)
-class Rule:
-    """What is demanded of the workloads that `match` selects; without it, of all."""
+class Rule(NamedTuple):
+    """Requirements for the workloads that `match` selects: a compiled JMESPath expression, or None for all."""
 
     name: str
     severity: str
+    reason: str
+    match: Any
     requirements: tuple[Requirement, ...]
-    match: Any = None
-    """A compiled JMESPath expression, or None."""
-    reason: str = ""
 
     @property
     def id(self) -> str:
-        """The rule of its findings."""
-        return PREFIX + self.name
+        return POLICY_PREFIX + self.name
 
 
-@dataclass(frozen=True, slots=True)
-class Case:
-    """Objects and the rules that are expected to find something in them."""
+class PolicyTest(NamedTuple):
+    """A test case: objects, and the IDs of the rules that must report a finding for them."""
 
     name: str
-    objects: tuple[Mapping[str, Any], ...]
-    cluster: tuple[Mapping[str, Any], ...]
+    objects: list[Mapping[str, Any]]
+    cluster: list[Mapping[str, Any]]
     expect: frozenset[str]
 
 
-@dataclass(frozen=True, slots=True)
-class Policy:
-    """The rules in order, the severities that a site gives to the gate's own findings, and the tests of both."""
+class Policy(NamedTuple):
+    """The content of a policy file. `severities` maps patterns of rule IDs to severities."""
 
     rules: tuple[Rule, ...] = ()
-    severities: Mapping[str, str] = field(default_factory=dict)
+    severities: Mapping[str, str] = {}
     longest_waiver_days: int | None = None
-    test_cases: tuple[Case, ...] = ()
+    test_cases: tuple[PolicyTest, ...] = ()
 
     @property
-    def losses(self) -> frozenset[int]:
-        """How many nodes at once the rules want to see lost."""
-        return frozenset(loss for rule in self.rules for part in rule.requirements for loss in part.losses)
+    def node_losses(self) -> set[int]:
+        """The numbers of lost nodes that the gate must simulate for the rules."""
+        return {each.nodes for rule in self.rules for each in rule.requirements if isinstance(each, SurviveNodeLoss)}

@@ -1,206 +1,151 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the HTML page knows, small enough for thousands of pods.
+"""Pack a result for the HTML report, compactly enough for thousands of pods. `page/model.js` unpacks it.
 
-Every text stands once in one list and is told by its number; pods with the same verdict on every node share a row of
-the matrix, rows are told as runs of equal cells, and nodes on which everything is the same share a column.
+Strings and objects are referenced by index, equal rows and columns are stored once, and rows are run-length encoded.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
 from typing import Any
 
-from .eviction_order import EvictionEntry, by_node, standings
-from .placement import NOT_TOLD, UNKNOWN, PodRow, pod_rows
-from .subjects import Entry, Identity, identity, is_waived, key, line_of, told_cases
+from ...module_utils._kube.api.findings import SEVERITIES
+from ...module_utils._kube.results.gate import GateResult
+from ...module_utils._kube.results.qos import QosResult
+from ...module_utils._kube.results.schedule import UNKNOWN
+from ...module_utils._kube.results.workload import EvictionEntry, pods_by_node, predict_eviction
+from ...module_utils._kube.scheduling.simulation.rollouts import RolloutResult
+from ...module_utils._kube.scheduling.simulation.survival import Survival
+from .placement import Cell, PodRow, pod_rows
+from .wording import policy_test_counts
 
-VERSION = 1
-SEVERITIES = ("error", "warning", "note")
 CLASSES = ("BestEffort", "Burstable", "Guaranteed")
-ANSWERS = ("yes", "no", "unknown", "waiting", "")
-MOST_COLUMNS = 400
-MOST_ROWS = 5_000
-MOST_FINDINGS = 5_000
-MOST_LOSSES = 200
-MOST_TEXT = 500_000
-"""Characters of manifests that are shown; findings beyond them come without lines."""
+OUTCOMES = ("yes", "no", "unknown", "waiting", "")
+MAX_UNGROUPED_NODES = 40
+MAX_COLUMNS = 400
+MAX_ROWS = 5_000
+MAX_FINDINGS = 5_000
+MAX_LOSSES = 200
+MAX_UNPLACED_PODS = 50
+MAX_EXCERPT_CHARACTERS = 500_000
+_UNKNOWN_CELL = ("unknown", "depends on objects that are missing")
+_EMPTY_CELL = ("none", "no details")  # In very large clusters, feasible nodes are only counted.
 
 
-class Texts:
-    """Every text once, with its number; every object as well."""
-
-    def __init__(self) -> None:
-        self._numbers: dict[str, int] = {}
-        self._objects: dict[Identity, int] = {}
-
-    def subject(self, identity: Identity) -> int:
-        """The number of an object, by which findings and pods are brought together."""
-        return self._objects.setdefault(identity, len(self._objects))
-
-    def number(self, text: object) -> int:
-        """The number of a text."""
-        return self._numbers.setdefault(str(text if text is not None else ""), len(self._numbers))
-
-    @property
-    def all(self) -> list[str]:
-        """The texts in the order of their numbers."""
-        return list(self._numbers)
-
-
-def page_data(result: Entry) -> dict[str, Any]:
-    """The whole page as values that JSON can hold."""
-    texts = Texts()
-    rows = pod_rows(result)
-    shown = rows[:MOST_ROWS]
-    names = sorted({*result.get("nodes", ()), *(name for row in shown for name in row.cells)})
-    columns = _columns(shown, names)
-    findings = result["findings"]
-    ranked = standings(result)[:MOST_ROWS]
-    data = {
-        "version": VERSION,
-        "release": str(result.get("release") or ""),
-        "summary": result["summary"],
-        "cases": told_cases(result["summary"]),
-        "nodes": [[texts.number(name) for name in names] for names in columns],
-        "known_nodes": len(names),
-        "matrix": _matrix(texts, shown, columns),
-        "pods": [_pod(texts, row) for row in shown],
-        "standings": [_standing(texts, entry) for entry in ranked],
-        "placed": [
-            [texts.number(node), [[number, texts.number(pod)] for number, pod in pods]]
-            for node, pods in by_node(result, ranked).items()
-        ],
-        "findings": _findings(texts, findings[:MOST_FINDINGS]),
-        "survival": _survival(texts, result.get("survival", ())),
-        "losses": len(result.get("survival", ())),
-        "rollouts": [_rollout(texts, entry) for entry in result.get("rollouts", ())],
-        "skipped": [[texts.number(kind), count] for kind, count in (result.get("skipped_kinds") or {}).items()],
-        "left_out": {"pods": len(rows) - len(shown), "findings": max(0, len(findings) - MOST_FINDINGS)},
-    }
-    return {**data, "texts": texts.all}
-
-
-def _columns(rows: Sequence[PodRow], names: Sequence[str]) -> list[list[str]]:
-    """The nodes, those on which every pod has the same verdict together when there are more than a page can show."""
-    if len(names) <= MOST_COLUMNS // 10:
-        return [[name] for name in names]
-    patterns = {id(row.cells): row.cells for row in rows}.values()
-    together: dict[tuple[object, ...], list[str]] = {}
-    for name in names:
-        together.setdefault(tuple(cells.get(name) for cells in patterns), []).append(name)
-    return list(together.values())[:MOST_COLUMNS]
-
-
-def _matrix(texts: Texts, rows: Sequence[PodRow], columns: Sequence[Sequence[str]]) -> dict[str, Any]:
-    """The different rows as runs of `[cell, count]`, which row each pod has, and what the cells mean."""
-    cells: dict[tuple[str, str], int] = {}
-    patterns: dict[tuple[int, ...], int] = {}
-    known: dict[int, int] = {}
-    numbers = []
-    for row in rows:
-        if id(row.cells) not in known:
-            pattern = tuple(
-                cells.setdefault(
-                    row.cells.get(names[0], UNKNOWN if row.cells or row.answer == "unknown" else NOT_TOLD), len(cells)
-                )
-                for names in columns
-            )
-            known[id(row.cells)] = patterns.setdefault(pattern, len(patterns))
-        numbers.append(known[id(row.cells)])
+def page_data(result: GateResult) -> dict[str, Any]:
+    """Return the data of the page as JSON values."""
+    pack = _Packer()
+    all_rows = list(pod_rows(result.workloads))
+    rows, order = all_rows[:MAX_ROWS], predict_eviction(result.workloads)[:MAX_ROWS]
+    ranks = {id(entry): rank for rank, entry in enumerate(order)}
+    columns = _columns(rows, result.nodes)
     return {
-        "cells": [[texts.number(kind), texts.number(text)] for kind, text in cells],
-        "patterns": [_runs(pattern) for pattern in patterns],
-        "rows": numbers,
+        "version": 1,
+        "release": result.version,
+        "summary": result.summary()._asdict(),
+        "cases": policy_test_counts(result),
+        "nodes": [pack.texts(*names) for names in columns],
+        "known_nodes": len(result.nodes),
+        "matrix": pack.matrix(rows, columns),
+        "pods": [pack.pod(row) for row in rows],
+        "standings": [pack.eviction(entry) for entry in order],
+        "placed": [
+            [pack.text[node], [[ranks[id(entry)], pack.text[pod]] for pod, entry in pods]]
+            for node, pods in pods_by_node(order).items()
+        ],
+        "findings": list(pack.findings(result)),
+        "survival": [pack.loss(loss) for loss in sorted(result.survival, key=lambda loss: loss.survives)[:MAX_LOSSES]],
+        "losses": len(result.survival),
+        "rollouts": [pack.rollout(rollout) for rollout in result.rollouts],
+        "skipped": [[pack.text[kind], count] for kind, count in result.skipped_kinds.items()],
+        "left_out": {"pods": len(all_rows) - len(rows), "findings": max(0, len(result.findings) - MAX_FINDINGS)},
+        "texts": list(pack.text),  # Last, because the entries above fill it.
     }
 
 
-def _runs(pattern: Sequence[int]) -> list[int]:
-    runs: list[int] = []
-    for cell in pattern:
-        if runs and runs[-2] == cell:
-            runs[-1] += 1
-        else:
-            runs += [cell, 1]
-    return runs
+class _Index(dict[Any, int]):
+    """Numbers its keys in the order of their first use."""
+
+    def __missing__(self, key: Any) -> int:
+        return self.setdefault(key, len(self))
 
 
-def _pod(texts: Texts, row: PodRow) -> list[Any]:
-    texts_of = (row.kind, row.namespace, row.name, row.reason, row.cpu, row.memory, row.message, row.missing, row.help)
-    return [
-        texts.subject(row.identity),
-        *(texts.number(text) for text in texts_of),
-        CLASSES.index(row.qos_class) if row.qos_class in CLASSES else -1,
-        ANSWERS.index(row.answer),
-        row.count,
-        row.feasible,
-    ]
+class _Packer:
+    def __init__(self) -> None:
+        self.text = _Index()
+        self._subject = _Index()
 
+    def texts(self, *texts: str) -> list[int]:
+        return [self.text[text] for text in texts]
 
-def _standing(texts: Texts, entry: EvictionEntry) -> list[Any]:
-    names = [texts.number(text) for text in (entry.kind, entry.namespace, entry.name, entry.reason, entry.why)]
-    return [
-        texts.subject(entry.identity),
-        *names,
-        CLASSES.index(entry.qos_class),
-        entry.requested,
-        entry.most,
-        entry.score,
-        int(entry.is_critical),
-    ]
+    def matrix(self, rows: Iterable[PodRow], columns: Sequence[Sequence[str]]) -> dict[str, Any]:
+        cells, patterns, numbers = _Index(), _Index(), []
+        for row in rows:
+            default = _UNKNOWN_CELL if row.cells or (row.worst and row.worst.outcome == UNKNOWN) else _EMPTY_CELL
+            numbers.append(patterns[tuple(cells[row.cells.get(names[0], default)] for names in columns)])
+        runs = [[value for cell, run in groupby(pattern) for value in (cell, len(list(run)))] for pattern in patterns]
+        return {"cells": [self.texts(*cell) for cell in cells], "patterns": runs, "rows": numbers}
 
+    def pod(self, row: PodRow) -> list[int]:
+        qos, subject = row.qos, row.qos.subject
+        outcome = message = missing = suggestion = ""
+        if worst := row.worst:
+            outcome, message, missing = worst.outcome, worst.message or worst.waiting, ", ".join(worst.missing)
+            suggestion = worst.suggestions[0].text if worst.suggestions else ""
+        names = self.texts(subject.kind, subject.namespace, row.name, qos.reason)
+        details = self.texts(_amounts(qos, "cpu"), _amounts(qos, "memory"), message, missing, suggestion)
+        numbers = CLASSES.index(qos.qos_class), OUTCOMES.index(outcome), row.replicas, row.feasible
+        return [self._subject[subject], *names, *details, *numbers]
 
-def _findings(texts: Texts, findings: Sequence[Entry]) -> list[list[Any]]:
-    shown = 0
-    told = []
-    for finding in findings:
-        lines = finding.get("lines")
-        text = lines["text"] if lines and shown <= MOST_TEXT else ()
-        shown += sum(map(len, text))
-        told.append(
-            [
-                texts.subject(identity(finding["object"])),
-                SEVERITIES.index(finding["severity"]),
-                *(texts.number(part) for part in _parts(finding)),
-                line_of(finding) or 0,
-                lines["first"] if lines and text else 0,
-                [texts.number(line) for line in text],
-                _waived(texts, finding),
+    def eviction(self, entry: EvictionEntry) -> list[int | None]:
+        qos, subject = entry.qos, entry.qos.subject
+        texts = self.texts(subject.kind, subject.namespace, subject.name, qos.reason, entry.reason)
+        memory = entry.request, -1 if entry.limit is None else entry.limit
+        score = max((each.oom_score_adj for each in qos.containers if each.oom_score_adj is not None), default=None)
+        return [self._subject[subject], *texts, CLASSES.index(qos.qos_class), *memory, score, int(entry.is_critical)]
+
+    def findings(self, result: GateResult) -> Iterator[list[Any]]:
+        characters = 0
+        for finding in result.findings[:MAX_FINDINGS]:
+            subject, waiver, excerpt = finding.object, finding.waived, result.excerpts.get(finding)
+            lines = excerpt.text if excerpt and characters <= MAX_EXCERPT_CHARACTERS else []
+            characters += sum(map(len, lines))
+            message = finding.message.removeprefix(f"{finding.field}: ")
+            yield [
+                self._subject[subject],
+                SEVERITIES.index(finding.severity),
+                *self.texts(finding.rule, subject.kind, subject.namespace, subject.name),
+                *self.texts(finding.field, message, finding.fix, finding.certainty, subject.file),
+                result.line_of(finding) or 0,
+                excerpt.first if excerpt and lines else 0,
+                self.texts(*lines),
+                [self.text[waiver.reason], waiver.until, int(finding.is_waived)] if waiver else [],
             ]
-        )
-    return told
+
+    def loss(self, loss: Survival) -> list[Any]:
+        lost, shown = self.text[", ".join(loss.lost)], loss.unplaced[:MAX_UNPLACED_PODS]
+        pods = [self.texts(each.kind, each.namespace, each.name, each.pod, each.message) for each in shown]
+        return [lost, loss.displaced, pods, len(loss.unplaced)]
+
+    def rollout(self, rollout: RolloutResult) -> list[int]:
+        owner = rollout.template
+        texts = self.texts(owner.kind, owner.namespace, owner.name, rollout.message, rollout.stuck)
+        return [*texts, int(rollout.finishes), rollout.updated, rollout.desired, *rollout.limits]
 
 
-def _parts(finding: Entry) -> tuple[str, ...]:
-    subject = finding["object"]
-    message = finding["message"].removeprefix(f"{finding['field']}: ")
-    named = (finding["rule"], *key(subject), finding["field"], message, finding["fix"], finding["certainty"])
-    return (*named, subject["source"]["file"])
+def _columns(rows: Iterable[PodRow], nodes: Sequence[str]) -> list[list[str]]:
+    """Return the nodes of each column. In large clusters, nodes with the same result for every pod share one."""
+    if len(nodes) <= MAX_UNGROUPED_NODES:
+        return [[node] for node in nodes]
+    distinct = {id(row.cells): row.cells for row in rows}.values()
+    columns: dict[tuple[Cell | None, ...], list[str]] = {}
+    for node in nodes:
+        columns.setdefault(tuple(cells.get(node) for cells in distinct), []).append(node)
+    return list(columns.values())[:MAX_COLUMNS]
 
 
-def _waived(texts: Texts, finding: Entry) -> list[Any]:
-    waived = finding["waived"]
-    return [texts.number(waived["reason"]), waived["until"], int(is_waived(finding))] if waived else []
-
-
-def _survival(texts: Texts, survival: Sequence[Entry]) -> list[list[Any]]:
-    """The losses, those first that are not survived."""
-    ordered = sorted(survival, key=lambda entry: entry["survives"])
-    return [
-        [
-            texts.number(", ".join(entry["lost"])),
-            entry["displaced"],
-            [
-                [texts.number(part) for part in (*key(pod), pod["pod"], pod["message"])]
-                for pod in entry["unplaced"][:50]
-            ],
-            len(entry["unplaced"]),
-        ]
-        for entry in ordered[:MOST_LOSSES]
-    ]
-
-
-def _rollout(texts: Texts, entry: Entry) -> list[Any]:
-    names = [texts.number(part) for part in (*key(entry), entry.get("message") or "", entry.get("stuck") or "")]
-    return [*names, int(entry["finishes"]), entry["updated"], entry["wanted"], entry["surge"], entry["unavailable"]]
+def _amounts(qos: QosResult, resource: str) -> str:
+    return " / ".join(each[resource].canonical() if resource in each else "-" for each in (qos.requests, qos.limits))

@@ -1,147 +1,74 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where pods can run, as rows of a matrix: the replicas of a workload that fare alike are one row."""
+"""The rows of the HTML report's matrix of pods and nodes."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
-from .subjects import Entry, Identity, identity
+from ...module_utils._kube.results.qos import QosResult
+from ...module_utils._kube.results.schedule import NO, UNKNOWN, WAITING, YES, Placement
+from ...module_utils._kube.results.workload import WorkloadReport
 
-Cell = tuple[str, str]
+Cell = tuple[str, str]  # A key of GLYPHS in page/matrix.js, and the tooltip.
 FITS: Cell = ("fits", "fits")
-UNKNOWN: Cell = ("unknown", "not decided with what was given")
-NOT_TOLD: Cell = ("none", "not told")
-"""Without nodes, or where there are so many that they are only counted."""
-_PINNED = "NodeAffinity"
+_WORST_FIRST = (NO, WAITING, UNKNOWN, YES)
 
 
-@dataclass(frozen=True, slots=True)
-class PodRow:
-    """A pod, or several of one workload: what they ask for, and the verdict of each node."""
+class PodRow(NamedTuple):
+    """The replicas of a workload that have the same result on every node."""
 
-    identity: Identity
-    kind: str
-    namespace: str
+    qos: QosResult
     name: str
-    qos_class: str
-    reason: str
-    cpu: str
-    memory: str
-    answer: str
-    count: int
-    feasible: int
-    message: str
-    missing: str
-    help: str
-    cells: Mapping[str, Cell]
+    replicas: int = 1
+    feasible: int = 0
+    worst: Placement | None = None
+    cells: Mapping[str, Cell] = {}
 
 
-def pod_rows(result: Entry) -> list[PodRow]:
-    """One row for each pod template and each way in which its replicas fare, in the order of the input."""
-    placed: dict[tuple[Identity, str], list[Entry]] = {}
-    for entry in result.get("results", ()):
-        placed.setdefault((identity(entry), entry["template"]), []).append(entry)
-    known: dict[tuple[Any, ...], Mapping[str, Cell]] = {}
-    rows = []
-    for pod in result.get("pods", ()):
-        found = placed.pop((identity(pod), pod["template"]), [])
-        rows += _rows(pod, _groups(found), known)
-    for found in placed.values():
-        rows += _rows(None, _groups(found), known)
-    return rows
+def pod_rows(workloads: Iterable[WorkloadReport]) -> Iterator[PodRow]:
+    """Yield the rows in input order. Equal rows share their cells to save memory."""
+    interned: dict[object, Mapping[str, Cell]] = {}
+    for workload in workloads:
+        if workload.qos is None:
+            continue
+        name, groups = workload.subject.name, _group_replicas(workload)
+        if not groups:
+            yield PodRow(workload.qos, name)
+        for cells, group in groups:
+            if len(groups) > 1:
+                name = group[0].pod if len(group) == 1 else f"{group[0].pod} … {group[-1].pod}"
+            worst = min(group, key=lambda each: _WORST_FIRST.index(each.outcome))
+            feasible = sum(cell == FITS for cell in cells.values()) or worst.feasible_count
+            shared = interned.setdefault(frozenset(cells.items()), cells)
+            yield PodRow(workload.qos, name, len(group), feasible, worst, shared)
 
 
-def _rows(
-    pod: Entry | None, groups: Sequence[Sequence[Entry]], known: dict[tuple[Any, ...], Mapping[str, Cell]]
-) -> list[PodRow]:
-    return [_row(pod, group, len(groups) > 1, known) for group in groups]
-
-
-def _groups(results: Sequence[Entry]) -> list[Sequence[Entry]]:
-    """The results that are told alike; a DaemonSet's pods, each bound to its node, are one group."""
-    if not results or results[0]["kind"] == "DaemonSet":
-        return [results]
-    groups: dict[tuple[Any, ...], list[Entry]] = {}
-    for entry in results:
-        groups.setdefault((_answer(entry), entry["message"], tuple(_cells(entry).items())), []).append(entry)
+def _group_replicas(workload: WorkloadReport) -> list[tuple[dict[str, Cell], Sequence[Placement]]]:
+    if workload.placements and workload.subject.kind == "DaemonSet":
+        return [(_daemon_set_cells(workload.placements), workload.placements)]
+    groups: dict[object, tuple[dict[str, Cell], list[Placement]]] = {}
+    for each in workload.placements:
+        cells = _cells(each)
+        groups.setdefault((each.outcome, each.message, frozenset(cells.items())), (cells, []))[1].append(each)
     return list(groups.values())
 
 
-def _row(
-    pod: Entry | None, group: Sequence[Entry], several: bool, known: dict[tuple[Any, ...], Mapping[str, Cell]]
-) -> PodRow:
-    named = pod or group[0]
-    cells = _of_daemons(group) if group and group[0]["kind"] == "DaemonSet" else _cells(group[0]) if group else {}
-    shared = known.setdefault(tuple(cells.items()), cells)
-    worst = _worst(group)
-    suggestions = worst.get("suggestions", ()) if worst else ()
-    return PodRow(
-        identity=identity(named),
-        kind=named["kind"],
-        namespace=named["namespace"],
-        name=_name(named["name"], group, several),
-        qos_class=pod["qos_class"] if pod else "",
-        reason=pod["reason"] if pod else "",
-        cpu=_amounts(pod, "cpu"),
-        memory=_amounts(pod, "memory"),
-        answer=_answer(worst) if worst else "",
-        count=max(1, len(group)),
-        feasible=sum(cell == FITS for cell in cells.values()) or int(worst["feasible_count"] if worst else 0),
-        message=(worst["message"] or worst.get("waiting") or "") if worst else "",
-        missing=", ".join(worst["missing"]) if worst else "",
-        help=suggestions[0]["text"] if suggestions else "",
-        cells=shared,
-    )
+def _cells(placement: Placement) -> dict[str, Cell]:
+    cells = dict.fromkeys(placement.feasible, FITS)
+    for node, reasons in placement.reasons.items():
+        plugin, lacks = placement.details.get(node, ("", ()))
+        cells[node] = plugin or "refused", "\n".join("; ".join(line) for line in (reasons, lacks) if line)
+    return cells
 
 
-def _name(name: str, group: Sequence[Entry], several: bool) -> str:
-    """The workload's name, or those of its pods where they fare differently."""
-    if not several:
-        return name
-    first, last = group[0]["pod"], group[-1]["pod"]
-    return f"{first}" if first == last else f"{first} … {last}"
-
-
-def _answer(entry: Entry) -> str:
-    return "waiting" if entry.get("waiting") else str(entry["schedulable"])
-
-
-def _worst(group: Iterable[Entry]) -> Entry | None:
-    order = ("no", "waiting", "unknown", "yes")
-    return min(group, key=lambda entry: order.index(_answer(entry)), default=None)
-
-
-def _cells(entry: Entry) -> dict[str, Cell]:
-    """The verdict of each node that is told of."""
-    details = entry.get("details", {})
-    cells = {node: _refusal(reasons, details.get(node, {})) for node, reasons in entry["reasons"].items()}
-    cells.update(dict.fromkeys(entry["feasible"], FITS))
-    return dict(sorted(cells.items()))
-
-
-def _of_daemons(group: Sequence[Entry]) -> dict[str, Cell]:
-    """Each node's verdict on the pod that is meant for it, which is the one that its affinity does not keep away."""
+def _daemon_set_cells(placements: Iterable[Placement]) -> dict[str, Cell]:
+    """Return each node's result for the pod that is pinned to it. NodeAffinity rejects all other pods."""
     cells: dict[str, Cell] = {}
-    for entry in group:
-        for node, cell in _cells(entry).items():
-            if node not in cells or cell == FITS or cells[node][0] == _PINNED:
+    for placement in placements:
+        for node, cell in _cells(placement).items():
+            if node not in cells or cell == FITS or cells[node][0] == "NodeAffinity":
                 cells[node] = cell
-    return dict(sorted(cells.items()))
-
-
-def _refusal(reasons: Sequence[str], detail: Entry) -> Cell:
-    text = "; ".join(reasons)
-    lacks = "; ".join(detail.get("lacks", ()))
-    return str(detail.get("plugin") or "refused"), f"{text}\n{lacks}" if lacks else text
-
-
-def _amounts(pod: Entry | None, resource: str) -> str:
-    """`request to limit` of a resource; a hyphen for what is not set."""
-    if pod is None:
-        return ""
-    request, limit = (pod[what].get(resource) for what in ("requests", "limits"))
-    return f"{request or '-'} / {limit or '-'}"
+    return cells

@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The findings as SARIF 2.1.0, which code hosts show beside the lines of a change.
+"""The SARIF report, which code hosts show next to the lines of a pull request.
 
-OASIS, Static Analysis Results Interchange Format Version 2.1.0 plus Errata 01: 3.19 tool component, 3.27 result, 3.28
-location, 3.30 region, 3.35 suppression.
+Source: OASIS SARIF 2.1.0 plus Errata 01, sections 3.19 (tool), 3.27 (result), 3.28 (location), 3.35 (suppression).
 """
 
 from __future__ import annotations
@@ -12,96 +11,80 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import PurePath
 from typing import Any
 from urllib.parse import quote
 
-from .documentation import HOME, page_of
-from .subjects import Entry, is_waived, line_of, title
+from ...module_utils._kube.api.findings import SEVERITIES, Finding
+from ...module_utils._kube.lint.engine import FINDING_RULES
+from ...module_utils._kube.lint.framework.rule import TRAP
+from ...module_utils._kube.results.gate import GateResult
+from ..policy.model import SCHEDULING_RULES
 
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
-_WORD = re.compile(r"[^a-z0-9]+")
+HOME = "https://github.com/quorum-kube/quorum.kube"
+_HELP_PAGES = {
+    **dict.fromkeys(("invalid", TRAP), "validation.md"),
+    **dict.fromkeys(SCHEDULING_RULES, "scheduling.md"),
+    **{rule: f"relations.md#{rule}" for rule in FINDING_RULES},
+}
 
 
-def render(result: Mapping[str, Any]) -> str:
-    """One run with a rule for each kind of finding and a result for each finding, waived ones suppressed."""
-    findings = result["findings"]
-    rules = sorted({finding["rule"] for finding in findings})
-    numbers = {rule: index for index, rule in enumerate(rules)}
-    unreadable = result.get("unreadable", ())
+def render(result: GateResult) -> str:
+    """Return a log with one run. Waivers become suppressions."""
+    rules = sorted({finding.rule for finding in result.findings})
+    driver = {"name": "quorum.kube", "informationUri": HOME, "rules": [_rule(rule, result.findings) for rule in rules]}
     run = {
-        "tool": {
-            "driver": {
-                "name": "quorum.kube",
-                "informationUri": HOME,
-                "rules": [_rule(rule, [each for each in findings if each["rule"] == rule]) for rule in rules],
-            }
-        },
+        "tool": {"driver": driver},
         "columnKind": "unicodeCodePoints",
-        "invocations": [{"executionSuccessful": not unreadable}],
-        "results": [_result(finding, numbers) for finding in findings],
-        "properties": {"kubernetesRelease": str(result.get("release") or "")},
+        "invocations": [{"executionSuccessful": not result.unreadable}],
+        "results": [_result(each, rules.index(each.rule), result.line_of(each)) for each in result.findings],
+        "properties": {"kubernetesRelease": result.version},
     }
     return json.dumps({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2, ensure_ascii=False) + "\n"
 
 
-def _rule(rule: str, findings: Sequence[Entry]) -> dict[str, Any]:
-    words = [word for word in _WORD.split(rule) if word]
+def _rule(rule: str, findings: Sequence[Finding]) -> dict[str, Any]:
+    words = re.findall("[a-z0-9]+", rule)
+    page = _HELP_PAGES.get(rule, "policy.md" if rule.startswith(("policy", "waiver-")) else "gate.md")
+    level = min((each.severity for each in findings if each.rule == rule), key=SEVERITIES.index)
     return {
         "id": rule,
         "name": "".join(word.capitalize() for word in words),
-        "helpUri": page_of(rule),
+        "helpUri": f"{HOME}/blob/main/docs/{page}",
         "shortDescription": {"text": " ".join(words).capitalize() + "."},
-        "defaultConfiguration": {"level": min(findings, key=_order)["severity"]},
+        "defaultConfiguration": {"level": level},
     }
 
 
-def _order(finding: Entry) -> int:
-    return ("error", "warning", "note").index(finding["severity"])
-
-
-def _result(finding: Entry, numbers: Mapping[str, int]) -> dict[str, Any]:
-    message = f"{title(finding['object'])}: {finding['message']}"
-    if finding["fix"]:
-        message += f" Fix: {finding['fix']}"
-    told: dict[str, Any] = {
-        "ruleId": finding["rule"],
-        "ruleIndex": numbers[finding["rule"]],
-        "level": finding["severity"],
-        "message": {"text": message},
-        "locations": [_location(finding)],
-        "partialFingerprints": {"finding/v1": _fingerprint(finding)},
-        "properties": {"certainty": finding["certainty"], "field": finding["field"]},
+def _result(finding: Finding, rule_index: int, line: int | None) -> dict[str, Any]:
+    subject = finding.object
+    # Without the line, so that the fingerprint survives edits elsewhere in the file.
+    identity = f"{finding.rule}\n{subject.title}\n{subject.file}\n{finding.field}".encode(errors="backslashreplace")
+    entry = {
+        "ruleId": finding.rule,
+        "ruleIndex": rule_index,
+        "level": finding.severity,
+        "message": {"text": f"{subject.title}: {finding.message}" + (f" Fix: {finding.fix}" if finding.fix else "")},
+        "locations": [_location(finding, line)],
+        "partialFingerprints": {"finding/v1": hashlib.sha256(identity).hexdigest()[:32]},
+        "properties": {"certainty": finding.certainty, "field": finding.field},
     }
-    waived = finding["waived"]
-    if waived:
-        status = "accepted" if is_waived(finding) else "rejected"
-        text = f"{waived['reason']} (until {waived['until']})"
-        told["suppressions"] = [{"kind": "inSource", "status": status, "justification": text}]
-    return told
+    if waiver := finding.waived:
+        status = "rejected" if waiver.expired else "accepted"
+        justification = f"{waiver.reason} (until {waiver.until})"
+        entry["suppressions"] = [{"kind": "inSource", "status": status, "justification": justification}]
+    return entry
 
 
-def _location(finding: Entry) -> dict[str, Any]:
-    subject = finding["object"]
-    logical = {"fullyQualifiedName": title(subject) + (f" {finding['field']}" if finding["field"] else "")}
-    location: dict[str, Any] = {"logicalLocations": [{**logical, "name": subject["name"], "kind": "resource"}]}
-    file, line = subject["source"]["file"], line_of(finding)
-    if file and file != "definition":
-        physical: dict[str, Any] = {"artifactLocation": {"uri": _uri(file)}}
-        if line is not None:
-            physical["region"] = {"startLine": line}
-        location["physicalLocation"] = physical
-    return location
-
-
-def _uri(file: str) -> str:
-    """A relative path as it is, an absolute one as a file URI (3.4.4, RFC 3986)."""
-    path = PurePath(file)
-    return path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")
-
-
-def _fingerprint(finding: Entry) -> str:
-    """What stays the same when lines move: the object, the rule and the field."""
-    parts = (finding["rule"], title(finding["object"]), finding["object"]["source"]["file"], finding["field"])
-    return hashlib.sha256("\n".join(parts).encode(errors="backslashreplace")).hexdigest()[:32]
+def _location(finding: Finding, line: int | None) -> dict[str, Any]:
+    subject = finding.object
+    full_name = f"{subject.title} {finding.field}" if finding.field else subject.title
+    logical = {"logicalLocations": [{"fullyQualifiedName": full_name, "name": subject.name, "kind": "resource"}]}
+    if subject.file in ("", "definition"):
+        return logical
+    path = PurePath(subject.file)  # A relative path stays relative (3.4.4, RFC 3986).
+    uri = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")
+    region = {} if line is None else {"region": {"startLine": line}}
+    return {**logical, "physicalLocation": {"artifactLocation": {"uri": uri}, **region}}

@@ -46,6 +46,12 @@ class Subject(NamedTuple):
             line=source.get("line"),
         )
 
+    @property
+    def title(self) -> str:
+        """A name for messages, such as `Deployment shop/web`."""
+        namespace = f"{self.namespace}/" if self.namespace else ""
+        return f"{self.kind or '(no kind)'} {namespace}{self.name or '(no name)'}"
+
     def as_dict(self) -> dict[str, Any]:
         """Return the keys that identify an object in module results."""
         return {
@@ -85,9 +91,13 @@ class Finding(NamedTuple):
         return cls(rule, NOTE if note else SEVERITY_OF[certainty], subject, message, fix, field, certainty)
 
     @property
+    def is_waived(self) -> bool:
+        return self.waived is not None and not self.waived.expired
+
+    @property
     def is_blocking(self) -> bool:
         """Whether the finding prevents the manifests from being applied."""
-        return self.severity == ERROR and self.waived is None
+        return self.severity == ERROR and not self.is_waived
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `findings`."""

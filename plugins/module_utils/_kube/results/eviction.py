@@ -22,7 +22,7 @@ from ..kubelet.usage import parse_usage, usage_from_summary
 from ..resources.defaulting import default_pod_spec
 from ..resources.qos import QOS_CLASSES, qos_class
 from ..resources.resource_lists import containers, init_containers, is_sidecar
-from .qos import mistakes_of
+from .qos import decoding_errors
 
 
 class PodMessage(NamedTuple):
@@ -138,7 +138,7 @@ class NodePods:
         if not refs:
             self.problems.append(Problem(place, f"{document.get('kind')} found", "a Pod"))
         for ref in refs:
-            errors, status = mistakes_of(ref), mapping(ref.owner.get("status"))
+            errors, status = decoding_errors(ref), mapping(ref.owner.get("status"))
             self.problems.extend(Problem(place, error, "a value of the field's type") for error in errors)
             if not errors and status.get("phase") not in ("Succeeded", "Failed"):
                 spec = default_pod_spec(ref.spec, self.gates)

@@ -1,163 +1,178 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `pod_qos_info` tells of one pod."""
+"""The QoS class of a pod template and its effects on a node."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, Optional
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple, Optional
 
-from ..api.documents import LoadedManifests
-from ..api.objects import integer
+from ..api.documents import LoadedManifests, SourceDocument
+from ..api.findings import Subject
+from ..api.objects import Object
 from ..api.quantity import Quantity
 from ..api.versions import FeatureGates
 from ..api.workloads import WORKLOADS, PodTemplateRef, TemplatePaths, pod_templates
 from ..kubelet.cgroups import NodeMemory, container_cgroup, exclusive_cpus, pod_cgroup
-from ..kubelet.oom import NODE_CRITICAL, oom_score_adj
+from ..kubelet.eviction import CRITICAL_PRIORITY, pod_priority
+from ..kubelet.oom import oom_score_adj
 from ..resources.defaulting import default_pod_spec
-from ..resources.guarantee import to_guaranteed
+from ..resources.guarantee import FieldChange, to_guaranteed
 from ..resources.limit_ranges import LimitRange, is_limit_range, parse_limit_range, violations
 from ..resources.qos import QOS_CLASSES, qos_class, qos_reason
 from ..resources.requests import pod_limits, pod_requests
-from ..resources.resource_lists import (
-    LIMITS,
-    REQUESTS,
-    containers,
-    init_containers,
-    is_sidecar,
-    quantities,
-    resources_of,
-)
-from ..validation.field import ErrorList
-from ..validation.schema.check import SchemaCache, schema_errors
+from ..resources.resource_lists import LIMITS, REQUESTS, is_sidecar, quantities, resources_of
+from ..validation.schema.check import SchemaCache
 
-Object = Mapping[str, Any]
-
-_CRITICAL_PRIORITY = 2_000_000_000
-_CRITICAL_CLASSES = (NODE_CRITICAL, "system-cluster-critical")
+_ROLES = {"initContainers": "init", "containers": "container", "ephemeralContainers": "ephemeral"}
 
 
-def told_documents(
+class ContainerQos(NamedTuple):
+    """The resources of a container after defaulting. `path` is its field path in the object."""
+
+    path: str
+    name: str
+    role: str
+    requests: Mapping[str, Quantity]
+    limits: Mapping[str, Quantity]
+    oom_score_adj: Optional[int]
+    exclusive_cpus: int
+    cgroup: Mapping[str, Any]
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `pods[].containers`."""
+        entry = dict(self._asdict(), requests=_canonical(self.requests), limits=_canonical(self.limits))
+        del entry["path"]
+        return entry
+
+
+class QosResult(NamedTuple):
+    """The QoS class and the effective resources of a pod template. `template` is its field path."""
+
+    subject: Subject
+    template: str
+    qos_class: str
+    reason: str
+    limit_ranges: list[str]
+    forbidden: list[str]
+    requests: Mapping[str, Quantity]
+    limits: Mapping[str, Quantity]
+    cgroup: Mapping[str, Any]
+    containers: list[ContainerQos]
+    to_guaranteed: list[FieldChange]
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return an entry of `pods`."""
+        entry = dict(self._asdict(), requests=_canonical(self.requests), limits=_canonical(self.limits))
+        entry["containers"] = [container.as_dict() for container in self.containers]
+        entry["to_guaranteed"] = [{"field": field, "from": old, "to": new} for field, old, new in self.to_guaranteed]
+        return {**entry.pop("subject").as_dict(), **entry}
+
+
+class QosReport(NamedTuple):
+    """The result of `pod_qos_info`."""
+
+    pods: list[QosResult]
+    skipped_kinds: Mapping[str, int]
+    unreadable: list[dict[str, Any]]
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return the return values of the module."""
+        pods = [pod.as_dict() for pod in self.pods]
+        return dict(self._asdict(), pods=pods, summary=count_classes(self.pods), failed=bool(self.unreadable))
+
+
+def qos_report(
     loaded: LoadedManifests,
     gates: FeatureGates,
     template_paths: TemplatePaths,
     namespace: str,
     node: NodeMemory,
-    shapes: Optional[SchemaCache] = None,
-) -> dict[str, Any]:
-    """All pods of an input, how many there are of each class, and what could not be read or is of the wrong type.
-
-    LimitRanges of the input give their namespace's pods what these lack, as they do when pods are created.
-    """
-    pods: list[dict[str, Any]] = []
+    schemas: Optional[SchemaCache] = None,
+) -> QosReport:
+    """Return the QoS of all pod templates under the LimitRanges of the input. Undecodable objects are unreadable."""
+    pods: list[QosResult] = []
     unreadable = list(loaded.unreadable)
-    ranges = _limit_ranges(loaded, namespace, unreadable)
+    ranges = limit_ranges_by_namespace(loaded.documents, namespace, unreadable)
     for document in loaded.documents:
-        refs = pod_templates(document.value, template_paths, namespace)
-        mistakes = [mistake for ref in refs for mistake in mistakes_of(ref, shapes)]
-        if mistakes:
-            unreadable.append({**document.source, "message": "; ".join(mistakes)})
-            continue
-        for ref in refs:
-            told = told_pod(ref, gates, node, ranges.get(ref.namespace, ()))
-            pods.append({**told, "source": document.source})
-    unreadable.sort(key=lambda entry: (entry["file"], entry["document"]))
-    counts = Counter(pod["qos_class"] for pod in pods)
-    return {
-        "pods": pods,
-        "summary": {name: counts[name] for name in QOS_CLASSES},
-        "skipped_kinds": loaded.skipped,
-        "unreadable": unreadable,
-        "failed": bool(unreadable),
-    }
+        templates = pod_templates(document.value, template_paths, namespace)
+        if errors := [error for template in templates for error in decoding_errors(template, schemas)]:
+            unreadable.append({**document.source, "message": "; ".join(errors)})
+        else:
+            subject = Subject.from_object(document.value, document.source, namespace)
+            pods += (pod_qos(subject, each, gates, node, ranges.get(each.namespace, ())) for each in templates)
+    return QosReport(pods, loaded.skipped, sorted(unreadable, key=lambda entry: (entry["file"], entry["document"])))
 
 
-def _limit_ranges(
-    loaded: LoadedManifests, namespace: str, unreadable: list[dict[str, Any]]
-) -> dict[str, tuple[LimitRange, ...]]:
-    """The LimitRanges of an input by namespace; those of the wrong types are unreadable."""
-    found: dict[str, tuple[LimitRange, ...]] = {}
-    for document in loaded.documents:
-        if is_limit_range(document.value):
-            errors = ErrorList()
-            schema_errors(document.value, "LimitRange", errors)
-            if errors:
-                unreadable.append({**document.source, "message": "; ".join(error.text for error in errors)})
-                continue
-            place = str((document.value.get("metadata") or {}).get("namespace") or namespace)
-            found[place] = (*found.get(place, ()), parse_limit_range(document.value))
-    return found
+def limit_ranges_by_namespace(
+    documents: Iterable[SourceDocument], namespace: str, unreadable: list[dict[str, Any]]
+) -> dict[str, list[LimitRange]]:
+    """Return the LimitRanges among the documents, and append the undecodable ones to `unreadable`."""
+    ranges: dict[str, list[LimitRange]] = {}
+    for document in (each for each in documents if is_limit_range(each.value)):
+        errors, _unknown = SchemaCache().of(document.value, "LimitRange")
+        if errors:
+            unreadable.append({**document.source, "message": "; ".join(error.text for error in errors)})
+        else:
+            subject = Subject.from_object(document.value, document.source, namespace)
+            ranges.setdefault(subject.namespace, []).append(parse_limit_range(document.value))
+    return ranges
 
 
-def mistakes_of(ref: PodTemplateRef, shapes: Optional[SchemaCache] = None) -> list[str]:
-    """What kube-apiserver's decoder would refuse in the object's types (HTTP 400), as field paths with their texts."""
-    value, type_name = (ref.owner, ref.kind) if ref.kind in WORKLOADS else (ref.spec, "PodSpec")
-    errors, _unknown = (shapes or SchemaCache()).of(value, type_name)
+def pod_qos(
+    subject: Subject, template: PodTemplateRef, gates: FeatureGates, node: NodeMemory, ranges: Sequence[LimitRange]
+) -> QosResult:
+    """Return the QoS of a pod template that the API server can decode."""
+    spec = default_pod_spec(template.spec, gates, limit_ranges=ranges)
+    qos = qos_class(spec, gates)
+    changes = to_guaranteed(template.spec, gates, ranges)
+    return QosResult(
+        subject=subject,
+        template=template.path,
+        qos_class=qos,
+        reason=qos_reason(spec, gates, qos),
+        limit_ranges=[each.name for each in ranges],
+        forbidden=violations(spec, ranges, gates),
+        requests=pod_requests(spec, gates),
+        limits=pod_limits(spec, gates),
+        cgroup=pod_cgroup(spec, qos, gates),
+        containers=list(_containers(spec, template.spec_path, qos, gates, node)),
+        to_guaranteed=[FieldChange(f"{template.spec_path}.{field}", old, new) for field, old, new in changes],
+    )
+
+
+def count_classes(pods: Iterable[QosResult]) -> dict[str, int]:
+    """Return the number of pod templates per QoS class."""
+    return {**dict.fromkeys(QOS_CLASSES, 0), **Counter(pod.qos_class for pod in pods)}
+
+
+def decoding_errors(template: PodTemplateRef, schemas: Optional[SchemaCache] = None) -> list[str]:
+    """Return the type errors for which kube-apiserver cannot decode the template's object (HTTP 400)."""
+    value, type_name = (template.owner, template.kind) if template.kind in WORKLOADS else (template.spec, "PodSpec")
+    errors, _unknown = (schemas or SchemaCache()).of(value, type_name)
     return [error.text for error in errors]
 
 
-def told_pod(
-    ref: PodTemplateRef, gates: FeatureGates, node: NodeMemory, limit_ranges: Sequence[LimitRange] = ()
-) -> dict[str, Any]:
-    """The class, its reason, and what follows from it, in the contract's shape; amounts that are no quantity raise."""
-    spec = default_pod_spec(ref.spec, gates, limit_ranges=limit_ranges)
-    found = qos_class(spec, gates)
-    return {
-        "kind": ref.kind,
-        "api_version": ref.api_version,
-        "name": ref.name,
-        "namespace": ref.namespace,
-        "template": ref.path,
-        "qos_class": found,
-        "reason": qos_reason(spec, gates, found),
-        "limit_ranges": [each.name for each in limit_ranges],
-        "forbidden": violations(spec, limit_ranges, gates),
-        "requests": _texts(pod_requests(spec, gates)),
-        "limits": _texts(pod_limits(spec, gates)),
-        "cgroup": pod_cgroup(spec, found, gates),
-        "containers": list(_containers(spec, found, gates, node)),
-        "to_guaranteed": [
-            {"field": f"{ref.spec_path}.{change.field}", "from": change.before, "to": change.after}
-            for change in to_guaranteed(ref.spec, gates, limit_ranges)
-        ],
-    }
+def _containers(spec: Object, path: str, qos: str, gates: FeatureGates, node: NodeMemory) -> Iterator[ContainerQos]:
+    critical = pod_priority(spec) >= CRITICAL_PRIORITY
+    for key, role in _ROLES.items():
+        for index, value in enumerate(spec.get(key) or ()):
+            container = value or {}
+            sidecar = role == "init" and is_sidecar(container)
+            score = oom_score_adj(container, spec, qos, node.memory, gates, sidecar=sidecar) if node.memory else None
+            yield ContainerQos(
+                path=f"{path}.{key}[{index}]",
+                name=container.get("name") or "",
+                role="sidecar" if sidecar else role,
+                requests=quantities(resources_of(container, REQUESTS)),
+                limits=quantities(resources_of(container, LIMITS)),
+                oom_score_adj=score,
+                exclusive_cpus=0 if role == "ephemeral" else exclusive_cpus(container, spec, qos, gates),
+                cgroup=container_cgroup(container, spec, qos, gates, node, critical=critical),
+            )
 
 
-def _containers(spec: Object, qos: str, gates: FeatureGates, node: NodeMemory) -> Iterator[dict[str, Any]]:
-    for container in init_containers(spec):
-        yield _container(container, "sidecar" if is_sidecar(container) else "init", spec, qos, gates, node)
-    for container in containers(spec):
-        yield _container(container, "container", spec, qos, gates, node)
-    for container in spec.get("ephemeralContainers") or ():
-        yield _container(container or {}, "ephemeral", spec, qos, gates, node)
-
-
-def _container(
-    container: Object, role: str, spec: Object, qos: str, gates: FeatureGates, node: NodeMemory
-) -> dict[str, Any]:
-    score = None
-    if node.memory:
-        score = oom_score_adj(container, spec, qos, node.memory, gates, sidecar=role == "sidecar")
-    return {
-        "name": container.get("name") or "",
-        "role": role,
-        "requests": _texts(quantities(resources_of(container, REQUESTS))),
-        "limits": _texts(quantities(resources_of(container, LIMITS))),
-        "oom_score_adj": score,
-        "exclusive_cpus": exclusive_cpus(container, spec, qos, gates) if role != "ephemeral" else 0,
-        "cgroup": container_cgroup(container, spec, qos, gates, node, critical=is_critical(spec)),
-    }
-
-
-def is_critical(spec: Object) -> bool:
-    """Whether the kubelet holds the pod to be critical, by its priority or the class that will give it one."""
-    priority = integer(spec.get("priority"))
-    if priority is not None:
-        return priority >= _CRITICAL_PRIORITY
-    return spec.get("priorityClassName") in _CRITICAL_CLASSES
-
-
-def _texts(amounts: Mapping[str, Quantity]) -> dict[str, str]:
+def _canonical(amounts: Mapping[str, Quantity]) -> dict[str, str]:
     return {name: amount.canonical() for name, amount in amounts.items()}

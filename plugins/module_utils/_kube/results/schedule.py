@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..api.documents import LoadedManifests, SourceDocument
@@ -26,7 +26,7 @@ from ..scheduling.scoring import NodeScores, scores_by_node
 from ..scheduling.simulation.rollouts import RolloutResult, simulate_rollouts
 from ..scheduling.simulation.sequence import Simulation
 from ..scheduling.simulation.survival import Survival, simulate_losses
-from .qos import mistakes_of
+from .qos import decoding_errors
 
 YES, NO, UNKNOWN, WAITING = "yes", "no", "unknown", "waiting"
 STORAGE_KINDS = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
@@ -78,6 +78,11 @@ class Placement(NamedTuple):
     node: Optional[str] = None  # None unless requested, like `scores`
     scores: Optional[NodeScores] = None
 
+    @property
+    def outcome(self) -> str:
+        """`schedulable`, or WAITING if the scheduler does not try the pod yet."""
+        return WAITING if self.waiting else self.schedulable
+
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `results`."""
         template = self.template
@@ -106,16 +111,20 @@ class ScheduleReport(NamedTuple):
 
     def as_dict(self) -> dict[str, Any]:
         """Return the result of schedule_info."""
-        counts = Counter(WAITING if placement.waiting else placement.schedulable for placement in self.placements)
         return {
             "results": [placement.as_dict() for placement in self.placements],
-            "summary": {state: counts[state] for state in (YES, NO, UNKNOWN, WAITING)},
+            "summary": count_outcomes(self.placements),
             "survival": [loss.as_dict() for loss in self.survival],
             "rollouts": [rollout.as_dict() for rollout in self.rollouts],
             "skipped_kinds": self.skipped_kinds,
             "unreadable": self.unreadable,
             "failed": bool(self.unreadable),
         }
+
+
+def count_outcomes(placements: Iterable[Placement]) -> dict[str, int]:
+    """Return the number of pods for each outcome."""
+    return {YES: 0, NO: 0, UNKNOWN: 0, WAITING: 0, **Counter(placement.outcome for placement in placements)}
 
 
 def affects_scheduling(document: Mapping[str, Any]) -> bool:
@@ -202,7 +211,7 @@ def _workloads(request: ScheduleRequest) -> tuple[list[Workload], list[dict[str,
     for document in request.manifests.documents:
         if is_workload(document.value, request.template_paths):
             templates = pod_templates(document.value, request.template_paths, request.namespace)
-            errors = [error for template in templates for error in mistakes_of(template)]
+            errors = [error for template in templates for error in decoding_errors(template)]
             if errors:
                 unreadable.append({**document.source, "message": "; ".join(errors)})
             else:

@@ -1,30 +1,25 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`min_replicas`: how many pods run at once at least."""
+"""`min_replicas`: the workload has enough replicas. DaemonSets and workloads scaled to zero are exempt."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from ..reader import Reader
-from .requirement import Violation, WorkloadReport
+from ....module_utils._kube.results.workload import WorkloadReport
+from ..field import Field
+from .requirement import Violation
 
 
 class MinReplicas(NamedTuple):
-    """The workload runs so many pods; one that is scaled to zero is left alone, and so is a DaemonSet."""
+    minimum: int
 
-    least: int
-    losses: frozenset[int] = frozenset()
+    @classmethod
+    def parse(cls, field: Field) -> MinReplicas:
+        return cls(field.positive_int())
 
-    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
-        """One."""
-        if workload.replicas is not None and 0 < workload.replicas < self.least:
-            yield Violation(f"runs {workload.replicas} of at least {self.least} pods", field="spec.replicas")
-
-
-def read(reader: Reader, value: Any, place: str) -> MinReplicas | None:
-    """How many."""
-    count = reader.number(value, place)
-    return MinReplicas(count) if count else None
+    def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
+        if 0 < (workload.template.replicas or 0) < self.minimum:
+            yield Violation(f"runs {workload.template.replicas} of at least {self.minimum} pods", field="spec.replicas")

@@ -1,137 +1,120 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`requests_set`, `limits_set`, `max_requests`, `max_limits` and `limit_to_request`: how much pods ask for."""
+"""Requirements for requests and limits after defaulting. `kind` is `request` or `limit`."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
 
-from ....module_utils._kube.api.quantity import Quantity, parse_quantity
-from ..reader import Reader, shown, within
-from .requirement import Violation, WorkloadReport
+from ....module_utils._kube.api.quantity import ZERO, Quantity, QuantityError, parse_quantity
+from ....module_utils._kube.resources.resource_names import CPU, EPHEMERAL_STORAGE, HUGEPAGES, MEMORY
+from ....module_utils._kube.results.qos import ContainerQos, QosResult
+from ....module_utils._kube.results.workload import WorkloadReport
+from ..field import Field, closest
+from .requirement import Violation
 
-USUAL = ("cpu", "memory")
+_NATIVE = (CPU, MEMORY, EPHEMERAL_STORAGE)
 
 
-class Set(NamedTuple):
-    """Every container has a request, or limit, for each of the resources once the API has defaulted it."""
+class ResourcesSet(NamedTuple):
+    """`requests_set`, `limits_set`: every container sets these resources."""
 
-    what: str
-    resources: tuple[str, ...]
-    losses: frozenset[int] = frozenset()
+    kind: str
+    names: tuple[str, ...]
 
-    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
-        """One for each container that lacks some."""
-        if workload.pod is None or self._is_set(workload.pod):
+    @classmethod
+    def parse(cls, kind: str, field: Field) -> ResourcesSet:
+        names = (CPU, MEMORY) if field.value is True else field.strings()
+        _validate_names(field, names)
+        return cls(kind, names)
+
+    def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
+        if workload.qos is None:
             return
-        for container in workload.containers:
-            found = container.told.get(self.what, {})
-            lacking = [name for name in self.resources if name not in found]
-            if lacking:
-                listed = " and ".join(lacking)
-                yield Violation(
-                    f'container "{container.name}" has no {listed} {self.what[:-1]}',
-                    f"set resources.{self.what} for {listed}",
-                    f"{container.field}.resources.{self.what}",
-                )
-
-    def _is_set(self, pod: Mapping[str, Any]) -> bool:
-        """Whether each resource is given for the pod as a whole, which spares its containers (KEP-2837)."""
-        return not pod["containers"] or all(
-            name in pod[self.what] and not any(name in entry[self.what] for entry in pod["containers"])
-            for name in self.resources
-        )
+        in_containers = {name for each in workload.qos.containers for name in _amounts(each, self.kind)}
+        if set(self.names) <= set(_amounts(workload.qos, self.kind)) - in_containers:
+            return  # Pod-level resources cover the containers (KEP-2837).
+        for container in _containers(workload):
+            if missing := " and ".join(name for name in self.names if name not in _amounts(container, self.kind)):
+                field = f"resources.{self.kind}s"
+                message = f'container "{container.name}" has no {missing} {self.kind}'
+                yield Violation(message, f"set {field} for {missing}", f"{container.path}.{field}")
 
 
-class Most(NamedTuple):
-    """A pod, overhead included, has no more than these requests, or limits; a limit that is absent is too much."""
+class MaxResources(NamedTuple):
+    """`max_requests`, `max_limits`: the pod, including overhead, stays within these amounts."""
 
-    what: str
-    amounts: Mapping[str, Quantity]
-    losses: frozenset[int] = frozenset()
+    kind: str
+    maximums: Mapping[str, Quantity]
 
-    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
-        """One for each resource."""
-        pod = workload.pod
-        if pod is None:
+    @classmethod
+    def parse(cls, kind: str, field: Field) -> MaxResources:
+        entries = _resource_map(field, "{cpu: 2, memory: 4Gi}")
+        return cls(kind, {name: _quantity(entry) for name, entry in entries.items()})
+
+    def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
+        if workload.qos is None:
             return
-        for name, most in self.amounts.items():
-            found = pod[self.what].get(name)
-            if found is None and self.what == "limits":
-                yield Violation(f"{name} has no limit, at most {most.canonical()} is allowed", f"limit {name}")
-            elif found is not None and parse_quantity(found) > most:
-                yield Violation(
-                    f"the {self.what[:-1]} for {name} is {found}, at most {most.canonical()} is allowed",
-                    f"lower the {self.what} of its containers by {(parse_quantity(found) - most).canonical()} together",
-                )
+        for name, maximum in self.maximums.items():
+            amount = _amounts(workload.qos, self.kind).get(name)
+            allowed = f"at most {maximum.canonical()} is allowed"
+            if amount is None and self.kind == "limit":
+                yield Violation(f"{name} has no limit, {allowed}", f"set a {name} limit")
+            elif amount is not None and amount > maximum:
+                fix = f"lower the {self.kind}s of its containers by {(amount - maximum).canonical()} in total"
+                yield Violation(f"the {self.kind} for {name} is {amount.canonical()}, {allowed}", fix)
 
 
-class Ratio(NamedTuple):
-    """No container may use many times what it requests."""
+class MaxRatio(NamedTuple):
+    """`limit_to_request`: no container's limit exceeds this multiple of its request."""
 
     ratios: Mapping[str, float]
-    losses: frozenset[int] = frozenset()
 
-    def breaches(self, workload: WorkloadReport) -> Iterator[Violation]:
-        """One for each container and resource."""
-        for container in workload.containers:
+    @classmethod
+    def parse(cls, field: Field) -> MaxRatio:
+        for ratio in _resource_map(field, "{memory: 1, cpu: 4}").values():
+            is_number = isinstance(ratio.value, (int, float)) and not isinstance(ratio.value, bool)
+            ratio.require(is_number and ratio.value >= 1, "a number of at least 1")
+        return cls(field.value)
+
+    def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
+        for container in _containers(workload):
             for name, ratio in self.ratios.items():
-                request = container.told.get("requests", {}).get(name)
-                limit = container.told.get("limits", {}).get(name)
-                if (
-                    request is None
-                    or limit is None
-                    or parse_quantity(limit).milli_value() <= ratio * parse_quantity(request).milli_value()
-                ):
-                    continue
-                yield Violation(
-                    f'container "{container.name}" may use {limit} of {name} and requests {request}: '
-                    f"more than {ratio:g} times as much",
-                    f"raise the request or lower the limit of {name}",
-                    f"{container.field}.resources",
-                )
+                request, limit = container.requests.get(name), container.limits.get(name)
+                if request is not None and limit is not None and limit.milli_value() > ratio * request.milli_value():
+                    usage = f"may use {limit.canonical()} of {name} and requests {request.canonical()}"
+                    message = f'container "{container.name}" {usage}: more than {ratio:g} times as much'
+                    fix = f"raise the request or lower the limit of {name}"
+                    yield Violation(message, fix, f"{container.path}.resources")
 
 
-def read_requests_set(reader: Reader, value: Any, place: str) -> Set | None:
-    """True for cpu and memory, or names of resources."""
-    return _read_set(reader, value, place, "requests")
+def _containers(workload: WorkloadReport) -> list[ContainerQos]:
+    return [each for each in workload.qos.containers if each.role != "ephemeral"] if workload.qos else []
 
 
-def read_limits_set(reader: Reader, value: Any, place: str) -> Set | None:
-    """True for cpu and memory, or names of resources."""
-    return _read_set(reader, value, place, "limits")
+def _amounts(owner: QosResult | ContainerQos, kind: str) -> Mapping[str, Quantity]:
+    return owner.requests if kind == "request" else owner.limits
 
 
-def read_max_requests(reader: Reader, value: Any, place: str) -> Most | None:
-    """Resources with quantities."""
-    amounts = reader.amounts(value, place)
-    return Most("requests", amounts) if amounts else None
+def _resource_map(field: Field, example: str) -> dict[str, Field]:
+    if not field.require(isinstance(field.value, Mapping) and field.value, f"a mapping such as {example}"):
+        return {}
+    _validate_names(field, map(str, field.value))
+    return {name: field.get(name) for name in field.value}
 
 
-def read_max_limits(reader: Reader, value: Any, place: str) -> Most | None:
-    """Resources with quantities."""
-    amounts = reader.amounts(value, place)
-    return Most("limits", amounts) if amounts else None
+def _validate_names(field: Field, names: Iterable[str]) -> None:
+    for name in names:
+        if name not in _NATIVE and not name.startswith(HUGEPAGES) and "/" not in name:
+            expected = f"{', '.join(_NATIVE)}, {HUGEPAGES}<size>, or a name with its domain"
+            field.get(name).report("no such resource", closest(name, _NATIVE, cutoff=0.7) or expected)
 
 
-def read_limit_to_request(reader: Reader, value: Any, place: str) -> Ratio | None:
-    """Resources with numbers from 1 on."""
-    if not isinstance(value, Mapping) or not value:
-        reader.mistake(place, f"{shown(value)} is no mapping", "a mapping such as {memory: 1, cpu: 4}")
-        return None
-    reader.resources(value, place)
-    ratios = {}
-    for name, ratio in value.items():
-        if isinstance(ratio, (int, float)) and not isinstance(ratio, bool) and ratio >= 1:
-            ratios[str(name)] = float(ratio)
-        else:
-            reader.mistake(within(place, str(name)), f"{shown(ratio)} found", "a number from 1 on")
-    return Ratio(ratios) if len(ratios) == len(value) else None
-
-
-def _read_set(reader: Reader, value: Any, place: str, what: str) -> Set | None:
-    resources = USUAL if value is True else reader.texts(value, place)
-    reader.resources(resources or (), place)
-    return Set(what, tuple(resources)) if resources else None
+def _quantity(field: Field) -> Quantity:
+    try:
+        return parse_quantity(field.value)
+    except QuantityError:
+        field.require(False, "a quantity such as 500m or 2Gi")
+        return ZERO

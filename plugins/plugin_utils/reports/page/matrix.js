@@ -5,6 +5,7 @@ const GLYPHS = {
   fits: ["✓", "good", "fits"],
   unknown: ["?", "open", "unknown"],
   none: ["·", "open", "no details"],
+  refused: ["×", "full", "unschedulable"],
   NodeResourcesFit: ["R", "full", "resources"],
   NodePorts: ["H", "full", "host ports"],
   VolumeBinding: ["V", "full", "volumes"],
@@ -19,7 +20,7 @@ const GLYPHS = {
   NodeName: ["N", "kept", "node name"],
   NodeUnschedulable: ["C", "kept", "cordoned"],
 };
-const glyph = (kind) => GLYPHS[kind] ?? ["×", "full", kind === "refused" ? "unschedulable" : kind];
+const glyph = (kind) => GLYPHS[kind] ?? ["×", "full", kind];
 
 function buildMatrix(panel) {
   const body = make("tbody");

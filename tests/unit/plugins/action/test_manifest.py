@@ -63,8 +63,8 @@ def run(connection="local", check=False, no_log=False, **options):
     return manifest.ActionModule(task, plugin, context, loader, Templar(loader=loader), None).run(task_vars={})
 
 
-@pytest.mark.parametrize(("passed", "cpu", "last"), [(True, "1", "gate: accepted"), (False, "3", "gate: refused")])
-def test_the_task_fails_when_an_error_stands(shown, passed, cpu, last):
+@pytest.mark.parametrize(("passed", "cpu", "last"), [(True, "1", "gate: accepted"), (False, "3", "gate: rejected")])
+def test_the_task_fails_on_an_error(shown, passed, cpu, last):
     result = run(definition=pod(cpu), cluster_objects=[NODE])
 
     assert (not passed, passed, False) == (result["failed"], result["passed"], result["changed"])
@@ -78,7 +78,7 @@ def test_what_is_not_to_be_logged_is_not_shown(shown):
 
 
 def test_reports_are_written_also_when_the_task_fails(shown, tmp_path):
-    paths = [tmp_path / "new" / "folder" / f"gate.{suffix}" for suffix in ("json", "txt", "xml", "sarif", "html")]
+    paths = [tmp_path / "new" / "directory" / f"gate.{suffix}" for suffix in ("json", "txt", "xml", "sarif", "html")]
 
     result = run(definition=pod("3"), cluster_objects=[NODE], report=[str(path) for path in paths])
 
@@ -87,7 +87,7 @@ def test_reports_are_written_also_when_the_task_fails(shown, tmp_path):
     assert all(path.stat().st_size for path in paths)
 
 
-def test_a_report_that_cannot_be_written_is_told_before_anything_happens(shown, tmp_path):
+def test_a_report_that_cannot_be_written_is_reported_before_anything_happens(shown, tmp_path):
     (tmp_path / "file").write_text("")
 
     result = run(
@@ -99,7 +99,7 @@ def test_a_report_that_cannot_be_written_is_told_before_anything_happens(shown, 
     assert [] == shown
 
 
-def test_mistakes_of_options_are_all_told(shown):
+def test_problems_of_options_are_all_reported(shown):
     result = run(definition=pod(), kubernetes_version="2.1", policy={"rule": []}, report=["gate.pdf"])
 
     assert result["failed"]
@@ -122,7 +122,7 @@ def test_options_of_a_wrong_type_hide_no_others(shown):
     ]
 
 
-def test_an_option_of_a_wrong_type_is_refused_alone_as_well(shown):
+def test_an_option_of_a_wrong_type_is_rejected_alone_as_well(shown):
     assert "state: 'foo' (expected absent or gated or present)" == run(definition=pod(), state="foo")["msg"]
 
 
@@ -134,5 +134,5 @@ def test_a_cluster_is_changed_from_the_controller_alone(shown, state):
     assert "delegate_to: localhost" in result["msg"]
 
 
-def test_judging_alone_runs_for_any_host(shown):
+def test_checking_works_with_any_connection(shown):
     assert run(connection="ssh", definition=pod(), cluster_objects=[NODE])["passed"]

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads im
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import SIGNALS, DiskLayout
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.eviction import NodePods
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import qos_report
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import ODD, paths, replaced
 
 GATES = [parse_feature_gates(version, None) for version in ("1.28", "1.33", "1.36", "1.37")]
@@ -66,9 +66,9 @@ def fuzz_qos(seed):
     rng = random.Random(seed)
     document, gates = odd_workload(rng), rng.choice(GATES)
 
-    result = told_documents(
+    result = qos_report(
         load(definition=document, include=is_workload), gates, {}, "default", NodeMemory(2**34, 2**30)
-    )
+    ).as_dict()
 
     assert all(entry["message"] for entry in result["unreadable"])
     assert result["failed"] is bool(result["unreadable"])

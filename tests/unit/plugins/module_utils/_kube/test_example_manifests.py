@@ -11,15 +11,15 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.manifests impor
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import told_documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import qos_report
 
 EXAMPLES = Path(__file__).resolve().parents[5] / "examples" / "manifests"
 
 
 def test_the_classes_of_the_examples():
-    found = told_documents(
+    found = qos_report(
         load([str(EXAMPLES)], include=is_workload), parse_feature_gates("1.37", None), {}, "default", NodeMemory()
-    )
+    ).as_dict()
 
     assert {
         "cache": "Guaranteed",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All judges over one input: whose word counts, and how it is counted."""
+"""All checks of the gate on one input."""
 
 from __future__ import annotations
 
@@ -10,10 +10,9 @@ from datetime import date
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import ERROR, Finding, Subject
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import judge
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate.reading import read_request
-
-from .options import options
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import run_checks
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate.request import read_request
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import options
 
 TODAY = date(2026, 11, 30)
 NODE = {
@@ -31,22 +30,22 @@ def pod(name="p", cpu="1", **more):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"containers": [container], **more}}
 
 
-def judged(definition, **more):
-    return judge(read_request(options(definition=definition, **more)), TODAY)
+def check(definition, **more):
+    return run_checks(read_request(options(definition=definition, **more)), TODAY)
 
 
-def rules(judgement):
-    return [(each.severity, each.rule, each.object.name) for each in judgement.findings]
+def rules(result):
+    return [(each.severity, each.rule, each.object.name) for each in result.findings]
 
 
-def test_what_is_refused_for_a_type_is_there_for_its_neighbours():
+def test_an_undecodable_workload_still_exists_for_related_objects():
     labels, template = {"app": "web"}, pod()
     template["spec"]["containers"][0]["resources"]["requests"]["memory"] = "1GB"
     template["metadata"] = {"labels": labels}
     web = {"kind": "Deployment", "apiVersion": "apps/v1", "metadata": {"name": "web"}}
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
-    own = {"metadata": {"name": "neighbour"}}
-    neighbours = [
+    own = {"metadata": {"name": "neighbor"}}
+    neighbors = [
         {"kind": "Service", "apiVersion": "v1", **own, "spec": {"selector": labels, "ports": [{"port": 80}]}},
         {
             "kind": "HorizontalPodAutoscaler",
@@ -62,17 +61,17 @@ def test_what_is_refused_for_a_type_is_there_for_its_neighbours():
         },
     ]
 
-    judgement = judged([{**web, "spec": {"selector": {"matchLabels": labels}, "template": template}}, *neighbours])
+    result = check([{**web, "spec": {"selector": {"matchLabels": labels}, "template": template}}, *neighbors])
 
-    assert [("error", "invalid", "web")] == rules(judgement)
+    assert [("error", "invalid", "web")] == rules(result)
 
 
-def test_nothing_is_said_of_nodes_where_no_cluster_is_given():
-    judgement = judged([pod(), CONFIG])
+def test_no_scheduling_without_a_cluster():
+    result = check([pod(), CONFIG])
 
-    assert [] == rules(judgement)
-    assert not judgement.stands
-    assert ([], [], {"ConfigMap": 1}) == tuple(judgement.result[name] for name in ("results", "nodes", "skipped_kinds"))
+    assert [] == rules(result)
+    assert not result.has_errors
+    assert ([], [], {"ConfigMap": 1}) == tuple(result.as_dict()[name] for name in ("results", "nodes", "skipped_kinds"))
     assert {
         "errors": 0,
         "warnings": 0,
@@ -81,7 +80,7 @@ def test_nothing_is_said_of_nodes_where_no_cluster_is_given():
         "pods": 1,
         "classes": {"Guaranteed": 0, "Burstable": 1, "BestEffort": 0},
         "schedulable": {"yes": 0, "no": 0, "unknown": 0, "waiting": 0},
-    } == judgement.result["summary"]
+    } == result.as_dict()["summary"]
 
 
 @pytest.mark.parametrize(
@@ -94,17 +93,17 @@ def test_nothing_is_said_of_nodes_where_no_cluster_is_given():
         {"priorityClassName": {"name": "high"}},
     ],
 )
-def test_a_priority_of_a_wrong_type_is_refused_in_words(wrong):
-    judgement = judged([pod(**wrong)], cluster_objects=[NODE])
+def test_a_mistyped_priority_is_invalid(wrong):
+    result = check([pod(**wrong)], cluster_objects=[NODE])
 
     (field,) = wrong
     assert [("error", "invalid", f"spec.{field}")] == [
-        (each.severity, each.rule, each.field) for each in judgement.findings
+        (each.severity, each.rule, each.field) for each in result.findings
     ]
 
 
 @pytest.mark.parametrize(
-    ("wanted", "definition"),
+    ("expected", "definition"),
     [
         ([], pod()),
         ([("error", "invalid", "p")], pod(restartPolicy="Sometimes")),
@@ -116,8 +115,8 @@ def test_a_priority_of_a_wrong_type_is_refused_in_words(wrong):
         ([("warning", "trap", "p")], pod(nodeName="n")),
     ],
 )
-def test_every_judge_has_its_say(wanted, definition):
-    assert wanted == rules(judged(definition, cluster_objects=[NODE]))
+def test_every_check_reports_its_findings(expected, definition):
+    assert expected == rules(check(definition, cluster_objects=[NODE]))
 
 
 @pytest.mark.parametrize(
@@ -132,8 +131,8 @@ def test_every_judge_has_its_say(wanted, definition):
         ("example.org/v1", "Deploymnt", True),
     ],
 )
-def test_a_kind_that_its_group_lacks_is_refused(version, kind, exists):
-    found = judged({"apiVersion": version, "kind": kind, "metadata": {"name": "a"}})
+def test_a_kind_that_its_group_lacks_is_rejected(version, kind, exists):
+    found = check({"apiVersion": version, "kind": kind, "metadata": {"name": "a"}})
 
     messages = [each.message for each in found.findings if each.rule == "invalid"]
     assert exists is (messages == [])
@@ -171,10 +170,10 @@ STOPPED = {**DEFINITION, "spec": {**DEFINITION["spec"], "versions": [{"name": "v
         (True, [], [NODE, {**BUDGET, "metadata": {"name": "other"}}]),
     ],
 )
-def test_a_version_that_is_gone_is_refused_unless_something_else_serves_it(served, beside, cluster):
-    judgement = judged([BUDGET, *beside], cluster_objects=cluster)
+def test_a_version_that_is_gone_is_rejected_unless_something_else_serves_it(served, beside, cluster):
+    result = check([BUDGET, *beside], cluster_objects=cluster)
 
-    found = [(each.severity, each.field) for each in judgement.findings if each.rule == "invalid"]
+    found = [(each.severity, each.field) for each in result.findings if each.rule == "invalid"]
     assert ([] if served else [("error", "apiVersion")]) == found
 
 
@@ -212,36 +211,37 @@ WRONG = {
 
 @pytest.mark.parametrize(("wrong", "field"), WRONG.values(), ids=WRONG)
 @pytest.mark.parametrize("cluster", [[], [NODE]])
-def test_one_wrong_object_keeps_no_other_from_being_judged(wrong, field, cluster):
-    judgement = judged([wrong, pod("large", cpu="3"), pod("odd", restartPolicy="Sometimes")], cluster_objects=cluster)
+def test_an_invalid_object_does_not_stop_the_checks(wrong, field, cluster):
+    result = check([wrong, pod("large", cpu="3"), pod("odd", restartPolicy="Sometimes")], cluster_objects=cluster)
 
     expected = {(wrong["kind"], "invalid", field), ("Pod", "invalid", "spec.restartPolicy")}
     placed = {("Pod", "unschedulable", "")} if cluster else set()
-    assert expected | placed == {(each.object.kind, each.rule, each.field) for each in judgement.findings}
-    assert 2 == judgement.result["summary"]["pods"]
-    assert wrong["kind"] not in judgement.result["skipped_kinds"]
+    assert expected | placed == {(each.object.kind, each.rule, each.field) for each in result.findings}
+    assert 2 == result.as_dict()["summary"]["pods"]
+    assert wrong["kind"] not in result.as_dict()["skipped_kinds"]
 
 
-def test_replicas_are_placed_in_turn_and_told_once():
+def test_replicas_are_placed_in_turn_and_reported_once():
     template = {"metadata": {"labels": {"a": "b"}}, "spec": pod()["spec"]}
     spec = {"replicas": 4, "selector": {"matchLabels": {"a": "b"}}, "template": template}
     value = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "w"}, "spec": spec}
 
-    judgement = judged(value, cluster_objects=[NODE])
+    result = check(value, cluster_objects=[NODE])
 
-    assert [("error", "unschedulable", "w")] == rules(judgement)
-    assert judgement.findings[0].message.endswith("(and 1 more of its pods)")
-    assert {"yes": 2, "no": 2, "unknown": 0, "waiting": 0} == judgement.result["summary"]["schedulable"]
+    assert [("error", "unschedulable", "w")] == rules(result)
+    assert result.findings[0].message.endswith("(and 1 more of its pods)")
+    assert {"yes": 2, "no": 2, "unknown": 0, "waiting": 0} == result.as_dict()["summary"]["schedulable"]
 
 
-def test_a_pod_that_displaces_others_is_a_warning():
+@pytest.mark.parametrize("version", ["1.33", "1.37"])  # Only the message of 1.37 mentions the preemption.
+def test_a_pod_that_preempts_others_is_a_warning(version):
     low = {**pod("low"), "spec": {**pod("low")["spec"], "nodeName": "n", "priority": 0}}
     low["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "1900m"
     high = pod("high", priorityClassName="system-cluster-critical")
 
-    judgement = judged(high, cluster_objects=[NODE, low])
+    result = check(high, cluster_objects=[NODE, low], kubernetes_version=version)
 
-    assert [("warning", "preempts", "high")] == rules(judgement)
+    assert [("warning", "preempts", "high")] == rules(result)
 
 
 def test_a_float_without_fraction_is_the_number_that_it_is_everywhere():
@@ -255,10 +255,10 @@ def test_a_float_without_fraction_is_the_number_that_it_is_everywhere():
     }
     high, five = pod("high", priority=5.0), pod("five", priorityClassName="five")
 
-    judgement = judged([high, five, classes], cluster_objects=[NODE, low], mode="each")
+    result = check([high, five, classes], cluster_objects=[NODE, low], mode="each")
 
-    assert [5, 5] == [each["priority"] for each in judgement.result["pods"]]
-    assert [("warning", "preempts", "five"), ("warning", "preempts", "high")] == sorted(rules(judgement))
+    assert [5, 5] == [each["priority"] for each in result.as_dict()["pods"]]
+    assert [("warning", "preempts", "five"), ("warning", "preempts", "high")] == sorted(rules(result))
 
 
 def test_a_limit_range_of_the_cluster_changes_the_class():
@@ -270,12 +270,12 @@ def test_a_limit_range_of_the_cluster_changes_the_class():
         "spec": {"limits": [limits]},
     }
 
-    judgement = judged(pod(), cluster_objects=[NODE, ranges])
+    result = check(pod(), cluster_objects=[NODE, ranges])
 
-    assert ["Guaranteed"] == [each["qos_class"] for each in judgement.result["pods"]]
+    assert ["Guaranteed"] == [each["qos_class"] for each in result.as_dict()["pods"]]
 
 
-def test_a_policy_has_the_last_word_and_a_waiver_the_very_last():
+def test_waivers_apply_after_the_policy():
     waiver = "[{rules: [policy/guaranteed], reason: a cache, until: 2026-12-31}]"
     waived = pod("waived", metadata={"annotations": {"quorum.kube/waive": waiver}})
     policy = {
@@ -283,91 +283,91 @@ def test_a_policy_has_the_last_word_and_a_waiver_the_very_last():
         "findings": {"unschedulable": "warning"},
     }
 
-    judgement = judged([pod(), waived, pod("large", cpu="3")], policy=policy, cluster_objects=[NODE])
+    result = check([pod(), waived, pod("large", cpu="3")], policy=policy, cluster_objects=[NODE])
 
-    assert judgement.stands
+    assert result.has_errors
     assert [
         ("error", "policy/guaranteed", "large", False),
         ("error", "policy/guaranteed", "p", False),
         ("error", "policy/guaranteed", "waived", True),
         ("warning", "unschedulable", "large", False),
-    ] == sorted((each.severity, each.rule, each.object.name, each.waived is not None) for each in judgement.findings)
-    assert (2, 1) == tuple(judgement.result["summary"][name] for name in ("errors", "waived"))
+    ] == sorted((each.severity, each.rule, each.object.name, each.waived is not None) for each in result.findings)
+    assert (2, 1) == tuple(result.as_dict()["summary"][name] for name in ("errors", "waived"))
 
 
-def test_a_waiver_that_has_ended_keeps_nothing_from_standing():
+def test_an_expired_waiver_waives_nothing():
     waiver = "[{rules: [unschedulable], reason: soon, until: 2026-11-29}]"
     late = pod("late", cpu="3", metadata={"annotations": {"quorum.kube/waive": waiver}})
 
-    judgement = judged(late, cluster_objects=[NODE])
+    result = check(late, cluster_objects=[NODE])
 
-    assert {"unschedulable", "waiver-expired"} == {rule for _severity, rule, _name in rules(judgement)}
-    assert 2 == judgement.result["summary"]["errors"]
+    assert {"unschedulable", "waiver-expired"} == {rule for _severity, rule, _name in rules(result)}
+    assert 2 == result.as_dict()["summary"]["errors"]
 
 
-@pytest.mark.parametrize(("wanted", "expect"), [([], ["small"]), (["policy-test"], [])])
-def test_the_cases_of_a_policy_run_where_they_are_asked_for(wanted, expect):
+@pytest.mark.parametrize(("expected", "expect"), [([], ["small"]), (["policy-test"], [])])
+def test_policy_tests_run_on_request(expected, expect):
     policy = {
         "rules": [{"name": "small", "require": {"max_requests": {"cpu": "1"}}}],
         "policy_test": [{"name": "a giant", "objects": [pod("giant", cpu="64")], "expect": expect}],
     }
 
-    assert [] == judged(pod(), policy=policy).findings
-    tested = judged(pod(), policy=policy, policy_test=True)
-    assert wanted == [each.rule for each in tested.findings]
-    assert {"cases": 1, "rules": 1, "unexpected": len(wanted)} == tested.result["summary"]["policy_test"]
+    assert [] == check(pod(), policy=policy).findings
+    tested = check(pod(), policy=policy, policy_test=True)
+    assert expected == [each.rule for each in tested.findings]
+    assert {"cases": 1, "rules": 1, "unexpected": len(expected)} == tested.as_dict()["summary"]["policy_test"]
 
 
 def test_a_policy_without_cases_is_not_tested_silently():
     with pytest.raises(InputError, match="policy_test: the policy has no case"):
-        judged(pod(), policy={"extends": "baseline"}, policy_test=True)
+        check(pod(), policy={"extends": "baseline"}, policy_test=True)
 
 
-def test_a_case_is_judged_in_the_namespace_and_by_the_kinds_of_the_task():
+def test_a_case_is_checked_in_the_namespace_and_by_the_kinds_of_the_task():
     rules = [{"name": "small", "require": {"max_requests": {"cpu": "1"}}}]
     giant = {"kind": "Job", "apiVersion": "example.org/v1", "spec": {"pod": pod("giant", cpu="64")}}
     case = {"name": "a giant", "objects": [giant], "expect": ["small"]}
     given = {"namespace": "shop", "pod_template_paths": {"example.org/v1/Job": "spec.pod"}}
 
-    assert [] == judged(CONFIG, policy={"rules": rules, "policy_test": [case]}, policy_test=True, **given).findings
+    assert [] == check(CONFIG, policy={"rules": rules, "policy_test": [case]}, policy_test=True, **given).findings
 
 
-def test_a_case_without_a_cluster_is_not_asked_what_needs_one():
+def test_a_case_without_a_cluster_ignores_cluster_options():
     policy = {"policy_test": [{"name": "a pod", "objects": [pod()], "expect": []}]}
     nodes = [{**NODE, "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}}} for name in "nm"]
     given = {"survive": 1, "rollout": True, "cluster_objects": nodes}
 
-    assert [] == judged(pod(), policy=policy, policy_test=True, **given).findings
+    assert [] == check(pod(), policy=policy, policy_test=True, **given).findings
 
 
-def test_a_case_whose_cluster_cannot_be_is_told_as_the_mistake_of_the_case():
+def test_an_invalid_cluster_fails_its_case():
     case = {"name": "c", "objects": [pod()], "cluster": [{"kind": "Namespace"}], "expect": []}
 
-    (found,) = judged(pod(), policy={"policy_test": [case]}, policy_test=True).findings
+    (found,) = check(pod(), policy={"policy_test": [case]}, policy_test=True).findings
 
     assert (
         "policy-test",
-        "the case c: snapshot: no nodes (expected at least one object of kind Node)",
+        "test case c: snapshot: no nodes (expected at least one object of kind Node)",
     ) == (found.rule, found.message)
 
 
-def test_mistakes_of_a_policy_are_mistakes_of_the_input():
+def test_problems_of_a_policy_are_problems_of_the_input():
     with pytest.raises(InputError, match="rules"):
-        judged(pod(), policy={"rule": []})
+        check(pod(), policy={"rule": []})
 
 
-def test_of_what_is_to_be_removed_only_whether_it_can_be_read_counts():
-    assert [] == rules(judged([pod("P", cpu="3")], state="absent", cluster_objects=[NODE]))
-    assert [("error", "unreadable", "")] == rules(judged("a: b", state="absent"))
+def test_deletion_only_needs_readable_manifests():
+    assert [] == rules(check([pod("P", cpu="3")], state="absent", cluster_objects=[NODE]))
+    assert [("error", "unreadable", "")] == rules(check("a: b", state="absent"))
 
 
 def test_later_findings_are_counted_with_the_earlier():
-    judgement = judged(pod(restartPolicy="Sometimes"))
+    result = check(pod(restartPolicy="Sometimes"))
 
-    later = judgement.with_findings([Finding("refused", ERROR, Subject("Pod", "v1", "default", "p"), "no")])
+    later = result.with_findings([Finding("refused", ERROR, Subject("Pod", "v1", "default", "p"), "no")])
 
-    assert (1, 2) == (judgement.result["summary"]["errors"], later.result["summary"]["errors"])
-    assert ["invalid", "refused"] == sorted(each["rule"] for each in later.result["findings"])
+    assert (1, 2) == (result.as_dict()["summary"]["errors"], later.as_dict()["summary"]["errors"])
+    assert ["invalid", "refused"] == sorted(each["rule"] for each in later.as_dict()["findings"])
 
 
 def test_the_order_of_eviction_on_each_node():
@@ -380,7 +380,7 @@ def test_the_order_of_eviction_on_each_node():
     free = pod("free", cpu="100m")
     critical = pod("critical", cpu="100m", priorityClassName="system-node-critical")
 
-    judgement = judged(
+    result = check(
         [critical, limited("first"), limited("later", priorityClassName="i"), free], cluster_objects=[NODE, important]
     )
 
@@ -391,7 +391,7 @@ def test_the_order_of_eviction_on_each_node():
                 {
                     "namespace": "default",
                     "name": "free",
-                    "reason": "may use all there is and requests nothing; priority 0",
+                    "reason": "has no limit and requests nothing; priority 0",
                 },
                 {
                     "namespace": "default",
@@ -406,12 +406,12 @@ def test_the_order_of_eviction_on_each_node():
             ],
             "never_evicted": [{"namespace": "default", "name": "critical"}],
         }
-    ] == judgement.result["eviction"]
-    assert [] == judged(pod()).result["eviction"]
+    ] == result.as_dict()["eviction"]
+    assert [] == check(pod()).as_dict()["eviction"]
 
 
-@pytest.mark.parametrize(("zone", "wanted"), [("a", []), ("b", [("error", "unschedulable", "p")])])
-def test_a_volume_of_the_input_keeps_its_pods_in_its_zone(zone, wanted):
+@pytest.mark.parametrize(("zone", "expected"), [("a", []), ("b", [("error", "unschedulable", "p")])])
+def test_a_volume_of_the_input_keeps_its_pods_in_its_zone(zone, expected):
     key = "topology.kubernetes.io/zone"
     term = {"matchExpressions": [{"key": key, "operator": "In", "values": ["a"]}]}
     volume = {
@@ -421,8 +421,8 @@ def test_a_volume_of_the_input_keeps_its_pods_in_its_zone(zone, wanted):
         "claimRef": {"namespace": "default", "name": "data"},
         "nodeAffinity": {"required": {"nodeSelectorTerms": [term]}},
     }
-    asked = {"resources": {"requests": {"storage": "1Gi"}}, "accessModes": ["ReadWriteOnce"]}
-    claim = {**asked, "storageClassName": "", "volumeName": "disk"}
+    storage = {"resources": {"requests": {"storage": "1Gi"}}, "accessModes": ["ReadWriteOnce"]}
+    claim = {**storage, "storageClassName": "", "volumeName": "disk"}
     volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]
     release = [
         {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "disk"}, "spec": volume},
@@ -431,4 +431,4 @@ def test_a_volume_of_the_input_keeps_its_pods_in_its_zone(zone, wanted):
     ]
     nodes = [{**NODE, "metadata": {"name": name, "labels": {key: name}}} for name in "ab"]
 
-    assert wanted == rules(judged(release, cluster_objects=nodes))
+    assert expected == rules(check(release, cluster_objects=nodes))

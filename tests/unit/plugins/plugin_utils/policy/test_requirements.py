@@ -5,25 +5,22 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils import policy
-from ansible_collections.quorum.kube.plugins.plugin_utils.policy.requirements.images import Image, parsed
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import gated
+from ansible_collections.quorum.kube.plugins.plugin_utils.policy.requirements.images import Image, parse_image
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import gated, policy_findings
 
-TODAY = date(2027, 1, 15)
 SMALL = {"requests": {"cpu": "100m", "memory": "64Mi"}, "limits": {"cpu": "200m", "memory": "64Mi"}}
 EQUAL = {"limits": {"cpu": "100m", "memory": "64Mi"}}
 HOST = "kubernetes.io/hostname"
 
 
 def workload(
-    asked: dict[str, Any] | None = None, image: str = "nginx:1.29", replicas: int = 1, **spec: Any
+    amounts: dict[str, Any] | None = None, image: str = "nginx:1.29", replicas: int = 1, **spec: Any
 ) -> dict[str, Any]:
     """A Deployment of one container with some labels."""
-    container = {"name": "web", "image": image, "resources": SMALL if asked is None else asked}
+    container = {"name": "web", "image": image, "resources": SMALL if amounts is None else amounts}
     template = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [container], **spec}}
     return {
         "apiVersion": "apps/v1",
@@ -45,11 +42,10 @@ def node(name: str, cpu: str = "4") -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": {HOST: name}}, "status": status}
 
 
-def breaches(require: dict[str, Any], value: dict[str, Any], severity: str = "error", **options: Any) -> list[str]:
-    """What one rule says of one object, each with its severity."""
-    read = policy.read([{"name": "it", "require": require, "severity": severity}])
-    judged = gated(definition=value, **options)
-    found = policy.judge(read, {**judged.result, "findings": []}, judged.documents, TODAY)
+def violations(require: dict[str, Any], value: dict[str, Any], severity: str = "error", **options: Any) -> list[str]:
+    """Return the findings of one rule for one object."""
+    rules = [{"name": "it", "require": require, "severity": severity}]
+    found = policy_findings(gated(definition=value, policy=rules, **options))
     return [f"{each.severity}: {each.field}: {each.message}" for each in found]
 
 
@@ -96,11 +92,11 @@ MET: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
 
 @pytest.mark.parametrize(("require", "value"), MET.values(), ids=MET)
 def test_met(require: dict[str, Any], value: dict[str, Any]) -> None:
-    assert [] == breaches(require, value)
+    assert [] == violations(require, value)
 
 
 CONTAINER = "spec.template.spec.containers[0]"
-FALLEN: dict[str, tuple[dict[str, Any], dict[str, Any], list[str]]] = {
+VIOLATED: dict[str, tuple[dict[str, Any], dict[str, Any], list[str]]] = {
     "qos": (
         {"qos": "Guaranteed"},
         workload(),
@@ -191,28 +187,30 @@ FALLEN: dict[str, tuple[dict[str, Any], dict[str, Any], list[str]]] = {
 }
 
 
-@pytest.mark.parametrize(("require", "value", "expected"), FALLEN.values(), ids=FALLEN)
-def test_fallen_short(require: dict[str, Any], value: dict[str, Any], expected: list[str]) -> None:
-    assert expected == sorted(breaches(require, value))
+@pytest.mark.parametrize(("require", "value", "expected"), VIOLATED.values(), ids=VIOLATED)
+def test_violated(require: dict[str, Any], value: dict[str, Any], expected: list[str]) -> None:
+    assert expected == sorted(violations(require, value))
 
 
 def test_losses_are_survived() -> None:
     cluster = [node("a"), node("b")]
 
-    assert [] == breaches({"survive_node_loss": 1}, workload(replicas=2), cluster=cluster, survive=1)
+    assert [] == violations({"survive_node_loss": 1}, workload(replicas=2), cluster=cluster, survive=1)
 
 
 def test_losses_are_not_survived() -> None:
     cluster = [node("a"), node("b")]
     value = workload(replicas=2, topologySpreadConstraints=spread())
 
-    (told,) = breaches({"survive_node_loss": 1}, value, severity="warning", cluster=cluster, survive=1)
+    (actual,) = violations({"survive_node_loss": 1}, value, severity="warning", cluster=cluster, survive=1)
 
-    assert told.startswith("warning: : 2 of 2 losses leave pods without a node; without a: web-0: 0/2 nodes")
+    assert actual.startswith("warning: : 2 of 2 losses leave pods without a node; without a: web-0: 0/2 nodes")
 
 
-def test_losses_that_were_not_looked_at_are_told() -> None:
-    assert ["note: : the loss of 1 node was not simulated"] == breaches({"survive_node_loss": 1}, workload())
+def test_losses_that_were_not_looked_at_are_reported() -> None:
+    assert ["note: : the loss of 1 node was not simulated"] == violations(
+        {"survive_node_loss": 1}, workload(), cluster=[node("a")]
+    )
 
 
 IMAGES = {
@@ -228,4 +226,4 @@ IMAGES = {
 
 @pytest.mark.parametrize(("name", "expected"), IMAGES.items())
 def test_parts_of_an_image(name: str, expected: Image) -> None:
-    assert expected == parsed(name)
+    assert expected == parse_image(name)

@@ -7,47 +7,55 @@ from __future__ import annotations
 
 import json
 import re
-from typing import Any
 from xml.etree import ElementTree
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils import reports
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import CHECKOUT, MANIFESTS, gated
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.reports.findings import finding, result, waived
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.apply import ObjectResult
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.gate import GateResult
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import (
+    CHECKOUT,
+    MANIFESTS,
+    gated,
+    with_excerpts,
+)
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.reports.findings import (
+    finding,
+    render,
+    result,
+    waived,
+)
 
 jsonschema = pytest.importorskip("jsonschema", reason="the JSON report is compared with its schema by jsonschema")
 
 SCHEMA = json.loads((CHECKOUT / "docs" / "report-1.schema.json").read_text(encoding="utf-8"))
 
 
-def everything() -> dict[str, Any]:
+def everything() -> GateResult:
     """A result with something in every part."""
-    told = gated([str(MANIFESTS)], survive=1, rollout=True).result
+    actual = gated([str(MANIFESTS)], survive=1, rollout=True, mode="sequence")
     odd = [
         finding(waived=waived()),
         finding("x", "error", waived=waived(expired=True)),
         finding("y", "note", line=None),
     ]
-    order = [{"namespace": "shop", "name": "web-0", "reason": "uses 2Mi"}]
-    eviction = [{"node": "node-1", "order": order, "never_evicted": []}]
     unreadable = [{"file": "a.yml", "document": 2, "line": 3, "message": "a tab"}]
-    more = {"findings": [*told["findings"], *odd], "eviction": eviction, "unreadable": unreadable}
-    return reports.located({**told, **more, "skipped_kinds": {"Service": 1}})
+    return with_excerpts(actual.with_findings(odd)._replace(unreadable=unreadable, skipped_kinds={"Service": 1}))
 
 
 def test_json_fits_its_schema() -> None:
     jsonschema.Draft202012Validator.check_schema(SCHEMA)
 
-    report = json.loads(reports.render("json", everything()))
+    report = json.loads(render("json", everything()))
 
     jsonschema.Draft202012Validator(SCHEMA).validate(report)
     assert {"name": "quorum.kube", "version": 1} == report["report"]
-    assert len(report["findings"]) == 6
+    assert len(report["findings"]) == len(everything().findings) >= 6
+    assert report["eviction"]
 
 
 @pytest.mark.parametrize("broken", ["summary", "findings", "report"])
-def test_the_schema_refuses_what_is_not_a_report(broken: str) -> None:
-    report = json.loads(reports.render("json", everything()))
+def test_the_schema_rejects_what_is_not_a_report(broken: str) -> None:
+    report = json.loads(render("json", everything()))
     del report[broken]
 
     assert not jsonschema.Draft202012Validator(SCHEMA).is_valid(report)
@@ -55,10 +63,9 @@ def test_the_schema_refuses_what_is_not_a_report(broken: str) -> None:
 
 def test_json_names_what_was_applied_without_its_content() -> None:
     secret = {"kind": "Secret", "metadata": {"name": "login", "namespace": "shop"}, "data": {"password": "aHVudGVy"}}
-    named = {"kind": "Secret", "api_version": "v1", "namespace": "shop", "name": "login"}
-    told = result(applied=[{**named, "changed": True, "method": "create", "result": secret, "error": ""}])
+    actual = result(applied=[ObjectResult(finding(kind="Secret", name="login").object, secret, True, "create", secret)])
 
-    report = reports.render("json", told)
+    report = render("json", actual)
 
     expected = {"kind": "Secret", "namespace": "shop", "name": "login"}
     assert [{**expected, "method": "create", "error": "", "changed": True}] == json.loads(report)["applied"]
@@ -66,17 +73,17 @@ def test_json_names_what_was_applied_without_its_content() -> None:
 
 
 def test_sarif_has_what_the_standard_demands() -> None:
-    log = json.loads(reports.render("sarif", everything()))
+    log = json.loads(render("sarif", everything()))
 
     assert "2.1.0" == log["version"]
     (run,) = log["runs"]
     rules = [rule["id"] for rule in run["tool"]["driver"]["rules"]]
     assert sorted(set(rules)) == rules
-    for told in run["results"]:
-        assert told["ruleId"] == rules[told["ruleIndex"]]
-        assert told["level"] in ("error", "warning", "note")
-        assert told["message"]["text"]
-        for location in told["locations"]:
+    for actual in run["results"]:
+        assert actual["ruleId"] == rules[actual["ruleIndex"]]
+        assert actual["level"] in ("error", "warning", "note")
+        assert actual["message"]["text"]
+        for location in actual["locations"]:
             physical = location.get("physicalLocation")
             if physical:
                 assert re.fullmatch(r"(file:///|[^/:?#])[^ \\]*", physical["artifactLocation"]["uri"])
@@ -84,10 +91,10 @@ def test_sarif_has_what_the_standard_demands() -> None:
 
 
 def test_sarif_result() -> None:
-    log = json.loads(reports.render("sarif", result(finding(waived=waived(), file="a b/web.yml"))))
+    log = json.loads(render("sarif", result(finding(waived=waived(), file="a b/web.yml"))))
 
-    (told,) = log["runs"][0]["results"]
-    fingerprint = told.pop("partialFingerprints")["finding/v1"]
+    (actual,) = log["runs"][0]["results"]
+    fingerprint = actual.pop("partialFingerprints")["finding/v1"]
     logical = {"fullyQualifiedName": "Deployment shop/web spec.replicas", "name": "web", "kind": "resource"}
     physical = {"artifactLocation": {"uri": "a%20b/web.yml"}, "region": {"startLine": 4}}
     assert {
@@ -100,7 +107,7 @@ def test_sarif_result() -> None:
         "suppressions": [
             {"kind": "inSource", "status": "accepted", "justification": "until the move (until 2027-01-31)"}
         ],
-    } == told
+    } == actual
     assert re.fullmatch("[0-9a-f]{32}", fingerprint)
 
 
@@ -116,18 +123,18 @@ PAGES = {
 
 @pytest.mark.parametrize(("rule", "page"), PAGES.items())
 def test_rules_name_the_page_that_explains_them(rule: str, page: str) -> None:
-    log = json.loads(reports.render("sarif", result(finding(rule))))
+    log = json.loads(render("sarif", result(finding(rule))))
 
-    (told,) = log["runs"][0]["tool"]["driver"]["rules"]
-    folder, _slash, name = told["helpUri"].rpartition("/docs/")
-    assert [page, "https://github.com/quorum-kube/quorum.kube/blob/main"] == [name, folder]
+    (actual,) = log["runs"][0]["tool"]["driver"]["rules"]
+    base, _slash, name = actual["helpUri"].rpartition("/docs/")
+    assert [page, "https://github.com/quorum-kube/quorum.kube/blob/main"] == [name, base]
     text = (CHECKOUT / "docs" / name.partition("#")[0]).read_text(encoding="utf-8")
     assert "#" not in name or f"\n## {rule}\n" in text
 
 
 def test_sarif_fingerprint_stays_when_lines_move() -> None:
     prints = [
-        json.loads(reports.render("sarif", result(finding(line=line))))["runs"][0]["results"][0]["partialFingerprints"]
+        json.loads(render("sarif", result(finding(line=line))))["runs"][0]["results"][0]["partialFingerprints"]
         for line in (4, 40)
     ]
 
@@ -157,24 +164,24 @@ JUNIT = """\
 
 
 def test_junit() -> None:
-    told = result(
+    actual = result(
         finding("invalid", "error"),
         finding("x", "error", name="old", waived=waived()),
         finding(severity="note", name="small"),
     )
 
-    assert reports.render("junit", told) == JUNIT
+    assert render("junit", actual) == JUNIT
 
 
 def test_junit_counts_every_object() -> None:
-    tree = ElementTree.fromstring(reports.render("junit", gated([str(MANIFESTS)]).result))
+    tree = ElementTree.fromstring(render("junit", gated([str(MANIFESTS)])))
 
-    assert ("6", "1", "0") == tuple(tree.get(name) for name in ("tests", "failures", "skipped"))
+    assert ("6", "2", "0") == tuple(tree.get(name) for name in ("tests", "failures", "skipped"))
 
 
 def test_junit_is_xml_whatever_the_names() -> None:
     text = "<&>\"'\x00\x1b\ud800\ufffe]]>"
-    report = reports.render("junit", result(finding("x", "error", name=text, message=text, file=text)))
+    report = render("junit", result(finding("x", "error", name=text, message=text, file=text)))
 
     failure = ElementTree.fromstring(report.encode("utf-8", "replace")).find(".//failure")
 

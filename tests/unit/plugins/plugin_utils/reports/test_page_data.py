@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the page knows is what the result says, however it is packed."""
+"""The packed data of the HTML report matches the result."""
 
 from __future__ import annotations
 
@@ -9,11 +9,15 @@ import json
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils import reports
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports.page_data import page_data
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports.placement import pod_rows
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import MANIFESTS, gated
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.reports.findings import finding, result, waived
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import MANIFESTS, gated, with_excerpts
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.reports.findings import (
+    finding,
+    render,
+    result,
+    waived,
+)
 
 POD = {"name": "a", "image": "a", "resources": {"requests": {"cpu": "1"}}}
 
@@ -33,38 +37,38 @@ def pod(name: str, **spec: Any) -> dict[str, Any]:
 def unpacked(data: dict[str, Any]) -> dict[str, dict[str, str]]:
     """The kind of each cell, by pod and node."""
     texts = data["texts"]
-    told: dict[str, dict[str, str]] = {}
+    actual: dict[str, dict[str, str]] = {}
     for entry, number in zip(data["pods"], data["matrix"]["rows"], strict=True):
         runs = data["matrix"]["patterns"][number]
         cells = [cell for cell, length in zip(runs[::2], runs[1::2], strict=True) for _each in range(length)]
-        told[texts[entry[3]]] = {
+        actual[texts[entry[3]]] = {
             texts[name]: texts[data["matrix"]["cells"][cell][0]]
             for names, cell in zip(data["nodes"], cells, strict=True)
             for name in names
         }
-    return told
+    return actual
 
 
-def test_every_cell_is_what_the_scheduler_said() -> None:
+def test_every_cell_matches_the_scheduling_result() -> None:
     for nodes in (9, 90):
         pods = [pod("free"), pod("bound", nodeName="n01"), pod("picky", nodeSelector={"disk": "ssd"})]
-        found = gated(definition=pods, cluster=[node(number) for number in range(nodes)]).result
+        found = gated(definition=pods, cluster=[node(number) for number in range(nodes)])
         expected = {
             entry["name"]: dict.fromkeys(entry["feasible"], "fits")
             | {name: detail["plugin"] for name, detail in entry["details"].items()}
-            for entry in found["results"]
+            for entry in found.as_dict()["results"]
         }
 
-        told = unpacked(page_data(found))
+        actual = unpacked(page_data(found))
 
         assert expected == {
-            name: {at: kind for at, kind in row.items() if at in expected[name]} for name, row in told.items()
+            name: {at: kind for at, kind in row.items() if at in expected[name]} for name, row in actual.items()
         }
-        assert {nodes} == {len(row) for row in told.values()}
+        assert {nodes} == {len(row) for row in actual.values()}
 
 
 def test_many_nodes_that_fare_alike_share_a_column() -> None:
-    found = gated(definition=pod("free"), cluster=[node(number) for number in range(90)]).result
+    found = gated(definition=pod("free"), cluster=[node(number) for number in range(90)])
 
     data = page_data(found)
 
@@ -73,7 +77,7 @@ def test_many_nodes_that_fare_alike_share_a_column() -> None:
 
 
 def test_replicas_that_fare_alike_share_a_row() -> None:
-    rows = pod_rows(gated([str(MANIFESTS)], in_turn=True).result)
+    rows = pod_rows(gated([str(MANIFESTS)], mode="sequence").workloads)
 
     assert [
         ("cache", "yes", 1, 2),
@@ -86,35 +90,24 @@ def test_replicas_that_fare_alike_share_a_row() -> None:
         ("web-0", "yes", 1, 2),
         ("web-1", "yes", 1, 1),
         ("web-2", "no", 1, 0),
-    ] == [(row.name, row.answer, row.count, row.feasible) for row in rows]
+    ] == [(row.name, row.worst.outcome, row.replicas, row.feasible) for row in rows]
 
 
 def test_nodes_that_were_only_counted() -> None:
-    found = gated(definition=pod("free"), cluster=[node(number) for number in range(9)]).result
-    (entry,) = found["results"]
-    entry.update(feasible=[], reasons={}, details={})
+    found = gated(definition=pod("free"), cluster=[node(number) for number in range(9)])
+    (workload,) = found.workloads
+    counted = workload.placements[0]._replace(feasible=[], reasons={}, details={})
+    found = found._replace(workloads=[workload._replace(placements=[counted])])
 
-    assert [6] == [row.feasible for row in pod_rows(found)]
+    assert [6] == [row.feasible for row in pod_rows(found.workloads)]
     assert {"none"} == set(unpacked(page_data(found))["free"].values())
 
 
 def test_findings_find_their_pod_even_among_namesakes() -> None:
-    first = finding("trap", file="a.yml")
-    second = finding("trap", file="b.yml", waived=waived())
-    pods = [
-        {
-            **each["object"],
-            "template": "",
-            "qos_class": name,
-            "reason": "",
-            "requests": {},
-            "limits": {},
-            "containers": [],
-        }
-        for each, name in ((first, "BestEffort"), (second, "Guaranteed"))
-    ]
+    namesakes = gated(definition=[pod("web"), pod("web")])
+    first, second = (each.subject for each in namesakes.workloads)
 
-    data = page_data(result(first, second, pods=pods))
+    data = page_data(namesakes._replace(findings=[finding(object=first), finding(object=second, waived=waived())]))
 
     assert [entry[0] for entry in data["pods"]] == [entry[0] for entry in data["findings"]]
     assert data["findings"][0][0] != data["findings"][1][0]
@@ -125,20 +118,20 @@ def test_findings_find_their_pod_even_among_namesakes() -> None:
     [
         ({}, 'class="accepted"|Release <strong>accepted</strong>'),
         ({"applied": []}, 'class="accepted"|Release <strong>applied</strong>'),
-        ({"unreadable": [{}]}, 'class="refused"|Release <strong>refused</strong>'),
-        ({"applied": [], "unreadable": [{}]}, 'class="refused"|Release <strong>applied, and it does not run</strong>'),
+        ({"unreadable": [{}]}, 'class="rejected"|Release <strong>rejected</strong>'),
+        ({"applied": [], "unreadable": [{}]}, 'class="rejected"|Release <strong>applied with errors</strong>'),
         ({"applied": [], "state": "absent"}, 'class="accepted"|Release <strong>removed</strong>'),
     ],
 )
-def test_the_page_says_what_became_of_the_input(changes: dict[str, Any], expected: str) -> None:
-    page = reports.render("html", result(**changes))
+def test_the_page_shows_what_became_of_the_input(changes: dict[str, Any], expected: str) -> None:
+    page = render("html", result(**changes))
 
-    look, verdict = expected.split("|")
-    assert f"<body {look}>" in page
-    assert f"<h1>{verdict}</h1>" in page
+    body_class, heading = expected.split("|")
+    assert f"<body {body_class}>" in page
+    assert f"<h1>{heading}</h1>" in page
 
 
 def test_the_page_is_the_same_for_the_same_result() -> None:
-    found = reports.located(gated([str(MANIFESTS)], survive=1).result)
+    found = with_excerpts(gated([str(MANIFESTS)], survive=1))
 
-    assert reports.render("html", found) == reports.render("html", found)
+    assert render("html", found) == render("html", found)

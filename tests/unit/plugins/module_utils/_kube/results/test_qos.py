@@ -10,22 +10,22 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions imp
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.resources.limit_ranges import is_limit_range
-from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import is_critical, told_documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import qos_report
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.pods import container, sidecar
 
 NEWEST = parse_feature_gates(None, None)
 
 
-def told(definition, paths=None, node=NodeMemory(16 * 2**30)):  # noqa: B008 - a constant
+def report(definition, paths=None, node=NodeMemory(16 * 2**30)):  # noqa: B008 - a constant
     template_paths = parse_template_paths(paths)
     loaded = load(
         definition=definition,
         include=lambda document: is_workload(document, template_paths) or is_limit_range(document),
     )
-    return told_documents(loaded, NEWEST, template_paths, "shop", node)
+    return qos_report(loaded, NEWEST, template_paths, "shop", node).as_dict()
 
 
-def test_a_workload_is_told_whole():
+def test_the_complete_result_of_a_workload():
     spec = {
         "containers": [container("web", "100m/64Mi", "200m/64Mi")],
         "initContainers": [sidecar("log", limits="100m/64Mi")],
@@ -38,7 +38,7 @@ def test_a_workload_is_told_whole():
         "spec": {"template": {"spec": spec}},
     }
 
-    (found,) = told(document)["pods"]
+    (found,) = report(document)["pods"]
 
     assert {
         "kind": "Deployment",
@@ -67,17 +67,17 @@ def test_a_workload_is_told_whole():
 def test_without_the_nodes_memory_there_is_no_score():
     assert [None] == [
         each["oom_score_adj"]
-        for each in told({"kind": "Pod", "spec": {"containers": [container()]}}, node=NodeMemory())["pods"][0][
+        for each in report({"kind": "Pod", "spec": {"containers": [container()]}}, node=NodeMemory())["pods"][0][
             "containers"
         ]
     ]
 
 
-def test_wrong_types_are_unreadable_and_the_rest_is_judged():
+def test_wrong_types_are_unreadable_and_the_rest_is_checked():
     good = {"kind": "Pod", "metadata": {"name": "good"}, "spec": {"containers": [container()]}}
     wrong = {"kind": "Pod", "spec": {"containers": [container(requests="x/-"), {"name": 5}]}}
 
-    found = told([wrong, good, {"kind": "Service"}, 5])
+    found = report([wrong, good, {"kind": "Service"}, 5])
 
     assert ["good"] == [each["name"] for each in found["pods"]]
     assert [1, 4] == [each["document"] for each in found["unreadable"]]
@@ -93,19 +93,26 @@ def test_wrong_types_are_unreadable_and_the_rest_is_judged():
 def test_templates_of_custom_resources():
     document = {"kind": "Training", "spec": {"workers": [{"template": {"spec": {"containers": [container()]}}}] * 2}}
 
-    found = told(document, {"Training": "spec.workers[*].template"})
+    found = report(document, {"Training": "spec.workers[*].template"})
 
     assert ["spec.workers[0].template", "spec.workers[1].template"] == [each["template"] for each in found["pods"]]
 
 
-def test_odd_containers_are_told_without_a_traceback():
+def test_odd_containers_are_reported_without_a_traceback():
     spec = {
         "containers": [None, {}, {"name": "a", "resources": None}],
         "initContainers": [None],
         "ephemeralContainers": [None],
     }
 
-    assert ["BestEffort"] == [each["qos_class"] for each in told({"kind": "Pod", "spec": spec})["pods"]]
+    assert ["BestEffort"] == [each["qos_class"] for each in report({"kind": "Pod", "spec": spec})["pods"]]
+
+
+def is_critical(spec):
+    """Critical pods get no swap."""
+    pod = {"kind": "Pod", "spec": {**spec, "containers": [container("web", "100m/64Mi", "200m/128Mi")]}}
+    (result,) = report(pod, node=NodeMemory(2**30, 2**30))["pods"]
+    return not result["containers"][0]["cgroup"]["v2"]["memory.swap.max"]
 
 
 def test_critical_pods_have_a_high_priority_or_one_of_the_systems_classes():
@@ -121,7 +128,9 @@ def test_limit_ranges_of_the_input_apply_in_their_namespace():
     elsewhere = {**pod, "metadata": {"name": "out", "namespace": "other"}}
     wrong = {"kind": "LimitRange", "spec": {"limits": [{"type": "Container", "min": {"cpu": "x"}}]}}
 
-    found = told([pod, elsewhere, {"kind": "LimitRange", "metadata": {"name": "l"}, "spec": {"limits": limits}}, wrong])
+    found = report(
+        [pod, elsewhere, {"kind": "LimitRange", "metadata": {"name": "l"}, "spec": {"limits": limits}}, wrong]
+    )
 
     assert [
         ("in", "Guaranteed", ["l"], ["maximum cpu usage per Container is 500m, but limit is 1"], []),

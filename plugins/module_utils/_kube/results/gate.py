@@ -1,0 +1,123 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The complete result of the gate."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, NamedTuple, Optional
+
+from ..api.documents import SourceDocument
+from ..api.findings import SEVERITIES, Finding, sort_findings
+from ..scheduling.simulation.rollouts import RolloutResult
+from ..scheduling.simulation.survival import Survival
+from .apply import ObjectResult, RolloutFailure
+from .qos import count_classes
+from .schedule import count_outcomes
+from .validity import ValidityResult
+from .workload import EvictionEntry, WorkloadReport, pods_by_node, predict_eviction
+
+ABSENT, GATED, PRESENT = "absent", "gated", "present"
+
+
+class Excerpt(NamedTuple):
+    """The lines `first` to `last` of a manifest, around the `line` of a finding. Lines start at 1."""
+
+    first: int
+    last: int
+    line: int
+    text: list[str]
+
+
+class PolicyTestCounts(NamedTuple):
+    cases: int
+    rules: int
+    unexpected: int
+
+
+class Summary(NamedTuple):
+    """The totals of a result. A waived finding only counts as waived."""
+
+    pods: int
+    classes: Mapping[str, int]
+    schedulable: Mapping[str, int]
+    errors: int
+    warnings: int
+    notes: int
+    waived: int
+
+
+class GateResult(NamedTuple):
+    """The input of the gate, the results of its checks, and what was applied."""
+
+    state: str
+    version: str
+    namespace: str
+    documents: Sequence[SourceDocument] = ()
+    unreadable: Sequence[dict[str, Any]] = ()
+    skipped_kinds: Mapping[str, int] = {}
+    nodes: Sequence[str] = ()
+    objects: Sequence[ValidityResult] = ()
+    workloads: Sequence[WorkloadReport] = ()
+    survival: Sequence[Survival] = ()
+    rollouts: Sequence[RolloutResult] = ()
+    findings: Sequence[Finding] = ()
+    excerpts: Mapping[Finding, Excerpt] = {}
+    policy_test: Optional[PolicyTestCounts] = None
+    applied: Optional[Sequence[ObjectResult]] = None
+    rollout_failures: Sequence[RolloutFailure] = ()
+
+    @property
+    def has_errors(self) -> bool:
+        """Whether the gate fails."""
+        return bool(self.unreadable) or any(finding.is_blocking for finding in self.findings)
+
+    def with_findings(self, findings: Iterable[Finding]) -> GateResult:
+        """Return the result with additional findings."""
+        return self._replace(findings=sort_findings([*self.findings, *findings]))
+
+    def line_of(self, finding: Finding) -> Optional[int]:
+        """Return the line of the finding's field if it is known, otherwise that of its object."""
+        excerpt = self.excerpts.get(finding)
+        return excerpt.line if excerpt else finding.object.line
+
+    def summary(self) -> Summary:
+        """Count the pod templates, pods and findings."""
+        pods = [workload.qos for workload in self.workloads if workload.qos]
+        outcomes = count_outcomes(each for workload in self.workloads for each in workload.placements)
+        counts = Counter("waived" if finding.is_waived else finding.severity for finding in self.findings)
+        return Summary(len(pods), count_classes(pods), outcomes, *(counts[key] for key in (*SEVERITIES, "waived")))
+
+    def eviction(self) -> dict[str, list[tuple[str, EvictionEntry]]]:
+        """Return the eviction order of the placed pods on each node."""
+        return pods_by_node(predict_eviction(workload for workload in self.workloads if workload.placements))
+
+    def as_dict(self) -> dict[str, Any]:
+        """Return the values that the `manifest` action and the JSON report share."""
+        lines = {finding: excerpt._asdict() for finding, excerpt in self.excerpts.items()}
+        policy_test = {"policy_test": self.policy_test._asdict()} if self.policy_test else {}
+        return {
+            "release": self.version,
+            "summary": {**self.summary()._asdict(), **policy_test},
+            "findings": [{**each.as_dict(), "lines": lines.get(each)} for each in self.findings],
+            "objects": [each.as_dict() for each in self.objects],
+            "pods": [{**each.qos.as_dict(), "priority": each.priority} for each in self.workloads if each.qos],
+            "results": [each.as_dict() for workload in self.workloads for each in workload.placements],
+            "survival": [each.as_dict() for each in self.survival],
+            "rollouts": [each.as_dict() for each in self.rollouts],
+            "nodes": list(self.nodes),
+            "eviction": [_node_eviction(node, pods) for node, pods in self.eviction().items()],
+            "unreadable": list(self.unreadable),
+            "skipped_kinds": self.skipped_kinds,
+            "state": self.state,
+            "hanging": [each.as_dict() for each in self.rollout_failures],
+            "applied": None if self.applied is None else [each.as_dict() for each in self.applied],
+        }
+
+
+def _node_eviction(node: str, pods: Iterable[tuple[str, EvictionEntry]]) -> dict[str, Any]:
+    named = [({"namespace": entry.workload.subject.namespace, "name": pod}, entry) for pod, entry in pods]
+    order = [{**pod, "reason": entry.reason} for pod, entry in named if not entry.is_critical]
+    return {"node": node, "order": order, "never_evicted": [pod for pod, entry in named if entry.is_critical]}

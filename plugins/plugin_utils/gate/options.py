@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The options of the `manifest` action."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
+from ...module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
+from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options
+from ...module_utils._input.snapshot import ClusterOptions
+from ...module_utils._kube.api.errors import Problem
+from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
+from ...module_utils._kube.results.schedule import ScheduleOptions
+from ..option_values import value_mistakes
+
+_K8S_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
+    "apply": {"type": "bool", "default": False},
+    "append_hash": {"type": "bool", "default": False},
+    "delete_options": {"type": "dict"},
+    "force": {"type": "bool", "default": False},
+    "hidden_fields": {"type": "list", "elements": "str"},
+    "merge_type": {"type": "list", "elements": "str", "choices": ["merge", "strategic-merge"]},
+    "server_side_apply": {"type": "dict"},
+    "wait_sleep": {"type": "int", "default": 2},
+    "wait_timeout": {"type": "int", "default": 300},
+}
+GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
+    **ARGUMENT_SPEC,
+    **SCHEDULE_ARGUMENT_SPEC,
+    **_K8S_ARGUMENT_SPEC,
+    "mode": {"type": "str", "choices": ["each", "sequence"], "default": "sequence"},
+    "node_memory": {"type": "str"},
+    "node_swap": {"type": "str"},
+    "policy": {"type": "raw"},
+    "policy_test": {"type": "bool", "default": False},
+    "report": {"type": "list", "elements": "raw", "default": []},
+    "state": {"type": "str", "choices": [ABSENT, GATED, PRESENT], "default": GATED},
+    "wait": {"type": "bool", "default": True},
+}
+
+
+class GateOptions(NamedTuple):
+    """The values of `GATE_ARGUMENT_SPEC`. `k8s_arguments` are passed to kubernetes.core.k8s unchanged."""
+
+    manifests: ManifestOptions
+    cluster: ClusterOptions
+    schedule: ScheduleOptions
+    k8s_arguments: Mapping[str, Any]
+    node_memory: str | None
+    node_swap: str | None
+    policy: Any
+    policy_test: bool
+    report: Sequence[Any]
+    state: str
+    wait: bool
+    wait_sleep: int
+    wait_timeout: int
+
+    @classmethod
+    def from_params(cls, params: Mapping[str, Any]) -> GateOptions:
+        passed_through = ("namespace", "state", *ACCESS_ARGUMENT_SPEC, *_K8S_ARGUMENT_SPEC)
+        return cls(
+            manifests=ManifestOptions.from_params(params),
+            cluster=ClusterOptions.from_params(params, live_by_default=params["state"] == PRESENT),
+            schedule=read_schedule_options(params),
+            k8s_arguments={name: params[name] for name in passed_through if params[name] is not None},
+            **{name: params[name] for name in cls._fields if name in GATE_ARGUMENT_SPEC},
+        )
+
+
+def type_problems(arguments: Mapping[str, Any]) -> Iterator[Problem]:
+    """Yield a problem for each wrong type or choice. Skip options with suboptions, which may contain secrets."""
+    for name, value in arguments.items():
+        spec = GATE_ARGUMENT_SPEC.get(name, {})
+        if "options" not in spec and ArgumentSpecValidator({name: spec}).validate({name: value}).errors:
+            yield from (Problem(name, *problem) for problem in value_mistakes(name, spec, value))

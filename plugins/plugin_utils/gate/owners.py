@@ -1,0 +1,38 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the workloads that own a running pod."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+
+from ...module_utils._kube.api.objects import Object, mapping, mappings, text
+from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
+
+
+def without_replaced_pods(snapshot: Snapshot, workloads: Iterable[Object], namespace: str) -> Snapshot:
+    """Return the snapshot without the running pods of the workloads. The scheduler itself replaces bare pods."""
+    named = ((each["kind"], mapping(each.get("metadata"))) for each in workloads)
+    replaced = {(kind, text(meta.get("namespace")) or namespace, text(meta.get("name"))) for kind, meta in named}
+    return snapshot.without("Pod", lambda pod: not replaced.isdisjoint(owners_of(pod)))
+
+
+def owners_of(pod: Object) -> Iterator[tuple[str, str, str]]:
+    """Yield kind, namespace and name of the pod's controller, and of the Deployment or CronJob above it.
+
+    A ReplicaSet is named `<deployment>-<template hash>`, and a Job `<cronjob>-<minute>`
+    (pkg/controller/deployment/sync.go, pkg/controller/cronjob/utils.go, 1.28 - 1.37).
+    """
+    metadata = mapping(pod.get("metadata"))
+    namespace = text(metadata.get("namespace")) or "default"
+    template_hash = text(mapping(metadata.get("labels")).get("pod-template-hash"))
+    for owner in mappings(metadata.get("ownerReferences")):
+        if owner.get("controller") is True:
+            kind, name = text(owner.get("kind")), text(owner.get("name"))
+            yield kind, namespace, name
+            if kind == "ReplicaSet" and template_hash and name.endswith(f"-{template_hash}"):
+                yield "Deployment", namespace, name.removesuffix(f"-{template_hash}")
+            elif kind == "Job" and (match := re.fullmatch(r"(.+)-\d+", name)):
+                yield "CronJob", namespace, match[1]

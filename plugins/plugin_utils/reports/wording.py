@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Phrases that several reports share."""
+
+from __future__ import annotations
+
+from ...module_utils._kube.api.findings import SEVERITIES
+from ...module_utils._kube.results.gate import ABSENT, GateResult, Summary
+
+
+def plural(count: int, noun: str) -> str:
+    """Return a text such as `1 error` or `2 errors`."""
+    return f"{count} {noun}{'' if count == 1 else 's'}"
+
+
+def finding_counts(summary: Summary) -> str:
+    """Return a text such as `2 errors, 1 note, 1 waived`."""
+    counts = zip((summary.errors, summary.warnings, summary.notes), SEVERITIES, strict=True)
+    parts = [plural(count, severity) for count, severity in counts if count]
+    if summary.waived:
+        parts.append(f"{summary.waived} waived")
+    return ", ".join(parts) or "no findings"
+
+
+def policy_test_counts(result: GateResult) -> str:
+    """Return the outcome of the policy's test cases, or an empty string if they did not run."""
+    if result.policy_test is None:
+        return ""
+    cases, rules, failed = result.policy_test
+    return f"{plural(cases, 'test case')} for {plural(rules, 'rule')}, {f'{failed} failed' if failed else 'all passed'}"
+
+
+def release_status(result: GateResult) -> str:
+    """Return what happened to the release."""
+    if result.applied is None:
+        return "rejected" if result.has_errors else "accepted"
+    if result.state == ABSENT:
+        return "not removed" if result.has_errors else "removed"
+    return "applied with errors" if result.has_errors else "applied"
