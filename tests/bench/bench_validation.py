@@ -21,7 +21,8 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Documents, load
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents import Documents
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory

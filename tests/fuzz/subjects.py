@@ -11,7 +11,7 @@ from collections.abc import Callable
 from functools import cache
 from typing import Any, NamedTuple, Optional
 
-from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, Documents
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents import Document, Documents
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.cgroups import NodeMemory
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.qos import qos_report

@@ -12,7 +12,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import Document, load
+from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 
 DEFAULT = Path(__file__).resolve().parents[2].parent / "shared" / "corpus"

@@ -8,13 +8,14 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from .._kube.api.documents import Documents
 from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.api.names import dns1123_label_errors
 from .._kube.api.quantity import QuantityError, parse_quantity
 from .._kube.api.template_paths import parse_template_paths
 from .._kube.api.versions import FeatureGates, default_feature_gates, parse_feature_gates
 from .._kube.api.workloads import TemplatePaths, is_workload
-from .manifests import Documents, ObjectFilter, load
+from .manifests import ObjectFilter, load
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "src": {"type": "list", "elements": "path", "default": []},

@@ -13,8 +13,9 @@ import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
-from typing import Any, BinaryIO, NamedTuple, Optional
+from typing import Any, BinaryIO, Optional
 
+from .._kube.api.documents import Document, Documents
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.interning import Interner
 from .._kube.api.objects import Object
@@ -29,29 +30,6 @@ _MAX_FILE_BYTES = 256 * 1024 * 1024
 _SEPARATOR = re.compile(rb"^---(?=\s|$)", re.MULTILINE)
 _JSON_START = re.compile(rb'\s*(?:\{\s*"|\[\s*["{\[])')
 _WILDCARD = re.compile(r"[*?\[]")
-
-
-class Document(NamedTuple):
-    """An object and its source. `line` is None if it was not read from text."""
-
-    value: Object
-    file: str
-    document: int
-    line: Optional[int]
-
-    @property
-    def source(self) -> dict[str, Any]:
-        """The return value `source` of the modules."""
-        return {"file": self.file, "document": self.document, "line": self.line}
-
-
-class Documents(NamedTuple):
-    """The loaded objects, the unreadable documents, and the number of skipped objects by kind."""
-
-    documents: list[Document]
-    unreadable: list[dict[str, Any]]
-    skipped: dict[str, int]
-
 
 ObjectFilter = Callable[[Object], bool]
 

@@ -9,11 +9,12 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, check_access, live_objects
+from .._kube.api.documents import Documents
 from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
 from .._kube.scheduling.framework import Profile
 from .._kube.scheduling.profiles import parse_profiles
-from .manifests import Documents, load_interned
+from .manifests import load_interned
 
 SNAPSHOT_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "snapshot": {"type": "list", "elements": "path", "default": []},

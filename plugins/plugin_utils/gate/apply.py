@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from http import HTTPStatus
 from typing import Any
 
-from ...module_utils._kube.api.documents import SourceDocument
+from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
 from ...module_utils._kube.api.objects import mapping
 from ...module_utils._kube.results.apply import ApiError, ObjectResult
@@ -36,7 +36,7 @@ _ETCD_UNAVAILABLE = "rpc error: code = Unavailable"
 class Applier:
     """Creates, updates or deletes the objects of one input."""
 
-    def __init__(self, documents: Iterable[SourceDocument], options: GateOptions, run_k8s: RunK8s) -> None:
+    def __init__(self, documents: Iterable[Document], options: GateOptions, run_k8s: RunK8s) -> None:
         self._options = options
         self._run_k8s = run_k8s
         self._deleting = options.state == ABSENT

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from datetime import date
 
-from ...module_utils._input.manifests import Document
+from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.lint.engine import run_rules

@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ...module_utils._input.manifest_options import ManifestInput, parse_bytes
-from ...module_utils._input.manifests import Documents
 from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster
+from ...module_utils._kube.api.documents import Documents
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
 from ...module_utils._kube.api.workloads import api_group

@@ -11,9 +11,9 @@ from functools import cache
 from typing import Any
 
 from ...module_utils._clients.kube_api import connect, list_objects
-from ...module_utils._input.manifests import Document, Documents
 from ...module_utils._input.schedule_options import schedule_request
 from ...module_utils._input.snapshot import fetch_live, read_cluster
+from ...module_utils._kube.api.documents import Document, Documents
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.api.objects import Object, mapping, mappings, text
 from ...module_utils._kube.results.apply import ObjectResult, RolloutFailure, RolloutStatus, UnreadyPod

@@ -9,8 +9,8 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from functools import cache
 
-from ...module_utils._input.manifests import Document, Documents
 from ...module_utils._input.schedule_options import schedule_request
+from ...module_utils._kube.api.documents import Document, Documents
 from ...module_utils._kube.api.objects import HOSTNAME, Object, int_or_default, text
 from ...module_utils._kube.api.workloads import pod_templates
 from ...module_utils._kube.results.gate import GateResult

@@ -5,28 +5,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Optional
+
+from .objects import Object
 
 
-class SourceDocument(Protocol):
-    """An object and where it was read."""
+class Document(NamedTuple):
+    """An object and its source. `line` is None if it was not read from text."""
 
-    @property
-    def value(self) -> Mapping[str, Any]: ...
-
-    @property
-    def source(self) -> dict[str, Any]: ...
-
-
-class LoadedManifests(Protocol):
-    """The result of the manifest loader."""
+    value: Object
+    file: str
+    document: int
+    line: Optional[int]
 
     @property
-    def documents(self) -> Sequence[SourceDocument]: ...
+    def source(self) -> dict[str, Any]:
+        """The return value `source` of the modules."""
+        return {"file": self.file, "document": self.document, "line": self.line}
 
-    @property
-    def unreadable(self) -> list[dict[str, Any]]: ...
 
-    @property
-    def skipped(self) -> dict[str, int]: ...
+class Documents(NamedTuple):
+    """The loaded objects, the unreadable documents, and the number of skipped objects by kind."""
+
+    documents: list[Document]
+    unreadable: list[dict[str, Any]]
+    skipped: dict[str, int]

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import SourceDocument
+from ..api.documents import Document
 from ..api.findings import SEVERITIES, Finding, sort_findings
 from ..scheduling.simulation.rollouts import RolloutResult
 from ..scheduling.simulation.survival import Survival
@@ -55,7 +55,7 @@ class GateResult(NamedTuple):
     state: str
     version: str
     namespace: str
-    documents: Sequence[SourceDocument] = ()
+    documents: Sequence[Document] = ()
     unreadable: Sequence[dict[str, Any]] = ()
     skipped_kinds: Mapping[str, int] = {}
     nodes: Sequence[str] = ()

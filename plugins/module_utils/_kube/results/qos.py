@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import LoadedManifests, SourceDocument
+from ..api.documents import Document, Documents
 from ..api.findings import Subject
 from ..api.objects import Object
 from ..api.quantity import Quantity
@@ -85,7 +85,7 @@ class QosReport(NamedTuple):
 
 
 def qos_report(
-    loaded: LoadedManifests,
+    loaded: Documents,
     gates: FeatureGates,
     template_paths: TemplatePaths,
     namespace: str,
@@ -107,7 +107,7 @@ def qos_report(
 
 
 def limit_ranges_by_namespace(
-    documents: Iterable[SourceDocument], namespace: str, unreadable: list[dict[str, Any]]
+    documents: Iterable[Document], namespace: str, unreadable: list[dict[str, Any]]
 ) -> dict[str, list[LimitRange]]:
     """Return the LimitRanges among the documents, and append the undecodable ones to `unreadable`."""
     ranges: dict[str, list[LimitRange]] = {}

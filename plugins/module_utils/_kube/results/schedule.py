@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import LoadedManifests, SourceDocument
+from ..api.documents import Document, Documents
 from ..api.errors import InputError, Problem
 from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
@@ -33,7 +33,7 @@ STORAGE_KINDS = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
 OTHER_KINDS = ("LimitRange", "Namespace", "PodDisruptionBudget", "PriorityClass", "RuntimeClass", "Service")
 MAX_DETAILS = 1_000_000  # nodes times pods; above it, the nodes of a pod that fits are only counted
 MAX_PODS = 300_000  # twice what Kubernetes supports in a cluster, so more must be a typo
-Workload = tuple[SourceDocument, PodTemplateRef]
+Workload = tuple[Document, PodTemplateRef]
 
 
 class ScheduleOptions(NamedTuple):
@@ -49,7 +49,7 @@ class ScheduleOptions(NamedTuple):
 class ScheduleRequest(NamedTuple):
     """Manifests, their target cluster, and the options. `profiles` is None without a scheduler configuration."""
 
-    manifests: LoadedManifests
+    manifests: Documents
     snapshot: Snapshot
     gates: FeatureGates
     template_paths: TemplatePaths
@@ -61,7 +61,7 @@ class ScheduleRequest(NamedTuple):
 class Placement(NamedTuple):
     """The prediction for one pod. The module schedule_info documents the fields."""
 
-    document: SourceDocument
+    document: Document
     template: PodTemplateRef
     pod: str
     replica: int

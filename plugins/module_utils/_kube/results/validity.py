@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import SourceDocument
+from ..api.documents import Document
 from ..api.findings import DEAD, ERROR, Finding, Subject
 from ..api.objects import mapping
 from ..api.scopes import CLUSTER_SCOPED
@@ -37,7 +37,7 @@ _WARNING_TYPES = {
 class ValidityResult(NamedTuple):
     """The errors and warnings of one object. Only a `decoded` object, whose field types are right, gets warnings."""
 
-    document: SourceDocument
+    document: Document
     subject: Subject
     errors: Sequence[FieldError]
     decoded: bool = False
@@ -81,7 +81,7 @@ class ValidityChecker:
         self._paths = template_paths
         self._namespace = namespace
 
-    def check(self, documents: Sequence[SourceDocument]) -> list[ValidityResult]:
+    def check(self, documents: Sequence[Document]) -> list[ValidityResult]:
         """Validate workloads and Nodes, and add the warnings of the OBJECT rules."""
         results = [self.validate(document) for document in documents]
         decoded = [result.document for result in results if result.decoded]
@@ -89,20 +89,18 @@ class ValidityChecker:
         lint = run_rules(context, scopes=[OBJECT])
         return [result.with_warnings(lint) for result in results]
 
-    def validate(self, document: SourceDocument) -> ValidityResult:
+    def validate(self, document: Document) -> ValidityResult:
         """Validate a workload, a Node, or the metadata and pod templates of a custom resource."""
         value = document.value
         errors = self._validator.validate(value) if api_group(value) in _WORKLOAD_GROUPS else self._custom_errors(value)
         return self._result(document, errors, decoded=errors.readable)
 
-    def validate_other(
-        self, document: SourceDocument, is_served: IsServed = lambda _version, _kind: False
-    ) -> ValidityResult:
+    def validate_other(self, document: Document, is_served: IsServed = lambda _version, _kind: False) -> ValidityResult:
         """Validate an object of any other kind."""
         errors = validate_any_object(self._validator.options, self._schemas, document.value, is_served)
         return self._result(document, errors)
 
-    def validate_labels(self, document: SourceDocument) -> ValidityResult:
+    def validate_labels(self, document: Document) -> ValidityResult:
         """Validate bare labels, given as `{"kind": "Labels", "labels": ...}`."""
         errors, labels = ErrorList(), document.value["labels"]
         for key, value in labels.items():
@@ -120,7 +118,7 @@ class ValidityChecker:
             errors.extend(template_errors)
         return errors
 
-    def _result(self, document: SourceDocument, errors: ErrorList, decoded: bool = False) -> ValidityResult:
+    def _result(self, document: Document, errors: ErrorList, decoded: bool = False) -> ValidityResult:
         subject = Subject.from_object(document.value, document.source, self._namespace)
         if subject.kind in CLUSTER_SCOPED:
             subject = subject._replace(namespace="")

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple, Optional
 
-from ..api.documents import SourceDocument
+from ..api.documents import Document
 from ..api.findings import Subject
 from ..api.quantity import BINARY_SI, ZERO, Quantity
 from ..api.scopes import CLUSTER_SCOPED
@@ -62,7 +62,7 @@ class EvictionEntry(NamedTuple):
         return f"may use {_bytes(self.limit)} and {requests}, {_bytes(self.limit - self.request)} over; {priority}"
 
 
-def subject_of(document: SourceDocument, namespace: str) -> Subject:
+def subject_of(document: Document, namespace: str) -> Subject:
     """Return the subject of a document. `namespace` is the default for namespaced kinds."""
     default = "" if document.value.get("kind") in CLUSTER_SCOPED else namespace
     return Subject.from_object(document.value, document.source, default)

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from functools import cached_property
 from typing import Optional
 
-from ...api.documents import SourceDocument
+from ...api.documents import Document
 from ...api.errors import InputError
 from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ...api.scopes import CLUSTER_SCOPED
@@ -45,13 +45,13 @@ class CheckContext:
 
     def __init__(
         self,
-        documents: Iterable[SourceDocument],
+        documents: Iterable[Document],
         snapshot: Optional[Snapshot] = None,
         gates: Optional[FeatureGates] = None,
         template_paths: Optional[TemplatePaths] = None,
         namespace: str = "default",
         schemas: Optional[SchemaCache] = None,
-        decoded: Iterable[SourceDocument] = (),
+        decoded: Iterable[Document] = (),
         rollouts: Optional[Sequence[RolloutResult]] = None,
         survival: Sequence[Survival] = (),
     ) -> None:

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from ...api.documents import SourceDocument
+from ...api.documents import Document
 from ...api.findings import Subject
 from ...api.objects import int_or_default, items, mapping, string_map, text
 from ...api.scopes import CLUSTER_SCOPED
@@ -44,7 +44,7 @@ CONTROLLER_LABELS = REVISION_KEYS | {
 class InputObject:
     """An object of the manifests. `namespace` is empty for cluster-scoped kinds."""
 
-    def __init__(self, document: SourceDocument, namespace: str) -> None:
+    def __init__(self, document: Document, namespace: str) -> None:
         self.document = document
         self.value = value = document.value
         self.metadata = mapping(value.get("metadata"))
