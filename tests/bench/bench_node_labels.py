@@ -18,9 +18,9 @@ import time
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import ProgramsMissing, find
 
 COUNT = 1000
 MOST_SECONDS = 20.0
@@ -90,13 +90,13 @@ def run(directory: Path, kubeconfig: Path, desired: list[dict[str, Any]]) -> tup
 
 def main() -> int:
     try:
-        programs = find(os.environ.get("QUORUM_KUBE_VERSION", ""))
-    except ProgramsMissing as reason:
+        binaries = find(os.environ.get("QUORUM_KUBE_VERSION", ""))
+    except BinariesMissing as reason:
         print(f"skipped: the Kubernetes binaries are missing: {reason}")
         return 0
     names = [f"node-{number}" for number in range(COUNT)]
     good = True
-    with ControlPlane(programs, scheduler=False) as plane, tempfile.TemporaryDirectory() as directory:
+    with ControlPlane(binaries, scheduler=False) as plane, tempfile.TemporaryDirectory() as directory:
         kubeconfig = plane.write_kubeconfig()
         create_nodes(plane.client, names)
         rounds = [("first run", 0, COUNT), ("second run", 0, 0), ("other racks", 1, COUNT)]

@@ -22,9 +22,9 @@ import yaml
 from ansible_collections.quorum.kube.tests.bench import bench_lint
 from ansible_collections.quorum.kube.tests.bench.large_cluster import NAMESPACE, SECRET, Size, fill
 from ansible_collections.quorum.kube.tests.bench.process_cost import Cost, cost_of
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
-from ansible_collections.quorum.kube.tests.kubernetes.programs import ProgramsMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.reader import reader_token
 
 SIZE = Size(int(os.environ.get("QUORUM_BENCH_NODES", "5000")))
@@ -122,12 +122,12 @@ def measure(plane: ControlPlane, directory: Path) -> bool:
 
 def main() -> int:
     try:
-        programs = find()
-    except ProgramsMissing as reason:
+        binaries = find()
+    except BinariesMissing as reason:
         print(f"skipped: {reason}")
         return 0
-    with ControlPlane(programs, scheduler=False) as plane, tempfile.TemporaryDirectory() as directory:
-        print(f"{SIZE.nodes} nodes and {SIZE.pods} pods of Kubernetes {plane.release}", flush=True)
+    with ControlPlane(binaries, scheduler=False) as plane, tempfile.TemporaryDirectory() as directory:
+        print(f"{SIZE.nodes} nodes and {SIZE.pods} pods of Kubernetes {plane.version}", flush=True)
         fill_etcd(plane)
         return 0 if measure(plane, Path(directory)) else 1
 

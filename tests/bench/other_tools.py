@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ansible_collections.quorum.kube.tests.bench.schemas import LOCATION, write_schemas
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
-from ansible_collections.quorum.kube.tests.kubernetes.programs import ProgramsMissing, find
 
 FETCH = Path(__file__).resolve().parents[1] / "assets" / "fetch"
 FAILED_TO_READ = "Failed to score files"
@@ -75,8 +75,8 @@ def _conform(folder: Path) -> Tool:
     try:
         with ControlPlane(find(), scheduler=False) as plane:
             count = write_schemas(plane.client.request("GET", "/openapi/v2").body, folder)
-            release = plane.release
-    except ProgramsMissing as reason:
+            release = plane.version
+    except BinariesMissing as reason:
         raise LeftOut(f"its schemas come from a running API server, and there is {reason}") from None
     words = [str(program), "-summary", "-ignore-missing-schemas", "-schema-location", f"{folder}/{LOCATION}"]
     note = f"types of fields, by {count} schemas made from the API server {release}; other kinds are passed over"

@@ -50,11 +50,11 @@ def odd_object(seed: int) -> dict[str, Any]:
 def check_object(value: dict[str, Any], seed: int) -> bool:
     """Run the logic of affinity_info and pod_qos_info, and return whether the object is invalid."""
     document, (gates, report) = Document(value, "", 1, None), _for_version(VERSIONS[seed % len(VERSIONS)])
-    told = report.check([document])[0].as_dict()
-    json.dumps(told, default=str)
+    result = report.check([document])[0].as_dict()
+    json.dumps(result, default=str)
     if value.get("kind") != "Node":
         qos_report(Documents([document], [], {}), gates, {}, "default", NodeMemory()).as_dict()
-    return not told["valid"]
+    return not result["valid"]
 
 
 @cache

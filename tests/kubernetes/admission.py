@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from ansible_collections.quorum.kube.tests.kubernetes.client import Answer, Client, collection_path, object_path
+from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response, collection_path, object_path
 
 Manifest = dict[str, Any]
 
@@ -31,17 +31,17 @@ class AdmissionSyncClient(Client):
         super().__init__(host, port, token)
         self._markers = 0
 
-    def create(self, manifest: Manifest, *, dry_run: bool = False, strict: bool = False) -> Answer:
+    def create(self, manifest: Manifest, *, dry_run: bool = False, strict: bool = False) -> Response:
         response = super().create(manifest, dry_run=dry_run, strict=strict)
         return response if dry_run else self._sync(manifest, response)
 
-    def replace(self, manifest: Manifest, subresource: str = "") -> Answer:
+    def replace(self, manifest: Manifest, subresource: str = "") -> Response:
         return self._sync(manifest, super().replace(manifest, subresource))
 
-    def delete(self, manifest: Manifest) -> Answer:
+    def delete(self, manifest: Manifest) -> Response:
         return self._sync(manifest, super().delete(manifest), deleted=True)
 
-    def _sync(self, manifest: Manifest, response: Answer, deleted: bool = False) -> Answer:
+    def _sync(self, manifest: Manifest, response: Response, deleted: bool = False) -> Response:
         kind = manifest["kind"]
         if not response.accepted or kind not in (*MARKERS, "RuntimeClass"):
             return response
@@ -85,14 +85,14 @@ class AdmissionSyncClient(Client):
         assert response.accepted, response.message
         return response.body
 
-    def _probe(self, namespace: str, **spec: Any) -> Answer:
+    def _probe(self, namespace: str, **spec: Any) -> Response:
         """Create a small pod as a dry run."""
         container = {"name": "c", "image": "i", "resources": {"requests": {"cpu": "1m"}}}
         pod = _object("v1", "Pod", "tried", namespace, spec={"containers": [container], **spec})
         return self.request("POST", collection_path(pod), pod, dryRun="All")
 
 
-Marker = tuple[Manifest, Manifest, Callable[[Answer], bool]]
+Marker = tuple[Manifest, Manifest, Callable[[Response], bool]]
 """The marker object, extra fields of the probe pod, and a test of whether a response reflects this marker."""
 
 

@@ -65,7 +65,7 @@ CLUSTER_SCOPED = frozenset(
 )
 
 
-class Answer(NamedTuple):
+class Response(NamedTuple):
     """The HTTP status, the body (an object or a Status) and the Warning headers."""
 
     status: int
@@ -101,7 +101,7 @@ class Client:
 
     def request(
         self, method: str, path: str, body: Any = None, content_type: str = "application/json", **query: str
-    ) -> Answer:
+    ) -> Response:
         """Send a request, and retry once if the server has closed the connection."""
         target = path + (f"?{urlencode(query)}" if query else "")
         payload = None if body is None else body if isinstance(body, bytes) else json.dumps(body).encode()
@@ -113,9 +113,9 @@ class Client:
         try:
             return self._exchange(method, target, payload, headers)
         except http.client.RemoteDisconnected:
-            return Answer(PANICKED, {"message": "the server closed the connection without a response: it panicked"})
+            return Response(PANICKED, {"message": "the server closed the connection without a response: it panicked"})
 
-    def _exchange(self, method: str, target: str, payload: bytes | None, headers: dict[str, str]) -> Answer:
+    def _exchange(self, method: str, target: str, payload: bytes | None, headers: dict[str, str]) -> Response:
         try:
             self._connection.request(method, target, payload, headers)
             response = self._connection.getresponse()
@@ -127,22 +127,22 @@ class Client:
             content = json.loads(text)
         except ValueError:
             content = {"message": text.decode(errors="replace")}
-        return Answer(response.status, content, tuple(response.headers.get_all("Warning") or ()))
+        return Response(response.status, content, tuple(response.headers.get_all("Warning") or ()))
 
-    def create(self, manifest: dict[str, Any], *, dry_run: bool = False, strict: bool = False) -> Answer:
+    def create(self, manifest: dict[str, Any], *, dry_run: bool = False, strict: bool = False) -> Response:
         """Create an object. `strict` rejects unknown fields, as kubectl does."""
         query = {"fieldManager": "quorum-kube-tests", "fieldValidation": "Strict" if strict else "Ignore"}
         if dry_run:
             query["dryRun"] = "All"
         return self.request("POST", collection_path(manifest), manifest, **query)
 
-    def get(self, manifest: dict[str, Any]) -> Answer:
+    def get(self, manifest: dict[str, Any]) -> Response:
         return self.request("GET", object_path(manifest))
 
-    def replace(self, manifest: dict[str, Any], subresource: str = "") -> Answer:
+    def replace(self, manifest: dict[str, Any], subresource: str = "") -> Response:
         return self.request("PUT", object_path(manifest) + (f"/{subresource}" if subresource else ""), manifest)
 
-    def delete(self, manifest: dict[str, Any]) -> Answer:
+    def delete(self, manifest: dict[str, Any]) -> Response:
         """Delete an object without a grace period."""
         return self.request(
             "DELETE", object_path(manifest), {"gracePeriodSeconds": 0, "propagationPolicy": "Background"}

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
-from ansible_collections.quorum.kube.tests.kubernetes.client import Answer, Client
+from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
 
 _UID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 # Server-only errors (docs/differences.md). The tests disable the ServiceAccount admission plugin, which gives
@@ -26,7 +26,7 @@ _UNORDERED = re.compile(
 )
 
 
-def server_lines(response: Answer) -> list[str]:
+def server_lines(response: Response) -> list[str]:
     """Return the field errors of a rejection in the server's order, with generated UIDs masked."""
     lines = (f"{cause.get('field')}: {cause.get('message')}" for cause in response.causes)
     return [_UID.sub("uid-of-the-job", line) for line in lines if not _SERVER_ONLY.search(line)]
@@ -37,7 +37,7 @@ def validity_difference(client: Client, validator: Validator, manifest: dict[str
     return compare(client.create(manifest, dry_run=True), validator, manifest)
 
 
-def compare(response: Answer, validator: Validator, manifest: dict[str, Any]) -> str:
+def compare(response: Response, validator: Validator, manifest: dict[str, Any]) -> str:
     predicted = [error.text for error in validator.validate(manifest)]
     if response.accepted:
         return _listed("the server accepts it, the gate reports", predicted) if predicted else ""

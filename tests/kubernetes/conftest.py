@@ -12,33 +12,35 @@ from collections.abc import Iterator
 
 import pytest
 from ansible_collections.quorum.kube.tests.kubernetes import totals
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries, BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs, ProgramsMissing, find
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    group = parser.getgroup("kubernetes", "comparison with the real Kubernetes programs")
+    group = parser.getgroup("kubernetes", "comparison with the real Kubernetes binaries")
     group.addoption("--pods", type=int, default=int(os.environ.get("N", "1500")), help="generated pods per comparison")
     group.addoption("--seed", type=int, default=int(os.environ.get("SEED", "0")), help="first seed; 0 picks one")
-    group.addoption("--release", default=os.environ.get("QUORUM_KUBE_VERSION", ""), help="Kubernetes version")
+    group.addoption(
+        "--kubernetes-version", default=os.environ.get("QUORUM_KUBE_VERSION", ""), help="Kubernetes version"
+    )
 
 
 @pytest.fixture(scope="session")
-def programs(pytestconfig: pytest.Config) -> Programs:
+def binaries(pytestconfig: pytest.Config) -> Binaries:
     """Find the binaries. If they are missing, skip the tests, or fail if KUBERNETES_ASSETS is set."""
     try:
-        return find(pytestconfig.getoption("release"))
-    except ProgramsMissing as reason:
+        return find(pytestconfig.getoption("kubernetes_version"))
+    except BinariesMissing as reason:
         if os.environ.get("KUBERNETES_ASSETS"):
             pytest.fail(f"KUBERNETES_ASSETS: {reason}", pytrace=False)
-        pytest.skip(f"the real programs are missing: {reason}")
+        pytest.skip(f"the real binaries are missing: {reason}")
 
 
 @pytest.fixture(scope="session")
-def control_plane(programs: Programs) -> Iterator[ControlPlane]:
+def control_plane(binaries: Binaries) -> Iterator[ControlPlane]:
     """etcd, kube-apiserver and kube-scheduler, running for the whole session."""
-    with ControlPlane(programs) as running:
+    with ControlPlane(binaries) as running:
         yield running
 
 
@@ -48,9 +50,9 @@ def client(control_plane: ControlPlane) -> Client:
 
 
 @pytest.fixture(scope="session")
-def release(control_plane: ControlPlane) -> str:
+def kubernetes_version(control_plane: ControlPlane) -> str:
     """The version of the running API server, such as `1.37.2`."""
-    return control_plane.release
+    return control_plane.version
 
 
 @pytest.fixture(scope="session")
@@ -69,7 +71,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     """Show how many objects were compared."""
     lines = totals.lines()
     if lines:
-        terminalreporter.section("compared with the real programs")
+        terminalreporter.section("compared with the real binaries")
     for line in lines:
         terminalreporter.line(line)
 

@@ -21,8 +21,8 @@ from types import TracebackType
 from typing import Any, Callable
 
 from ansible_collections.quorum.kube.tests.kubernetes.admission import AdmissionSyncClient
-from ansible_collections.quorum.kube.tests.kubernetes.client import Answer, Client
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
+from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
 
 HOST = "127.0.0.1"
 READY_SECONDS = 90
@@ -43,7 +43,7 @@ class ControlPlane:
 
     def __init__(
         self,
-        programs: Programs,
+        binaries: Binaries,
         *,
         feature_gates: dict[str, bool] | None = None,
         scheduler: bool = True,
@@ -51,7 +51,7 @@ class ControlPlane:
         admission_off: str = ADMISSION_OFF,
         scheduler_verbosity: int = 0,
     ) -> None:
-        self.programs = programs
+        self.binaries = binaries
         self._gates = ",".join(f"{name}={str(state).lower()}" for name, state in sorted((feature_gates or {}).items()))
         self._with_scheduler = scheduler
         self._scheduler_config = scheduler_config
@@ -81,7 +81,7 @@ class ControlPlane:
         self.stop()
 
     @property
-    def release(self) -> str:
+    def version(self) -> str:
         """The version of the running API server, such as `1.37.2`."""
         return str(self.client.request("GET", "/version").body["gitVersion"]).lstrip("v")
 
@@ -128,7 +128,7 @@ class ControlPlane:
         arguments = [f"--config={file}", f"--secure-port={port}", f"--bind-address={HOST}"]
         arguments += [f"--cert-dir={self._directory / 'scheduler'}", *self._gate_arguments()]
         arguments += [f"--v={self._scheduler_verbosity}"]
-        self._start("kube-scheduler", self.programs.kube_scheduler, arguments)
+        self._start("kube-scheduler", self.binaries.kube_scheduler, arguments)
         probe = Client(HOST, port, self._token)
         try:
             self._wait("kube-scheduler", lambda: probe.request("GET", "/healthz").status == 200)
@@ -141,7 +141,7 @@ class ControlPlane:
         peer = f"http://{HOST}:{peer_port}"
         self._start(
             "etcd",
-            self.programs.etcd,
+            self.binaries.etcd,
             [
                 f"--data-dir={self._directory / 'etcd'}",
                 f"--listen-client-urls={etcd}",
@@ -157,7 +157,7 @@ class ControlPlane:
         tokens = self._write("tokens.csv", f'{self._token},admin,admin,"system:masters"\n')
         self._start(
             "kube-apiserver",
-            self.programs.kube_apiserver,
+            self.binaries.kube_apiserver,
             [
                 f"--etcd-servers={etcd}",
                 f"--cert-dir={self._directory / 'apiserver'}",
@@ -248,7 +248,7 @@ class ControlPlane:
         return (self._directory / f"{name}.log").read_text(errors="replace")[-2000:]
 
 
-def must(response: Answer) -> dict[str, Any]:
+def must(response: Response) -> dict[str, Any]:
     """Assert that a request succeeded, and return the object."""
     assert response.accepted, f"{response.status}: {response.message}"
     return response.body

@@ -20,7 +20,7 @@ DEFAULT = Path(__file__).resolve().parents[2].parent / "shared" / "corpus"
 CORPUS = Path(os.environ.get("QUORUM_KUBE_CORPUS") or DEFAULT)
 
 
-def folder() -> Path:
+def directory() -> Path:
     """Return the corpus directory, or skip the test if it is missing."""
     if not CORPUS.is_dir():
         pytest.skip(f"the corpus {CORPUS} is not a directory (set QUORUM_KUBE_CORPUS)")
@@ -29,7 +29,7 @@ def folder() -> Path:
 
 def documents(kinds: frozenset[str]) -> list[Document]:
     """Return all readable objects of these kinds."""
-    return load([str(folder())], None, lambda value: value.get("kind") in kinds).documents
+    return load([str(directory())], None, lambda value: value.get("kind") in kinds).documents
 
 
 def in_default_namespace(value: Any) -> dict[str, Any]:

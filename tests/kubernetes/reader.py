@@ -28,7 +28,7 @@ def documented_role() -> dict[str, Any]:
     return role
 
 
-def give_role(client: Client, subject: dict[str, Any]) -> None:
+def bind_role(client: Client, subject: dict[str, Any]) -> None:
     """Bind the documented ClusterRole to a subject, and wait until it takes effect."""
     role = documented_role()
     name = role["metadata"]["name"]
@@ -44,10 +44,10 @@ def give_role(client: Client, subject: dict[str, Any]) -> None:
     user = (
         f"system:serviceaccount:{subject['namespace']}:{subject['name']}" if "namespace" in subject else subject["name"]
     )
-    wait_for_right(client, user, "list", "nodes")
+    wait_for_permission(client, user, "list", "nodes")
 
 
-def wait_for_right(client: Client, user: str, verb: str, resource: str, name: str = "") -> None:
+def wait_for_permission(client: Client, user: str, verb: str, resource: str, name: str = "") -> None:
     """Wait until the user has a permission. The authorizer's caches lag behind roles and bindings."""
     attributes = {"verb": verb, "resource": resource, "name": name}
     group = "authorization.k8s.io"
@@ -63,7 +63,7 @@ def reader_token(client: Client, name: str = "gate") -> str:
     """Return the token of a new service account that has only the documented role."""
     account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": "default"}}
     must(client.create(account))
-    give_role(client, {"kind": "ServiceAccount", "name": name, "namespace": "default"})
+    bind_role(client, {"kind": "ServiceAccount", "name": name, "namespace": "default"})
     request = {"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "spec": {"expirationSeconds": 86400}}
     response = must(client.request("POST", f"/api/v1/namespaces/default/serviceaccounts/{name}/token", request))
     return str(response["status"]["token"])

@@ -112,7 +112,7 @@ class Oracle:
         placed = (found for found in snapshot if found["kind"] == "Pod")
         return any(_name(pod) not in staying for pod in placed if "deletionTimestamp" not in pod["metadata"])
 
-    def ask(self, pod: Manifest) -> Decision | None:
+    def schedule(self, pod: Manifest) -> Decision | None:
         """Create the pod, wait for the decision and delete the pod.
 
         Return None if the API server rejects it or the scheduler fails with `SchedulerError`.

@@ -30,8 +30,8 @@ METADATA: dict[str, dict[str, Any]] = {
 }
 
 
-def gate_lines(release: str, value: dict[str, Any]) -> list[str]:
-    options = ValidationOptions(parse_feature_gates(release, None))
+def gate_lines(kubernetes_version: str, value: dict[str, Any]) -> list[str]:
+    options = ValidationOptions(parse_feature_gates(kubernetes_version, None))
     return [error.text for error in validate_any_object(options, SchemaCache(), value, lambda _version, _kind: True)]
 
 
@@ -39,18 +39,22 @@ def gate_lines(release: str, value: dict[str, Any]) -> list[str]:
 @pytest.mark.parametrize(
     ("version", "kind"), [(version, kind) for version, kinds in RESOURCES.items() for kind in kinds]
 )
-def test_the_metadata_of_any_object(client: Client, release: str, version: str, kind: str, fault: str) -> None:
+def test_the_metadata_of_any_object(
+    client: Client, kubernetes_version: str, version: str, kind: str, fault: str
+) -> None:
     value = {"apiVersion": version, "kind": kind, "metadata": METADATA[fault]}
 
-    assert set() == set(gate_lines(release, value)).difference(server_lines(client.create(value, dry_run=True)))
+    assert set() == set(gate_lines(kubernetes_version, value)).difference(
+        server_lines(client.create(value, dry_run=True))
+    )
 
 
 @pytest.mark.parametrize("kind", RelatedObjects.KINDS)
-def test_objects_that_affect_pods(client: Client, release: str, kind: str, seed: int, count: int) -> None:
+def test_objects_that_affect_pods(client: Client, kubernetes_version: str, kind: str, seed: int, count: int) -> None:
     """For a wrong type, the server's message differs."""
 
     def difference(value: dict[str, Any]) -> str:
-        response, predicted = client.create(value, dry_run=True), gate_lines(release, value)
+        response, predicted = client.create(value, dry_run=True), gate_lines(kubernetes_version, value)
         if response.status == 400:
             return "" if predicted else response.message
         actual = Counter(server_lines(response))
@@ -73,7 +77,7 @@ def test_objects_that_affect_pods(client: Client, release: str, kind: str, seed:
     assert not small, "\n".join(f"{json.dumps(value)}: {difference(value)}" for value in small)
 
 
-def test_real_objects(client: Client, release: str) -> None:
+def test_real_objects(client: Client, kubernetes_version: str) -> None:
     """The gate's errors are a subset of the server's."""
     kinds = {kind for served in RESOURCES.values() for kind in served} - KINDS
     compared, differing = 0, []
@@ -81,7 +85,7 @@ def test_real_objects(client: Client, release: str) -> None:
         value = corpus.in_default_namespace(document.value)
         if value["kind"] not in RESOURCES.get(str(value.get("apiVersion")), {}):
             continue
-        extra = set(gate_lines(release, value)).difference(server_lines(client.create(value, dry_run=True)))
+        extra = set(gate_lines(kubernetes_version, value)).difference(server_lines(client.create(value, dry_run=True)))
         compared += 1
         differing += [f"{document.file} document {document.document}: {line}" for line in extra]
     totals.count(totals.VALIDITY, compared, len(differing))

@@ -8,9 +8,9 @@ from __future__ import annotations
 import os
 import time
 
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 
 POD = {
     "apiVersion": "v1",
@@ -47,8 +47,8 @@ def test_the_scheduler_places_a_pod_on_a_node_created_with_allocatable(client: C
         client.delete(node)
 
 
-def test_stop_leaves_no_processes_or_files(programs: Programs) -> None:
-    with ControlPlane(programs, scheduler=False) as running:
+def test_stop_leaves_no_processes_or_files(binaries: Binaries) -> None:
+    with ControlPlane(binaries, scheduler=False) as running:
         directory = running._directory
         pids = [process.pid for process in running._processes.values()]
 

@@ -15,10 +15,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
-from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_right
+from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_permission
 
 SECONDS = 20
 Manifest = dict[str, Any]
@@ -55,8 +55,8 @@ FITTING = pod("fitting", "200m")
 
 
 @pytest.fixture(scope="module")
-def plane(programs: Programs) -> Iterator[ControlPlane]:
-    with ControlPlane(programs) as running:
+def plane(binaries: Binaries) -> Iterator[ControlPlane]:
+    with ControlPlane(binaries) as running:
         for manifest in (*NODES, pod("placed", "1900m", nodeName="full"), PENDING):
             must(running.client.create(manifest))
         yield running
@@ -104,12 +104,12 @@ def test_the_result_equals_the_event_and_that_for_a_snapshot(plane: ControlPlane
         if kind in RESOURCES.get(version, {})
     ]
 
-    live = schedule_info(kubeconfig=str(plane.kubeconfig), kubernetes_version=plane.release)
+    live = schedule_info(kubeconfig=str(plane.kubeconfig), kubernetes_version=plane.version)
 
     assert ["no", "yes"] == [result["schedulable"] for result in live["results"]], live
     assert [event, ""] == [result["message"] for result in live["results"]]
     assert [[], ["small"]] == [result["feasible"] for result in live["results"]]
-    saved = schedule_info(cluster_objects=lists, kubernetes_version=plane.release)
+    saved = schedule_info(cluster_objects=lists, kubernetes_version=plane.version)
     assert without_output(saved) == without_output(live)
     assert "cannot list" not in live["stderr"]
 
@@ -144,7 +144,7 @@ def test_a_forbidden_kind_causes_a_warning(plane: ControlPlane) -> None:
     ):
         manifest = {"apiVersion": f"{group}/v1", "metadata": {"name": "reader"}, **body}
         must(plane.client.request("POST", f"/apis/{group}/v1/{path}", manifest))
-    wait_for_right(plane.client, "reader", "list", "nodes")
+    wait_for_permission(plane.client, "reader", "list", "nodes")
 
     found = schedule_info(kubeconfig=str(plane.kubeconfig), impersonate_user="reader")
     forbidden = schedule_info(kubeconfig=str(plane.kubeconfig), impersonate_user="stranger")

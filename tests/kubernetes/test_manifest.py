@@ -11,9 +11,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.tests.kubernetes import faults
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 
 SECONDS = 20
@@ -26,8 +26,8 @@ Gate = Callable[..., dict[str, Any]]
 
 
 @pytest.fixture(scope="module")
-def plane(programs: Programs) -> Iterator[ControlPlane]:
-    with ControlPlane(programs) as running:
+def plane(binaries: Binaries) -> Iterator[ControlPlane]:
+    with ControlPlane(binaries) as running:
         for value in (*faults.NODES, NAMESPACE):
             must(running.client.create(value))
         yield running
@@ -39,7 +39,7 @@ def gate(plane: ControlPlane) -> Iterator[Gate]:
     with Tasks() as tasks:
 
         def run(objects: Any, check: bool = False, **options: Any) -> dict[str, Any]:
-            cluster = {"kubeconfig": str(plane.kubeconfig), "kubernetes_version": plane.release}
+            cluster = {"kubeconfig": str(plane.kubeconfig), "kubernetes_version": plane.version}
             base = {"namespace": faults.NAMESPACE, "state": "present", **cluster}
             named = {"definition": objects, "wait": False, **base, **options}
             return tasks.run("quorum.kube.manifest", named, check=check)

@@ -21,10 +21,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._clients.nodes import 
 from ansible_collections.quorum.kube.plugins.module_utils._host.host import Host
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.modules.node_labels import ARGUMENT_SPEC, work
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
-from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_right
+from ansible_collections.quorum.kube.tests.kubernetes.reader import wait_for_permission
 from kubernetes.client import ApiException
 
 pytestmark = pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
@@ -39,8 +39,8 @@ Manifest = dict[str, Any]
 
 
 @pytest.fixture(scope="module")
-def plane(programs: Programs) -> Iterator[ControlPlane]:
-    with ControlPlane(programs, scheduler=False) as running:
+def plane(binaries: Binaries) -> Iterator[ControlPlane]:
+    with ControlPlane(binaries, scheduler=False) as running:
         running.write_kubeconfig()
         yield running
 
@@ -498,7 +498,7 @@ def test_one_rejected_patch_does_not_stop_the_others(plane: ControlPlane, client
     ):
         manifest = {"apiVersion": f"{group}/v1", "metadata": {"name": "labeler"}, **body}
         must(client.request("POST", f"/apis/{group}/v1/{path}", manifest))
-    wait_for_right(client, "labeler", "patch", "nodes", "allowed")
+    wait_for_permission(client, "labeler", "patch", "nodes", "allowed")
 
     nodes = [{"name": name, "labels": {"a": "1"}} for name in ("denied", "allowed")]
     output = run(plane, nodes=nodes, impersonate_user="labeler")

@@ -25,8 +25,8 @@ ROLES = ("initContainers", "containers")
 
 
 @pytest.fixture(scope="module")
-def gates(release: str) -> FeatureGates:
-    return parse_feature_gates(release, None)
+def gates(kubernetes_version: str) -> FeatureGates:
+    return parse_feature_gates(kubernetes_version, None)
 
 
 def amounts(resources: Any) -> dict[str, dict[str, str]]:

@@ -21,9 +21,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads im
     is_workload,
     pod_templates,
 )
-from ansible_collections.quorum.kube.tests.kubernetes.client import CLUSTER_SCOPED, RESOURCES, Answer, Client
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
+from ansible_collections.quorum.kube.tests.kubernetes.client import CLUSTER_SCOPED, RESOURCES, Client, Response
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 
 Manifest = dict[str, Any]
 
@@ -59,9 +59,9 @@ def cases(with_errors: bool) -> list[Any]:
 
 
 @pytest.fixture(scope="module")
-def plane(programs: Programs) -> Iterator[ControlPlane]:
+def plane(binaries: Binaries) -> Iterator[ControlPlane]:
     """Start a control plane with the ServiceAccount admission plugin."""
-    with ControlPlane(programs, scheduler=False, admission_off="TaintNodesByCondition") as running:
+    with ControlPlane(binaries, scheduler=False, admission_off="TaintNodesByCondition") as running:
         must(running.client.create(account(DEFAULT_NAMESPACE)))
         yield running
 
@@ -86,11 +86,11 @@ class Sandbox:
             if manifest["kind"] != "Namespace":  # no controller finishes the deletion of a namespace here
                 self._client.delete(manifest)
 
-    def create(self, value: Manifest, now: bool = False) -> list[Answer]:
+    def create(self, value: Manifest, now: bool = False) -> list[Response]:
         """Create an object, or the pods of a workload. `now` also runs a CronJob."""
         return [self._create(manifest) for manifest in manifests_of(value, now)]
 
-    def _create(self, manifest: Manifest) -> Answer:
+    def _create(self, manifest: Manifest) -> Response:
         answer = self._client.create(manifest)
         if manifest["kind"] in ("Namespace", "PersistentVolumeClaim") and answer.status == CONFLICT:
             return self._client.get(manifest)

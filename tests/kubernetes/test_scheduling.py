@@ -24,8 +24,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.resul
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.scheduler import Scheduler
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.scoring import scores_by_node
 from ansible_collections.quorum.kube.tests.kubernetes import corpus, totals
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
 from ansible_collections.quorum.kube.tests.kubernetes.scheduler import SETTLE_SECONDS, Decision, Manifest, Oracle
 from ansible_collections.quorum.kube.tests.kubernetes.worlds import NAMESPACES, World
 
@@ -41,9 +41,9 @@ DEFAULT: Profiles = {"default-scheduler": Profile()}
 
 
 @contextmanager
-def running(programs: Programs, config: dict[str, Any] | None = None) -> Iterator[Oracle]:
+def running(binaries: Binaries, config: dict[str, Any] | None = None) -> Iterator[Oracle]:
     """A scheduler that logs what it scores, in a control plane of its own with some namespaces and a service."""
-    with ControlPlane(programs, scheduler_verbosity=10, scheduler_config=config) as plane:
+    with ControlPlane(binaries, scheduler_verbosity=10, scheduler_config=config) as plane:
         for name, labels in NAMESPACES.items():
             if name != "default":
                 must(plane.client.create(_object("Namespace", name, labels=labels)))
@@ -61,8 +61,8 @@ def _object(kind: str, name: str, **metadata: Any) -> Manifest:
 
 
 @pytest.fixture(scope="module")
-def oracle(programs: Programs) -> Iterator[Oracle]:
-    with running(programs) as found:
+def oracle(binaries: Binaries) -> Iterator[Oracle]:
+    with running(binaries) as found:
         yield found
 
 
@@ -102,7 +102,7 @@ def compared(oracle: Oracle, gates: FeatureGates, seed: int, count: int, profile
         with oracle.cluster(world.cluster()) as snapshot:
             for _number in range(PODS_PER_WORLD):
                 pod = world.pod()
-                decision = oracle.ask(pod)
+                decision = oracle.schedule(pod)
                 if decision is None:
                     continue
                 decided += 1
@@ -133,7 +133,7 @@ def retry(
     until = time.monotonic() + SEEN_SECONDS
     while True:
         time.sleep(SETTLE_SECONDS)
-        decision = oracle.ask(pod)
+        decision = oracle.schedule(pod)
         output = {"decision": "none when asked again"}
         found = difference(snapshot, pod, decision, gates, profiles) if decision else output
         if not found or time.monotonic() > until or (decision and decision.changes):
@@ -233,9 +233,9 @@ CONFIGURED = {
 
 
 @pytest.mark.parametrize("profile", CONFIGURED.values(), ids=CONFIGURED)
-def test_configured_profiles(programs: Programs, gates: FeatureGates, seed: int, profile: dict[str, Any]) -> None:
+def test_configured_profiles(binaries: Binaries, gates: FeatureGates, seed: int, profile: dict[str, Any]) -> None:
     config = {"profiles": [{"schedulerName": "default-scheduler", **profile}]}
-    with running(programs, config) as oracle:
+    with running(binaries, config) as oracle:
         differences = compared(oracle, gates, seed, CONFIGURED_DECISIONS, parse_profiles(config))
 
     assert differences == [], json.dumps(differences[:3], indent=1)
@@ -251,7 +251,7 @@ def test_workloads_of_real_manifests(oracle: Oracle, gates: FeatureGates) -> Non
     with oracle.cluster(world.cluster()) as snapshot:
         for number, pod in enumerate(found):
             pod["metadata"]["name"] = f"asked-{number}"
-            decision = oracle.ask(pod)
+            decision = oracle.schedule(pod)
             if decision is not None:
                 decided += 1
                 differs = difference(snapshot, pod, decision, gates, DEFAULT)

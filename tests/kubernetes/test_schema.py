@@ -12,9 +12,9 @@ from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.openapi import published
 
 
-def test_the_fields_are_those_that_the_server_publishes(client: Client, release: str) -> None:
-    if parse_feature_gates(release, None).version.minor != NEWEST_MINOR:
-        pytest.skip(f"the table is that of 1.{NEWEST_MINOR}, the binaries are {release}")
+def test_the_fields_are_those_that_the_server_publishes(client: Client, kubernetes_version: str) -> None:
+    if parse_feature_gates(kubernetes_version, None).version.minor != NEWEST_MINOR:
+        pytest.skip(f"the table is that of 1.{NEWEST_MINOR}, the binaries are {kubernetes_version}")
     schema = published(client)
 
     assert schema == {name: fields_of(name) for name in schema}

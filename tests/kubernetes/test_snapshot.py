@@ -14,9 +14,9 @@ import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api, snapshot_writer
 from ansible_collections.quorum.kube.tests.kubernetes import faults
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
-from ansible_collections.quorum.kube.tests.kubernetes.programs import Programs
-from ansible_collections.quorum.kube.tests.kubernetes.reader import GROUP, documented_role, give_role
+from ansible_collections.quorum.kube.tests.kubernetes.reader import GROUP, bind_role, documented_role
 from ansible_collections.quorum.kube.tests.kubernetes.tasks import Tasks
 
 NAMESPACE = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": faults.NAMESPACE}}
@@ -31,8 +31,8 @@ SECRETIVE = faults.changed(
 
 
 @pytest.fixture(scope="module")
-def plane(programs: Programs) -> Iterator[ControlPlane]:
-    with ControlPlane(programs) as running:
+def plane(binaries: Binaries) -> Iterator[ControlPlane]:
+    with ControlPlane(binaries) as running:
         for value in (*faults.NODES, NAMESPACE, SECRETIVE):
             must(running.client.create(value))
         yield running
@@ -55,7 +55,7 @@ def test_a_snapshot_gives_the_results_of_the_live_cluster(plane: ControlPlane, t
         offline = tasks.run("quorum.kube.manifest", {"definition": manifests, "snapshot": [str(path)]})
 
     assert (True, True, False) == (checked["changed"], saved["changed"], again["changed"])
-    assert (len(faults.NODES), 1, plane.release) == (saved["counts"]["Node"], saved["counts"]["Pod"], saved["version"])
+    assert (len(faults.NODES), 1, plane.version) == (saved["counts"]["Node"], saved["counts"]["Pod"], saved["version"])
     assert predictions(live) == predictions(offline)
     assert "battery-staple" not in path.read_text()
     assert "secretive" in path.read_text()
@@ -83,7 +83,7 @@ def objects(file: io.BytesIO) -> list[str]:
 
 
 def test_the_role_in_the_documentation_is_enough_and_only_reads(plane: ControlPlane) -> None:
-    give_role(plane.client, {"kind": "User", "name": "gate", "apiGroup": GROUP})
+    bind_role(plane.client, {"kind": "User", "name": "gate", "apiGroup": GROUP})
     admin = kube_api.ClusterAccess.from_params(access(plane))
     reader = kube_api.ClusterAccess.from_params(access(plane, impersonate_user="gate"))
 

@@ -19,9 +19,9 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.valid
 
 
 @pytest.mark.parametrize("case", cases(), ids=lambda case: case.name)
-def test_the_real_server_returns_the_same_errors(client: Client, release: str, case: Case) -> None:
+def test_the_real_server_returns_the_same_errors(client: Client, kubernetes_version: str, case: Case) -> None:
     """Errors from maps have no order. For an older server, expect the gate's errors for its version."""
-    gates = parse_feature_gates(release, None)
+    gates = parse_feature_gates(kubernetes_version, None)
     expected = case.errors if gates.version.minor == NEWEST_MINOR else lines(case.value, gates)
     response = client.create(case.value, dry_run=True)
     if case.admission:

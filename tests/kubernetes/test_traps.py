@@ -21,8 +21,8 @@ MIN_PODS = 400
 WARNING = re.compile(r'299 - "(.*)"$')
 
 
-def test_warnings_of_the_server(client: Client, release: str, seed: int, count: int) -> None:
-    checker = ValidityChecker(parse_feature_gates(release, None), {}, "default")
+def test_warnings_of_the_server(client: Client, kubernetes_version: str, seed: int, count: int) -> None:
+    checker = ValidityChecker(parse_feature_gates(kubernetes_version, None), {}, "default")
     missing, compared = [], 0
     pods = max(count // 3, MIN_PODS)
     for number in range(seed, seed + pods):

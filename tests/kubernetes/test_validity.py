@@ -24,8 +24,8 @@ SHOWN = 5
 
 
 @pytest.fixture(scope="module")
-def gates(release: str) -> FeatureGates:
-    return parse_feature_gates(release, None)
+def gates(kubernetes_version: str) -> FeatureGates:
+    return parse_feature_gates(kubernetes_version, None)
 
 
 @pytest.fixture(scope="module")

@@ -31,7 +31,7 @@ def replaced(value, path, odd):
     return result
 
 
-def asked_for_all(target, seeds):
+def count_rejected(target, seeds):
     """Return how many seeds were rejected. An unexpected exception names its seed."""
     return sum(_run_seed(target, seed) for seed in seeds)
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import asked_for_all
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import count_rejected
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd_manifests import (
     fuzz_eviction,
     fuzz_qos,
@@ -15,6 +15,6 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd_m
 
 @pytest.mark.parametrize("target, count", [(fuzz_qos, 1500), (fuzz_eviction, 300)])
 def test_odd_values_are_accepted_or_rejected(target, count):
-    rejected = asked_for_all(target, range(count))
+    rejected = count_rejected(target, range(count))
 
     assert 0 < rejected < count

@@ -58,7 +58,7 @@ def section(root: Path, title: str, context: CheckContext) -> Iterator[str]:
 
 
 def test_the_findings_of_real_manifests_equal_the_reviewed_list() -> None:
-    text = "\n".join(report_lines(corpus.folder()))
+    text = "\n".join(report_lines(corpus.directory()))
     if os.environ.get("QUORUM_KUBE_GOLDEN") == "write":
         GOLDEN.write_text(text, encoding="utf-8")
     assert GOLDEN.read_text(encoding="utf-8") == text

@@ -5,13 +5,13 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import asked_for_all
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.odd import count_rejected
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.odd_schedules import (
     check_random_schedule,
 )
 
 
 def test_odd_clusters_and_workloads_are_answered_or_rejected():
-    rejected = asked_for_all(check_random_schedule, range(1500))
+    rejected = count_rejected(check_random_schedule, range(1500))
 
     assert 0 < rejected < 1500 * 3 // 4

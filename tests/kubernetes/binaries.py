@@ -14,7 +14,7 @@ from typing import NamedTuple
 NEEDED = ("etcd", "kube-apiserver", "kube-scheduler")
 
 
-class Programs(NamedTuple):
+class Binaries(NamedTuple):
     """The binaries of one control plane."""
 
     version: str
@@ -23,11 +23,11 @@ class Programs(NamedTuple):
     kube_scheduler: Path
 
 
-class ProgramsMissing(Exception):
+class BinariesMissing(Exception):
     """A binary is missing. The message lists the searched directories."""
 
 
-def find(version: str = "") -> Programs:
+def find(version: str = "") -> Binaries:
     """Return the binaries of `version` (`1.37` or `1.37.2`), by default the newest in the cache.
 
     If `KUBERNETES_ASSETS` lists directories (separated by colons), use those and ignore `version`.
@@ -39,13 +39,13 @@ def find(version: str = "") -> Programs:
     kubernetes = [directory for directory in _versions(root, "kubernetes-v") if _has_version(directory, version)]
     etcd = _versions(root, "etcd-v")
     if not kubernetes or not etcd:
-        raise ProgramsMissing(
+        raise BinariesMissing(
             f"no kubernetes-v{version or '*'} with etcd-v* under {root}, and KUBERNETES_ASSETS is unset"
         )
     return _from_directories([kubernetes[-1], etcd[-1]], kubernetes[-1].name[len("kubernetes-v") :])
 
 
-def _from_directories(directories: Sequence[Path], version: str) -> Programs:
+def _from_directories(directories: Sequence[Path], version: str) -> Binaries:
     """Take each binary from the first directory that has it."""
     found = {
         name: next((directory / name for directory in directories if os.access(directory / name, os.X_OK)), None)
@@ -53,9 +53,9 @@ def _from_directories(directories: Sequence[Path], version: str) -> Programs:
     }
     missing = [name for name, path in found.items() if path is None]
     if missing:
-        raise ProgramsMissing(f"{', '.join(missing)}: not found in {', '.join(map(str, directories))}")
+        raise BinariesMissing(f"{', '.join(missing)}: not found in {', '.join(map(str, directories))}")
     etcd, apiserver, scheduler = (path for path in found.values() if path is not None)
-    return Programs(version, etcd, apiserver, scheduler)
+    return Binaries(version, etcd, apiserver, scheduler)
 
 
 def _cache_home() -> Path:
