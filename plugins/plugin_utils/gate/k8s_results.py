@@ -78,7 +78,7 @@ def ansible_diff(changed: ObjectResult) -> dict[str, Any]:
     if changed.method == "create":
         before, after = {}, hide_secrets(changed.manifest)
     elif changed.method == "delete":
-        before, after = {"kind": kind, "metadata": changed.manifest.get("metadata")}, {}
+        before, after = hide_secrets({"kind": kind, "metadata": changed.manifest.get("metadata")}), {}
     elif kind == "Secret":
         before, after = hide_secrets({"kind": kind, **before}), hide_secrets({"kind": kind, **after})
     return {"before_header": title, "after_header": title, "before": before, "after": after}

@@ -112,6 +112,12 @@ def test_a_change_of_a_secret_shows_no_value():
     ] == [ansible_diff(result)]
 
 
+def test_the_deletion_of_a_secret_hides_its_last_applied_configuration():
+    (result,) = parse_results([unsent(SECRET)], {"changed": True, "method": "delete"})
+
+    assert ["(hidden)", "b"] == list(ansible_diff(result)["before"]["metadata"]["annotations"].values())
+
+
 def test_cluster_scoped_kinds_have_no_namespace():
     (result,) = parse_results([document("Namespace", "shop")], {"changed": True, "method": "create", "result": {}})
 
