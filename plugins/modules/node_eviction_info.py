@@ -76,8 +76,8 @@ signal:
   returned: success
   type: str
   sample: memory.available
-kubernetes_version:
-  description: Version of the API server.
+version:
+  description: Kubernetes version of the API server.
   returned: success
   type: str
   sample: 1.37.2
@@ -110,7 +110,7 @@ def work(host: Host, params: Params) -> dict[str, Any]:
     stats, version = read_kubelet_stats(ClusterAccess.from_params(params), params["nodes"])
     gates = parse_feature_gates(params["kubernetes_version"] or version or None, params["feature_gates"])
     nodes = [node_result(node, gates, params["signal"], layout) for node in stats]
-    return {"nodes": nodes, "signal": params["signal"], "kubernetes_version": version}
+    return {"nodes": nodes, "signal": params["signal"], "version": version}
 
 
 def node_result(stats: KubeletStats, gates: FeatureGates, signal: str, layout: DiskLayout) -> dict[str, Any]:
