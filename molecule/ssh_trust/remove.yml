@@ -6,7 +6,7 @@
   vars: &mesh
     ssh_trust_cluster_name: "{{ kube_cluster_name }}"
     ssh_trust_hosts: "{{ hostvars | quorum.kube.topology(groups) | quorum.kube.ssh_trust_hosts | rejectattr('name', 'eq', 'node-2') }}"
-    ssh_trust_revoked_keys: true
+    ssh_trust_revocation: true
   tasks:
     - name: Read the key of node-2
       ansible.builtin.command: cat /root/.ssh/quorum_guide.pub
@@ -77,7 +77,7 @@
     - name: Its key is in use again and is not revoked
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
-        arguments: [-e, ssh_trust_revoked_keys=true]
+        arguments: [-e, ssh_trust_revocation=true]
 
     - name: Have sshd forget about revoked keys
       ansible.builtin.include_tasks: ../hosts/steps/run.yml

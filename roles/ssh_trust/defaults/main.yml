@@ -34,6 +34,9 @@ ssh_trust_authorized_options: []
 # Whether a key is good from its host's addresses only.
 ssh_trust_authorized_from_addresses: false
 
+# Whether sshd refuses the keys of hosts that are gone and keys that were rotated out.
+ssh_trust_revocation: false
+
 # Public keys that are revoked as well.
 ssh_trust_revoked_keys: []
 

@@ -81,7 +81,7 @@ argument_specs:
         description: Whether a key is good from its host's addresses only.
         type: bool
         default: false
-      ssh_trust_revoked_keys:
+      ssh_trust_revocation:
         description: Whether sshd refuses the keys of hosts that are gone and keys that were rotated out.
         type: bool
         default: false

@@ -9,7 +9,7 @@
 
 - name: Revoke the keys of hosts that are gone
   quorum.kube.ssh_trust_revoked_keys:
-    state: "{{ 'present' if ssh_trust_revoked_keys | bool else 'absent' }}"
+    state: "{{ 'present' if ssh_trust_revocation | bool else 'absent' }}"
     identities: "{{ __ssh_trust_identities }}"
     keys: "{{ ssh_trust_revoked_keys }}"
     path: "{{ ssh_trust_revoked_keys_path }}"
