@@ -15,7 +15,7 @@
       port: "{{ __topology.port }}"
       backends: "{{ __topology.api_servers }}"
       proxy_address: "{{ kube_external_lb_proxy_address | default('127.0.64.43') }}"
-      shared_port: "{{ kube_external_lb_proxy_port | default(8443) }}"
+      proxy_port: "{{ kube_external_lb_proxy_port | default(8443) }}"
     __proxy: "{{ (__settings | quorum.kube.external_lb_plan(inventory_hostname)).proxy if __external else none }}"
     __balancing: "{{ inventory_hostname in __topology.load_balancers }}"
     # What preflight has seen in the same run, so that a host which has nothing is not asked again.
@@ -27,7 +27,7 @@
     external_lb_port: "{{ __settings.port }}"
     external_lb_backends: "{{ __settings.backends }}"
     external_lb_proxy_address: "{{ __settings.proxy_address }}"
-    external_lb_proxy_port: "{{ __settings.shared_port }}"
+    external_lb_proxy_port: "{{ __settings.proxy_port }}"
   pre_tasks:
     - name: Read the site
       ansible.builtin.import_tasks: steps/topology.yml

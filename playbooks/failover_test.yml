@@ -37,7 +37,7 @@
 
     - name: See what each host is to the address
       ansible.builtin.set_fact:
-        __failover_part: "{{ 'holder' if __failover_before.held else 'other' if __ready else 'none' }}"
+        __failover_part: "{{ 'holder' if __failover_before.holds_vip else 'other' if __ready else 'none' }}"
 
     # Once and for all: a host that fails later leaves ansible_play_hosts.
     - name: Tell the holder from the others that could take over
@@ -123,19 +123,19 @@
     - name: Say what the client saw
       ansible.builtin.assert:
         that:
-          - __failover_seen.gap is defined
-          - __failover_seen.gap <= __limit
+          - __failover_seen.downtime is defined
+          - __failover_seen.downtime <= __limit
           - __new | length == 1
           - __hard or __new != __holders
         fail_msg: "not good enough (expected at most {{ __limit }} s, and one new holder): {{ __told }}"
         success_msg: "{{ __told }}"
       vars:
-        __new: "{{ __hosts | selectattr('__failover_after.held') | map(attribute='inventory_hostname') }}"
+        __new: "{{ __hosts | selectattr('__failover_after.holds_vip') | map(attribute='inventory_hostname') }}"
         # Both messages are computed, whichever is shown: also where the client was lost.
         __told: >-
           {{ __topology.address }} went from {{ __holders | first }} to {{ __new | join(' and ') or 'nobody' }}, the client on {{ __client }} {{ __heard }}
         __heard: >-
-          {{ 'was without an answer for ' ~ __failover_seen.gap ~ ' s at most, and ' ~ __failover_seen.failed_count ~ ' of its '
-             ~ __failover_seen.connections ~ ' connections got none' if __failover_seen.gap is defined else 'has not said what it saw' }}
+          {{ 'was without an answer for ' ~ __failover_seen.downtime ~ ' s at most, and ' ~ __failover_seen.failed_count ~ ' of its '
+             ~ __failover_seen.connections ~ ' connections got none' if __failover_seen.downtime is defined else 'has not said what it saw' }}
       run_once: true
       when: not ansible_check_mode

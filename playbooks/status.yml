@@ -38,7 +38,7 @@
         port: "{{ __topology.port }}"
         attempts: 6
         timeout: 2
-        ca_path: /etc/kubernetes/pki/ca.crt
+        ca_cert: /etc/kubernetes/pki/ca.crt
         backends: "{{ __topology.api_servers }}"
       register: __status_endpoint
       when: __asked

@@ -7,7 +7,7 @@
       kubeconfig: "{{ kube_admin_kubeconfig }}"
   vars:
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
-    dead: "{{ balancers.results | selectattr('held') | map(attribute='item') | first }}"
+    dead: "{{ balancers.results | selectattr('holds_vip') | map(attribute='item') | first }}"
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     kubectl: "{{ lookup('pipe', lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/tests/assets/fetch kubectl') }}/kubectl"
     watched: 25
@@ -74,7 +74,7 @@
           {{ dead }} died; {{ gap }} s without an answer, {{ seen.results | sum(attribute='failed_count') }} of
           {{ seen.results | sum(attribute='connections') }} connections failed
       vars:
-        gap: "{{ seen.results | map(attribute='gap') | max }}"
+        gap: "{{ seen.results | map(attribute='downtime') | max }}"
         limit: "{{ lookup('env', 'QUORUM_GAP_LIMIT') or 5.0 }}"
 
     - name: Read how kubectl fared

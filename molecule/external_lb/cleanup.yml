@@ -40,7 +40,7 @@
 
     - name: One host does
       ansible.builtin.assert:
-        that: ansible_play_hosts | map('extract', hostvars, ['balancer', 'held']) | select | length == 1
+        that: ansible_play_hosts | map('extract', hostvars, ['balancer', 'holds_vip']) | select | length == 1
         quiet: true
       run_once: true
 

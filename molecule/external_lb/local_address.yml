@@ -53,7 +53,7 @@
         port: "{{ kube_ha_port }}"
         wait: 60
       register: endpoint
-      failed_when: endpoint.verdict != 'fine'
+      failed_when: endpoint.state != 'healthy'
 
     - name: Compare what stands on the host, and count
       ansible.builtin.include_tasks: steps/stands.yml

@@ -63,10 +63,10 @@
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"
         port: "{{ kube_ha_port }}"
-        ca_path: /etc/kubernetes/pki/ca.crt
+        ca_cert: /etc/kubernetes/pki/ca.crt
         wait: 30
       register: worker
-      failed_when: worker.verdict != 'fine'
+      failed_when: worker.state != 'healthy'
       when: inventory_hostname in groups.kube_node
 
     - name: "L12: A good part of a master's connections comes back to itself and times out"
@@ -74,14 +74,14 @@
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"
         port: "{{ kube_ha_port }}"
-        ca_path: /etc/kubernetes/pki/ca.crt
+        ca_cert: /etc/kubernetes/pki/ca.crt
         attempts: 24
         parallel: 12
         backends: "{{ dict(groups.kube_control_plane | zip(addresses)) | dict2items('name', 'address') }}"
       vars:
         addresses: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
       register: master
-      failed_when: master.verdict != 'hairpin' or master.errors.timeout < 5 or master.errors.timeout > 19
+      failed_when: master.state != 'hairpin' or master.errors.timeout < 5 or master.errors.timeout > 19
       when: inventory_hostname in groups.kube_control_plane and inventory_hostname != groups.kube_control_plane[1]
 
     - name: "L16: The balancer has taken the master out that drops its health checks"
@@ -89,7 +89,7 @@
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"
         port: "{{ kube_ha_port }}"
-        ca_path: /etc/kubernetes/pki/ca.crt
+        ca_cert: /etc/kubernetes/pki/ca.crt
       register: dropped
-      failed_when: dropped.verdict != 'fine'
+      failed_when: dropped.state != 'healthy'
       when: inventory_hostname == groups.kube_control_plane[1]

@@ -41,9 +41,9 @@
       quorum.kube.endpoint_downtime:
         host: "{{ hostvars['master-1'].kube_ha_address }}"
         port: 8443
-        more_ports: [9443]
+        fallback_ports: [9443]
         seconds: 300
-        until: /tmp/{{ lookup('env', 'QUORUM_LAB_NAME') }}.rolled
+        stop_file: /tmp/{{ lookup('env', 'QUORUM_LAB_NAME') }}.rolled
       async: 400
       poll: 0
       register: watch
@@ -77,8 +77,8 @@
       ansible.builtin.assert:
         that:
           - rolled.failed_count * 100 < rolled.connections
-          - rolled.gap <= 0.3
+          - rolled.downtime <= 0.3
         success_msg: "{{ told }}"
         fail_msg: "{{ told }} at {{ rolled.at }} s ({{ rolled.errors }})"
       vars:
-        told: "{{ rolled.connections }} connections, {{ rolled.failed_count }} failed, longest gap {{ rolled.gap }} s"
+        told: "{{ rolled.connections }} connections, {{ rolled.failed_count }} failed, longest gap {{ rolled.downtime }} s"

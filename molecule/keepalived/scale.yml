@@ -79,6 +79,6 @@
     - name: "R10: a master holds it, and the hosts that are no balancers any more are as they were"
       ansible.builtin.assert:
         that:
-          - ansible_play_hosts | map('extract', hostvars, ['balancer', 'held']) | list | select | length == 1
-          - not (balancer.held and inventory_hostname in groups.kube_node)
+          - ansible_play_hosts | map('extract', hostvars, ['balancer', 'holds_vip']) | list | select | length == 1
+          - not (balancer.holds_vip and inventory_hostname in groups.kube_node)
           - programs.stdout_lines | length == (0 if inventory_hostname in groups.kube_node else 2)

@@ -24,7 +24,7 @@
       ansible.builtin.assert:
         that:
           - first.problems == []
-          - ansible_play_hosts | map('extract', hostvars, ['first', 'held']) | select | length == 1
+          - ansible_play_hosts | map('extract', hostvars, ['first', 'holds_vip']) | select | length == 1
 
     - name: "K10: the address answers a ping"
       ansible.builtin.command:
@@ -84,7 +84,7 @@
       failed_when: after.stdout != before.stdout
 
     - name: "K23: a start that systemd skips is a failure; the address goes to the host with the highest priority meanwhile"
-      when: first.held
+      when: first.holds_vip
       block:
         - name: Stop keepalived
           ansible.builtin.systemd_service:
@@ -148,13 +148,13 @@
       ansible.builtin.systemd_service:
         name: haproxy
         state: stopped
-      when: second.held
+      when: second.holds_vip
 
     - name: "K1: the address leaves within 4 s"
       ansible.builtin.shell:
         cmd: sleep 4; test -z "$(ip -br address show to {{ site.address }}/32)"
       changed_when: false
-      when: second.held
+      when: second.holds_vip
 
     - name: "K25: something else that takes connections on the port is no balancer"
       ansible.builtin.shell:
@@ -163,23 +163,23 @@
           sleep 3; runuser -u keepalived_script -- /usr/libexec/keepalived/check_balancer 8404 && exit 1
           systemctl stop listener && systemctl start haproxy
       changed_when: true
-      when: second.held
+      when: second.holds_vip
 
     - name: One other host holds the address
       quorum.kube.vrrp_info:
       register: third
-      failed_when: third.problems | length > 0 or third.held and second.held
+      failed_when: third.problems | length > 0 or third.holds_vip and second.holds_vip
 
     - name: "K23: keepalived of the holder is killed hard"
       ansible.builtin.command:
         cmd: systemctl kill -s KILL keepalived
       changed_when: true
-      when: third.held
+      when: third.holds_vip
 
     - name: It leaves no address behind, another host takes it, and keepalived runs again
       quorum.kube.vrrp_info:
       register: fourth
-      failed_when: fourth.problems | length > 0 or fourth.service != 'active' or fourth.held and third.held
+      failed_when: fourth.problems | length > 0 or fourth.service != 'active' or fourth.holds_vip and third.holds_vip
 
     - name: "L7: the same with an IPv6 address"
       ansible.builtin.include_role:

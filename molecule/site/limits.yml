@@ -18,7 +18,7 @@
         timeout: 5
         interval: 0.1
         seconds: 600
-        until: "{{ folder.path }}/site.over"  # noqa: jinja[spacing]
+        stop_file: "{{ folder.path }}/site.over"  # noqa: jinja[spacing]
       async: 700
       poll: 0
       register: watch

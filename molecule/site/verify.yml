@@ -31,7 +31,7 @@
 
     - name: "K11 K12: exactly one host holds the address"
       ansible.builtin.assert:
-        that: ansible_play_hosts | map('extract', hostvars, ['balancer', 'held']) | select | length == 1
+        that: ansible_play_hosts | map('extract', hostvars, ['balancer', 'holds_vip']) | select | length == 1
       run_once: true
 
     - name: Every host logs in to every other one

@@ -17,7 +17,7 @@ description:
 positional: host
 options:
   _input:
-    description: The settings C(method), C(name), C(address), C(port), C(backends), C(proxy_address) and C(shared_port),
+    description: The settings C(method), C(name), C(address), C(port), C(backends), C(proxy_address) and C(proxy_port),
       which are the variables of the role C(external_lb) without their prefix.
     type: dict
     required: true
@@ -44,7 +44,7 @@ EXAMPLES = r"""
       backends:
         - {name: master-1, address: 172.19.170.183, port: 6443}
       proxy_address: 127.0.64.43
-      shared_port: 8443
+      proxy_port: 8443
 """
 
 RETURN = r"""

@@ -21,12 +21,12 @@ options:
     description: Port of the endpoint.
     type: int
     required: true
-  more_ports:
+  fallback_ports:
     description: Ports that are tried in turn when O(port) does not answer, for a change of the port itself.
     type: list
     elements: int
     default: []
-  ca_path:
+  ca_cert:
     description: File with the authority that the certificate is verified against. Without it nothing is verified.
     type: path
   server_name:
@@ -41,7 +41,7 @@ options:
     description: How long to go on.
     type: float
     default: 10
-  until:
+  stop_file:
     description: A file where the module runs. The module ends early, with its result, once that file exists.
     type: path
   timeout:
@@ -74,7 +74,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-gap:
+downtime:
   description: Longest time between two answers, in seconds. Start and end of the watch count like answers.
   returned: always
   type: float
@@ -122,12 +122,12 @@ RANGES = {"port": PORTS, "seconds": (0.1, 86400), "timeout": (0.01, 60), "interv
 ARGUMENT_SPEC = {
     "host": {"type": "str", "required": True},
     "port": {"type": "int", "required": True},
-    "more_ports": {"type": "list", "elements": "int", "default": []},
-    "ca_path": {"type": "path"},
+    "fallback_ports": {"type": "list", "elements": "int", "default": []},
+    "ca_cert": {"type": "path"},
     "server_name": {"type": "str", "default": "kubernetes"},
     "path": {"type": "str", "default": "/readyz"},
     "seconds": {"type": "float", "default": 10},
-    "until": {"type": "path"},
+    "stop_file": {"type": "path"},
     "timeout": {"type": "float", "default": 0.15},
     "interval": {"type": "float", "default": 0.02},
 }
@@ -169,7 +169,7 @@ class Watch:
 
 def ports_of(params: Params) -> list[int]:
     """The ports in the order in which they are tried; raises InputError with every number that cannot be meant."""
-    more = {f"more_ports[{number}]": port for number, port in enumerate(params["more_ports"])}
+    more = {f"fallback_ports[{number}]": port for number, port in enumerate(params["fallback_ports"])}
     problems = out_of_range({**params, **more}, {**RANGES, **dict.fromkeys(more, PORTS)})
     if problems:
         raise InputError(problems)
@@ -178,14 +178,14 @@ def ports_of(params: Params) -> list[int]:
 
 def work(host: Host, params: Params) -> Result:
     ports = ports_of(params)
-    tls = tls_context(host.path(params["ca_path"]) if params["ca_path"] else None)
+    tls = tls_context(host.path(params["ca_cert"]) if params["ca_cert"] else None)
     clients = [HttpClient(params["host"], port, tls, params["server_name"]) for port in ports]
     watch = Watch(host.clock, clients, params["path"], params["timeout"], params["interval"])
-    end, until = host.clock.monotonic() + params["seconds"], params["until"]
+    end, until = host.clock.monotonic() + params["seconds"], params["stop_file"]
     gap = watch.run(lambda: host.clock.monotonic() < end and not (until and host.exists(until)))
     failed = sum(watch.errors.values())
     return {
-        "gap": round(gap.seconds, 3),
+        "downtime": round(gap.seconds, 3),
         "at": round(gap.at, 3),
         "connections": failed + len(watch.answered),
         "failed_count": failed,

@@ -59,15 +59,15 @@ options:
     type: list
     elements: int
     default: [200]
-  ca_path:
+  ca_cert:
     description: File on the host with the certificates that the endpoint's chain is verified against. Without it, or if
       the file does not exist, nothing is verified, C(verified) is false and no name is known.
     type: path
-  client_certificate:
+  client_cert:
     description: File on the host with a client's certificate, for API servers that refuse anonymous requests.
     type: path
   client_key:
-    description: File on the host with the key of O(client_certificate).
+    description: File on the host with the key of O(client_cert).
     type: path
   backends:
     description: The API servers behind the endpoint. Without them, no failure is called a hairpin.
@@ -96,7 +96,7 @@ EXAMPLES = r"""
   quorum.kube.endpoint_probe:
     host: 172.19.170.200
     server_name: api.k8s.example.com
-    ca_path: /etc/kubernetes/pki/ca.crt
+    ca_cert: /etc/kubernetes/pki/ca.crt
     attempts: 24
     backends:
       - {name: master-1, address: 172.19.170.183}
@@ -149,12 +149,12 @@ backends:
   type: list
   elements: dict
   sample: [{"name": "master-1", "address": "172.19.170.183", "port": 6443, "own": true, "kind": "ok", "detail": ""}]
-verdict:
+state:
   description: V(fine) when nothing failed; V(hairpin); V(unready) when no backend answers directly; V(partial) when
     some connections failed for another reason; V(down) when all did.
   returned: success
   type: str
-text:
+message:
   description: The verdict as a sentence.
   returned: success
   type: str
@@ -192,8 +192,8 @@ ARGUMENT_SPEC: dict[str, Any] = {
     "wait": {"type": "float", "default": 0.0},
     "path": {"type": "str", "default": "/readyz"},
     "status": {"type": "list", "elements": "int", "default": [200]},
-    "ca_path": {"type": "path"},
-    "client_certificate": {"type": "path"},
+    "ca_cert": {"type": "path"},
+    "client_cert": {"type": "path"},
     "client_key": {"type": "path", "no_log": False},
     "backends": {
         "type": "list",
@@ -208,7 +208,7 @@ ARGUMENT_SPEC: dict[str, Any] = {
 }
 RANGES = {"port": PORTS, "attempts": (1, 1000), "parallel": (1, 64), "timeout": (0.01, 60), "wait": (0, 3600)}
 
-CONSTRAINTS = {"required_by": {"client_key": ["client_certificate"]}}
+CONSTRAINTS = {"required_by": {"client_key": ["client_cert"]}}
 
 
 def check(params: Params) -> None:
@@ -222,12 +222,12 @@ def check(params: Params) -> None:
 
 def question_of(host: Host, params: Params, server_name: str) -> ProbeRequest:
     """What is asked on every connection of this run."""
-    ca_path = host.path(params["ca_path"]) if params["ca_path"] and host.exists(params["ca_path"]) else None
+    ca_cert = host.path(params["ca_cert"]) if params["ca_cert"] and host.exists(params["ca_cert"]) else None
     try:
         # `covered` compares the names instead, so that a mismatch can list those of the certificate.
-        context = tls_context(ca_path, params["client_certificate"], params["client_key"], check_hostname=False)
+        context = tls_context(ca_cert, params["client_cert"], params["client_key"], check_hostname=False)
     except OSError as error:
-        place = "ca_path, client_certificate, client_key"
+        place = "ca_cert, client_cert, client_key"
         raise InputError([Problem(place, str(error), "readable PEM files")]) from error
     return ProbeRequest(server_name, params["path"], params["status"], params["timeout"], context)
 
@@ -238,7 +238,7 @@ def work(host: Host, params: Params) -> Result:
     server_name = params["server_name"] or params["host"]
     question = question_of(host, params, server_name)
     return host.poll(
-        lambda: count(params, question), lambda result: result["verdict"] in (FINE, UNREADY), params["wait"], interval=1
+        lambda: count(params, question), lambda result: result["state"] in (FINE, UNREADY), params["wait"], interval=1
     )
 
 
@@ -279,8 +279,8 @@ def report(
         "latency_ms": latency(attempts),
         "certificate": certificate_of(certificates, names),
         "backends": [backend._asdict() for backend, _reply in backends],
-        "verdict": judgement.verdict,
-        "text": judgement.text,
+        "state": judgement.verdict,
+        "message": judgement.text,
     }
 
 

@@ -41,7 +41,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-held:
+holds_vip:
   description: Whether the address is one of this host's own.
   returned: success
   type: bool
@@ -77,7 +77,7 @@ def work(host: Host, params: Params) -> Result:
         unit = Service(host, name).show()
         if unit.loaded:
             units[name] = {"active": unit.active, "sub": unit.sub, "text": str(unit)}
-    return {"held": is_local(params["address"]), "units": units}
+    return {"holds_vip": is_local(params["address"]), "units": units}
 
 
 def main() -> None:

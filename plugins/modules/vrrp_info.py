@@ -58,12 +58,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-held:
+holds_vip:
   description: Whether this host has the address.
   returned: always
   type: bool
   sample: true
-heard:
+other_holders:
   description: Addresses of other hosts that advertise themselves as the holder.
   returned: always
   type: list
@@ -93,7 +93,7 @@ from typing import Any
 from ..module_utils._host.host import Host
 from ..module_utils._host.services import Service
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.vrrp import PROTOCOL, Advert, ip4_payload, parse_advert
+from ..module_utils._net.vrrp import PROTOCOL, Advertisement, ip4_payload, parse_advertisement
 from ..module_utils._net.vrrp_holders import Seen, problems, routers
 
 ETHERTYPES = {4: 0x0800, 6: 0x86DD}
@@ -135,10 +135,10 @@ def advert(packet: bytes, version: int) -> Any:
         source, payload = ip4_payload(packet)
     else:
         source, payload = socket.inet_ntop(socket.AF_INET6, packet[8:24]), packet[IP6_HEADER:]
-    return parse_advert(payload, source)
+    return parse_advertisement(payload, source)
 
 
-def heard(interface: str, version: int, seconds: float) -> list[Advert]:
+def heard(interface: str, version: int, seconds: float) -> list[Advertisement]:
     """The adverts that reach the interface while the time runs."""
     found = []
     end = time.monotonic() + seconds
@@ -165,7 +165,12 @@ def seen(host: Host, params: Params) -> Seen:
 def work(host: Host, params: Params) -> Result:
     address = params["address"]
     now = host.poll(lambda: seen(host, params), lambda now: not problems(address, now), params["wait"], interval=0)
-    return {**now._asdict(), "problems": problems(address, now)}
+    return {
+        "service": now.service,
+        "holds_vip": now.held,
+        "other_holders": now.heard,
+        "problems": problems(address, now),
+    }
 
 
 def main() -> None:

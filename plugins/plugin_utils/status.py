@@ -50,7 +50,7 @@ def host_report(name: str, results: Mapping[str, Any], lost: bool = False) -> Ho
     return HostStatus(
         name=name,
         reason=_reason(host, lost),
-        held=bool(host.get("held")),
+        held=bool(host.get("holds_vip")),
         units={unit: state["text"] for unit, state in host.get("units", {}).items()},
         backends={
             server["name"]: (bool(server["up"]), f"{server['status']}, {server['check']}")
@@ -66,7 +66,7 @@ def _reason(host: Mapping[str, Any], lost: bool) -> str:
     """Why nothing is known of a host: empty when it answered."""
     if host.get("unreachable"):
         return f"unreachable: {_first_line(host.get('msg', '')).rpartition('over ssh: ')[2]}"
-    if "held" in host:
+    if "holds_vip" in host:
         return ""
     if why := _first_line(host.get("msg", "")) or ("failed or unreachable earlier in this run" if lost else ""):
         return f"not asked: {why}"
@@ -91,7 +91,7 @@ def problems(site: Mapping[str, Any], reports: Sequence[HostStatus], nodes: Node
         (
             (_endpoint_text(report), report.name)
             for report in reports
-            if report.endpoint.get("verdict", "fine") != "fine"
+            if report.endpoint.get("state", "healthy") != "healthy"
         ),
         "the endpoint from {names}: {text}",
     )
@@ -124,11 +124,11 @@ def _backend_problems(report: HostStatus) -> list[str]:
 
 
 def _answers(report: HostStatus) -> bool:
-    return report.endpoint.get("verdict") == "fine"
+    return report.endpoint.get("state") == "healthy"
 
 
 def _endpoint_text(report: HostStatus) -> str:
-    return str(report.endpoint.get("text", "not counted"))
+    return str(report.endpoint.get("message", "not counted"))
 
 
 def _holder_problems(site: Mapping[str, Any], reports: Sequence[HostStatus]) -> list[str]:
@@ -177,7 +177,7 @@ def _row(report: HostStatus) -> list[str]:
     if not report.reachable:
         return [report.name, report.reason]
     median = report.endpoint.get("latency_ms", {}).get("median")
-    counted = re.split(r"\. | \(|;", report.endpoint.get("text", NOTHING))[0]
+    counted = re.split(r"\. | \(|;", report.endpoint.get("message", NOTHING))[0]
     answers = f"{counted}, {median:.0f} ms" if median is not None else counted
     return [report.name, report.units.get("haproxy", NOTHING), report.units.get("keepalived", NOTHING), answers]
 

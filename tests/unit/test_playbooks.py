@@ -46,7 +46,7 @@ def test_the_inventory_says_how_many_hosts_go_at_a_time(playbook, variable):
     ("seen", "expected"),
     [
         pytest.param(
-            {"gap": 0.64, "failed_count": 3, "connections": 310},
+            {"downtime": 0.64, "failed_count": 3, "connections": 310},
             "was without an answer for 0.64 s at most, and 3 of its 310 connections got none",
             id="measured",
         ),

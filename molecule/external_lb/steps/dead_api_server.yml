@@ -9,12 +9,12 @@
   quorum.kube.endpoint_probe:
     host: "{{ kube_ha_name }}"
     port: "{{ kube_ha_port }}"
-    ca_path: /etc/kubernetes/pki/ca.crt
+    ca_cert: /etc/kubernetes/pki/ca.crt
     attempts: 24
     parallel: 12
     wait: 15
   register: endpoint
-  failed_when: (endpoint.verdict == 'fine') == (inventory_hostname in (blind | default([])))
+  failed_when: (endpoint.state == 'healthy') == (inventory_hostname in (blind | default([])))
 
 - name: "L12: No rule sends anything to a dead API server"
   ansible.builtin.command:
@@ -37,16 +37,16 @@
     attempts: 1
     wait: 60
   register: own
-  failed_when: own.verdict != 'fine'
+  failed_when: own.state != 'healthy'
   when: inventory_hostname in groups.kube_control_plane
 
 - name: Every connection answers again
   quorum.kube.endpoint_probe:
     host: "{{ kube_ha_name }}"
     port: "{{ kube_ha_port }}"
-    ca_path: /etc/kubernetes/pki/ca.crt
+    ca_cert: /etc/kubernetes/pki/ca.crt
     attempts: 24
     parallel: 12
     wait: 30
   register: endpoint
-  failed_when: endpoint.verdict != 'fine'
+  failed_when: endpoint.state != 'healthy'

@@ -147,7 +147,7 @@ def adverts_heard(interfaces: Sequence[dict[str, Any]], seconds: float) -> list[
                 sender, payload = vrrp.ip4_payload(data)
             else:
                 sender, payload = address[0].partition("%")[0], data
-            advert = vrrp.parse_advert(payload, sender)
+            advert = vrrp.parse_advertisement(payload, sender)
             if advert:
                 entry = {**advert._asdict(), "interface": names[source], "addresses": list(advert.addresses)}
                 heard[(names[source], sender, advert.vrid)] = entry

@@ -19,7 +19,7 @@ RESOLVE = "name not resolved"
 TLS = "tls"
 NAME = "name not in certificate"
 
-FINE = "fine"
+FINE = "healthy"
 HAIRPIN = "hairpin"
 PARTIAL = "partial"
 DOWN = "down"

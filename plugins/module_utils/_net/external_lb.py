@@ -36,14 +36,14 @@ class Balancer(NamedTuple):
     port: int
     backends: tuple[Backend, ...]
     proxy_address: str
-    shared_port: int
+    proxy_port: int
 
     def own(self, host: str) -> Optional[Backend]:
         """The API server of this host; None on a host without one."""
         return next((backend for backend in self.backends if backend.name == host), None)
 
 
-def parse_balancer(settings: Mapping[str, Any]) -> Balancer:
+def parse_load_balancer(settings: Mapping[str, Any]) -> Balancer:
     """The balancer; raises InputError with everything that is wrong with it."""
     problems = [problem for problem in _problems(settings) if problem is not None]
     if problems:
@@ -58,7 +58,7 @@ def parse_balancer(settings: Mapping[str, Any]) -> Balancer:
         port=int(settings["port"]),
         backends=backends,
         proxy_address=str(settings["proxy_address"]),
-        shared_port=int(settings["shared_port"]),
+        proxy_port=int(settings["proxy_port"]),
     )
 
 
@@ -92,10 +92,10 @@ def _problems(settings: Mapping[str, Any]) -> Iterable[Optional[Problem]]:
         "an address of 127.0.0.0/8 other than 127.0.0.1, which reaches this host's API server alone",
     )
     yield _unless(
-        settings["shared_port"] not in {port, *(int(item.get("port", 6443)) for item in settings["backends"])},
-        "shared_port",
-        str(settings["shared_port"]),
-        "a port that neither the balancer nor an API server uses",
+        settings["proxy_port"] not in {port, *(int(item.get("port", 6443)) for item in settings["backends"])},
+        "proxy_port",
+        str(settings["proxy_port"]),
+        "a port that neither the load balancer nor an API server uses",
     )
 
 
@@ -116,7 +116,7 @@ def plan(settings: Mapping[str, Any], host: str, ready: Optional[Sequence[str]] 
     `proxy` is where the host's own haproxy listens (None: it needs none), `pieces` are the parts that stand on the
     host, `forwards` what the piece `forward` rewrites, and `name_address` what the endpoint's name is mapped to.
     """
-    balancer = parse_balancer(settings)
+    balancer = parse_load_balancer(settings)
     own = balancer.own(host)
     proxy = _proxy(balancer, own)
     forwards = _forwards(balancer, proxy) if proxy and proxy["port"] != balancer.port else []
@@ -142,7 +142,7 @@ def _proxy(balancer: Balancer, own: Optional[Backend]) -> Optional[dict[str, Any
     else:
         return None
     shared = own is not None and own.port == balancer.port
-    return {"address": address, "port": balancer.shared_port if shared else balancer.port}
+    return {"address": address, "port": balancer.proxy_port if shared else balancer.port}
 
 
 def _forwards(balancer: Balancer, proxy: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -20,7 +20,7 @@ SPACING = 6
 SLOTS = 26
 
 
-class Advert(NamedTuple):
+class Advertisement(NamedTuple):
     """One advertisement: who sent it for which virtual router, and the addresses that the router holds."""
 
     source: str
@@ -30,7 +30,7 @@ class Advert(NamedTuple):
     addresses: tuple[str, ...]
 
 
-def parse_advert(payload: bytes, source: str) -> Optional[Advert]:
+def parse_advertisement(payload: bytes, source: str) -> Optional[Advertisement]:
     """The advertisement in the payload of an IP packet of protocol 112; None when it is none of VRRP 2 or 3.
 
     Layouts: RFC 3768 section 5.1 (version 2) and RFC 9568 section 5.1 (version 3, IPv4 and IPv6).
@@ -48,7 +48,7 @@ def parse_advert(payload: bytes, source: str) -> Optional[Advert]:
     if len(payload) < end:
         return None
     packed = [payload[start : start + size] for start in range(8, end, size)]
-    return Advert(source, vrid, version, priority, tuple(str(ipaddress.ip_address(part)) for part in packed))
+    return Advertisement(source, vrid, version, priority, tuple(str(ipaddress.ip_address(part)) for part in packed))
 
 
 def ip4_payload(packet: bytes) -> tuple[str, bytes]:

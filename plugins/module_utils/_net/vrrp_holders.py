@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from .vrrp import Advert
+from .vrrp import Advertisement
 
 
 class Seen(NamedTuple):
@@ -19,7 +19,7 @@ class Seen(NamedTuple):
     heard: list[str]
 
 
-def routers(adverts: Iterable[Advert], vrid: int) -> list[str]:
+def routers(adverts: Iterable[Advertisement], vrid: int) -> list[str]:
     """The sources that say they are the master of the virtual router, each once, sorted.
 
     Priority 0 says that the sender has just stopped (RFC 9568 section 5.2.4), so it is no holder.

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ...module_utils._kube.api.errors import InputError
-from ...module_utils._net.external_lb import parse_balancer, plan
+from ...module_utils._net.external_lb import parse_load_balancer, plan
 from ..findings import INVENTORY, PreflightFinding
 from ..site import API_PORT, Topology
 from .context import Findings, PreflightContext
@@ -19,7 +19,7 @@ _VARIABLES = {
     "name": "kube_ha_name",
     "port": "kube_ha_port",
     "proxy_address": "kube_external_lb_proxy_address",
-    "shared_port": "kube_external_lb_proxy_port",
+    "proxy_port": "kube_external_lb_proxy_port",
 }
 
 
@@ -29,7 +29,7 @@ def unusable_balancer(view: PreflightContext) -> Findings:
     if settings is None:
         return
     try:
-        parse_balancer(settings)
+        parse_load_balancer(settings)
     except InputError as error:
         for problem in error.problems:
             variable = _VARIABLES.get(problem.place)

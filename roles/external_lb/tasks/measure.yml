@@ -10,7 +10,7 @@
 - name: Say what was counted
   ansible.builtin.debug:
     msg: >-
-      {{ external_lb_address }}:{{ external_lb_port }} from {{ external_lb_hostname }}: {{ __external_lb_before.text }}{{
+      {{ external_lb_address }}:{{ external_lb_port }} from {{ external_lb_hostname }}: {{ __external_lb_before.message }}{{
       '' if __external_lb_before.certificate.covers[external_lb_address] | default(true)
       else '. The certificate does not have this address: use the name alone' }}
 

@@ -9,8 +9,8 @@
 
 - name: Refuse an endpoint that does not answer every time
   ansible.builtin.assert:
-    that: __external_lb_after.verdict in ['fine', 'unready']
+    that: __external_lb_after.state in ['healthy', 'unready']
     fail_msg: >-
-      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_hostname }} with {{ external_lb_method }}: {{ __external_lb_after.text }}
+      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_hostname }} with {{ external_lb_method }}: {{ __external_lb_after.message }}
     success_msg: >-
-      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_hostname }} with {{ external_lb_method }}: {{ __external_lb_after.text }}
+      {{ __external_lb_plan.probe_host }}:{{ external_lb_port }} from {{ external_lb_hostname }} with {{ external_lb_method }}: {{ __external_lb_after.message }}

@@ -10,7 +10,7 @@ __external_lb_settings:
   port: "{{ external_lb_port }}"
   backends: "{{ external_lb_backends }}"
   proxy_address: "{{ external_lb_proxy_address }}"
-  shared_port: "{{ external_lb_proxy_port }}"
+  proxy_port: "{{ external_lb_proxy_port }}"
 
 # How connections to an endpoint are counted, before and after.
 __external_lb_probe:
@@ -20,8 +20,8 @@ __external_lb_probe:
   parallel: 12
   timeout: "{{ external_lb_probe_timeout }}"
   path: "{{ external_lb_check_path }}"
-  ca_path: "{{ external_lb_ca_path }}"
-  client_certificate: "{{ external_lb_client_certificate or omit }}"
+  ca_cert: "{{ external_lb_ca_path }}"
+  client_cert: "{{ external_lb_client_certificate or omit }}"
   client_key: "{{ external_lb_client_key or omit }}"
   backends: "{{ external_lb_backends }}"
 

@@ -42,15 +42,15 @@ def server(name, up=True, backend="kube_api"):
 
 def results(held=False, down=(), endpoint=None, logins=None, **units):
     return {
-        "host": {"held": held, "units": {"haproxy": unit(), "keepalived": unit(), **units}},
+        "host": {"holds_vip": held, "units": {"haproxy": unit(), "keepalived": unit(), **units}},
         "haproxy": {"running": True, "servers": [server(name, name not in down) for name in MASTERS]},
-        "endpoint": endpoint or {"verdict": "fine", "text": "6 of 6 answer", "latency_ms": {"median": 8.6}},
+        "endpoint": endpoint or {"state": "healthy", "message": "6 of 6 answer", "latency_ms": {"median": 8.6}},
         "logins": {"logins": logins or {}},
     }
 
 
 def worker():
-    return {"host": {"held": False, "units": {}}, "haproxy": {"running": False, "servers": []}}
+    return {"host": {"holds_vip": False, "units": {}}, "haproxy": {"running": False, "servers": []}}
 
 
 def reports(*given):
@@ -63,7 +63,7 @@ def text(indented):
 
 def test_a_site_that_is_well():
     logins = {name: {other: "ok" for other in [*MASTERS, "node-1"] if other != name} for name in [*MASTERS, "node-1"]}
-    endpoint = {"verdict": "fine", "text": "6 of 6 answer", "latency_ms": {"median": 12.2}}
+    endpoint = {"state": "healthy", "message": "6 of 6 answer", "latency_ms": {"median": 12.2}}
     well = reports(
         ("master-1", results(logins=logins["master-1"])),
         ("master-2", results(held=True, logins=logins["master-2"])),
@@ -159,7 +159,7 @@ def test_a_run_with_a_limit_says_of_whom_it_speaks():
     ) == render(site(), limited)
 
 
-HAIRPIN = {"verdict": "hairpin", "text": "2 of 6 fail: hairpin. This host (172.19.170.183) is one of 3 backends"}
+HAIRPIN = {"state": "hairpin", "message": "2 of 6 fail: hairpin. This host (172.19.170.183) is one of 3 backends"}
 
 PROBLEMS = {
     "K11 two holders": (
@@ -213,7 +213,10 @@ def test_what_is_not_well_is_told(given, told, expected):
 
 
 def test_other_backends_of_haproxy_are_not_api_servers():
-    told = {"host": {"held": True, "units": {}}, "haproxy": {"servers": [server("peer", False, "other_balancers")]}}
+    told = {
+        "host": {"holds_vip": True, "units": {}},
+        "haproxy": {"servers": [server("peer", False, "other_balancers")]},
+    }
 
     assert {} == host_report("master-1", told).backends
 

@@ -36,7 +36,7 @@ def masters(first=OK, second=OK, third=OK, own="master-1"):
 LOOP = "and what the balancer sends back to it carries its own source address, which the kernel drops"
 
 JUDGEMENTS = {
-    "nothing failed": (attempts(ok=12), masters(), ("fine", "12 of 12 answer")),
+    "nothing failed": (attempts(ok=12), masters(), ("healthy", "12 of 12 answer")),
     "L12 a third times out on a backend while all backends live": (
         attempts(ok=8, timeout=4),
         masters(),

@@ -24,7 +24,7 @@ def settings(method="local_proxy", **changes):
         "port": 6443,
         "backends": backends,
         "proxy_address": LOOPBACK,
-        "shared_port": 8443,
+        "proxy_port": 8443,
     }
     return {**given, **changes}
 
@@ -137,7 +137,7 @@ def test_every_mistake_is_told_at_once():
         port=0,
         backends=[{"name": "master-1", "address": "master-1"}],
         proxy_address="127.0.0.1",
-        shared_port=6443,
+        proxy_port=6443,
     )
 
     with pytest.raises(InputError) as caught:
@@ -152,7 +152,7 @@ def test_every_mistake_is_told_at_once():
             "proxy_address: '127.0.0.1' (expected an address of 127.0.0.0/8 other than 127.0.0.1, "
             "which reaches this host's API server alone)"
         ),
-        "shared_port: 6443 (expected a port that neither the balancer nor an API server uses)",
+        "proxy_port: 6443 (expected a port that neither the load balancer nor an API server uses)",
     ] == [str(problem) for problem in caught.value.problems]
 
 

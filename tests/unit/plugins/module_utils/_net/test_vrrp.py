@@ -9,11 +9,11 @@ import itertools
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp import (
-    Advert,
+    Advertisement,
     default_vrid,
     ip4_payload,
     is_configured,
-    parse_advert,
+    parse_advertisement,
     priorities,
 )
 
@@ -25,9 +25,9 @@ V3_IP6 = "31 05 64 01 00 64 0000 fd77 0000 0000 0000 0000 0000 0000 0100"
 @pytest.mark.parametrize(
     ("text", "source", "expected"),
     [
-        pytest.param(V2, "10.0.0.9", Advert("10.0.0.9", 51, 2, 150, ("172.19.182.100",)), id="version 2"),
-        pytest.param(V3, "10.0.0.9", Advert("10.0.0.9", 77, 3, 254, ("172.19.182.100",)), id="version 3"),
-        pytest.param(V3_IP6, "fe80::1", Advert("fe80::1", 5, 3, 100, ("fd77::100",)), id="version 3 over IPv6"),
+        pytest.param(V2, "10.0.0.9", Advertisement("10.0.0.9", 51, 2, 150, ("172.19.182.100",)), id="version 2"),
+        pytest.param(V3, "10.0.0.9", Advertisement("10.0.0.9", 77, 3, 254, ("172.19.182.100",)), id="version 3"),
+        pytest.param(V3_IP6, "fe80::1", Advertisement("fe80::1", 5, 3, 100, ("fd77::100",)), id="version 3 over IPv6"),
         pytest.param(V3[:14], "10.0.0.9", None, id="cut in the header"),
         pytest.param(V3[:-2], "10.0.0.9", None, id="cut in the addresses"),
         pytest.param(V2, "fe80::1", None, id="version 2 is for IPv4 only"),
@@ -38,7 +38,7 @@ V3_IP6 = "31 05 64 01 00 64 0000 fd77 0000 0000 0000 0000 0000 0000 0100"
     ],
 )
 def test_an_advertisement_is_read_whole_or_not_at_all_k13(text, source, expected):
-    assert expected == parse_advert(bytes.fromhex(text), source)
+    assert expected == parse_advertisement(bytes.fromhex(text), source)
 
 
 def test_the_payload_begins_after_the_options_of_the_packet():

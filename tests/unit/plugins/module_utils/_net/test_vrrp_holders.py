@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp import Advert
+from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp import Advertisement
 from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp_holders import Seen, problems, routers
 
 HELD_TWICE = "10.0.0.100 is held here and also by 10.0.0.2, whose adverts reach this host: "
@@ -14,7 +14,7 @@ HELD_BY_NONE = "10.0.0.100 is held by no host that this one hears: haproxy's /he
 
 
 def advert(source, vrid=16, priority=254):
-    return Advert(source, vrid, 3, priority, ("10.0.0.100",))
+    return Advertisement(source, vrid, 3, priority, ("10.0.0.100",))
 
 
 def test_masters_of_the_virtual_router_are_told_once_and_those_that_stopped_are_not():

@@ -475,7 +475,7 @@ CASES = {
         [
             (
                 "error mode inventory kube_external_lb_proxy_port: 6443 "
-                "(a port that neither the balancer nor an API server uses)"
+                "(a port that neither the load balancer nor an API server uses)"
             )
         ],
     ),
