@@ -5,7 +5,7 @@ version: 0.1.0
 readme: README.md
 authors:
   - The quorum.kube authors
-description: From blank Linux hosts to a highly available Kubernetes, and a gate that judges manifests as Kubernetes would
+description: From blank Linux hosts to a highly available Kubernetes cluster, and a gate that predicts what Kubernetes does with manifests
 license:
   - GPL-3.0-or-later
 tags:

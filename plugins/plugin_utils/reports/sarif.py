@@ -25,7 +25,8 @@ from ..policy.model import SCHEDULING_RULES
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 HOME = "https://github.com/quorum-kube/quorum.kube"
 _HELP_PAGES = {
-    **dict.fromkeys(("invalid", TRAP), "validation.md"),
+    "invalid": "validation.md",
+    TRAP: "relations.md#trap",
     **dict.fromkeys(SCHEDULING_RULES, "scheduling.md"),
     **{rule: f"relations.md#{rule}" for rule in FINDING_RULES},
 }

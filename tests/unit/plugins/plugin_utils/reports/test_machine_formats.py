@@ -115,7 +115,7 @@ PAGES = {
     "claim-missing": "relations.md#claim-missing",
     "policy/mine": "policy.md",
     "waiver-expired": "policy.md",
-    "trap": "validation.md",
+    "trap": "relations.md#trap",
     "unschedulable": "scheduling.md",
     "rollout-hangs": "gate.md",
 }

@@ -1,3 +1,0 @@
----
-bugfixes:
-  - manifest - where a workload had a value of a wrong type, its Service, autoscaler and budget were told to select nothing.
