@@ -10,12 +10,12 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.findings import ERROR
-from ..plugin_utils.inventory import read
+from ..plugin_utils.inventory.findings import ERROR
+from ..plugin_utils.inventory.hostvars import read
 from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight import judge
+from ..plugin_utils.preflight.role_options import role_options
 from ..plugin_utils.preflight.table import summary, table
-from ..plugin_utils.roles import role_options
 
 
 class ActionModule(ActionBase):

@@ -10,10 +10,10 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ..plugin_utils.node_states import read_nodes
 from ..plugin_utils.plain import plain
-from ..plugin_utils.status import host_report, problems, render
-from ..plugin_utils.topology import topology
+from ..plugin_utils.status.cluster import host_report, problems, render
+from ..plugin_utils.status.nodes import read_nodes
+from ..plugin_utils.topology_fact import topology
 
 PARTS = ("host", "haproxy", "endpoint", "logins", "nodes")
 

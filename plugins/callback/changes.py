@@ -22,7 +22,7 @@ from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
-from ..plugin_utils.changes import Changes
+from ..plugin_utils.status.changes import Changes
 
 
 class CallbackModule(CallbackBase):

@@ -43,7 +43,7 @@ _value:
   elements: str
 """
 
-from ..plugin_utils.inventory import cluster_hosts
+from ..plugin_utils.inventory.hostvars import cluster_hosts
 
 
 class FilterModule:

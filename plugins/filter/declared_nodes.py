@@ -69,7 +69,7 @@ _value:
       elements: dict
 """
 
-from ..plugin_utils.nodes import declared_nodes
+from ..plugin_utils.inventory.nodes import declared_nodes
 
 
 class FilterModule:

@@ -45,7 +45,7 @@ _value:
 
 from ansible.utils.display import Display
 
-from ..plugin_utils import inventory_nodes as nodes
+from ..plugin_utils.inventory import node_objects as nodes
 
 
 def inventory_nodes(hostvars, groups=None):

@@ -42,7 +42,7 @@ _value:
   type: dict
 """
 
-from ..plugin_utils.inventory import read
+from ..plugin_utils.inventory.hostvars import read
 from ..plugin_utils.preflight import questions
 
 

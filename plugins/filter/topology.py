@@ -173,7 +173,7 @@ _value:
       elements: str
 """
 
-from ..plugin_utils.topology import topology
+from ..plugin_utils.topology_fact import topology
 
 
 class FilterModule:

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from ..findings import ACCEPTABLE, ERROR, VAULTED, WARNING, PreflightFinding
-from ..inventory import Inventory
-from ..site import Topology, parse
+from ..inventory.findings import ACCEPTABLE, ERROR, VAULTED, WARNING, PreflightFinding
+from ..inventory.hostvars import Inventory
+from ..inventory.topology import Topology, parse
 from . import (
     addressing,
     cluster,

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ..findings import INVENTORY, PreflightFinding
+from ..inventory.findings import INVENTORY, PreflightFinding
 from .context import Findings, PreflightContext
 
 

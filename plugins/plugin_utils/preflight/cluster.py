@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from ...module_utils._cluster.versions import parse_release
-from ..findings import INVENTORY, PreflightFinding
-from ..site import Topology
+from ..inventory.findings import INVENTORY, PreflightFinding
+from ..inventory.topology import Topology
 from .context import Findings, PreflightContext
 
 NODE_PREFIX = {4: 24, 6: 64}

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ..findings import PreflightFinding
-from ..inventory import Unreadable
-from ..site import ClusterHost, Topology
+from ..inventory.findings import PreflightFinding
+from ..inventory.hostvars import Unreadable
+from ..inventory.topology import ClusterHost, Topology
 
 Findings = Iterator[PreflightFinding]
 

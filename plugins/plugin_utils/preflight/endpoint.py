@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ..findings import INVENTORY, PreflightFinding
-from ..site import API_PORT
+from ..inventory.findings import INVENTORY, PreflightFinding
+from ..inventory.topology import API_PORT
 from .context import Findings, PreflightContext
 
 

@@ -14,10 +14,10 @@ from jinja2 import Template
 from ...module_utils._etcd.declared import keeper_problems, release_problems
 from ...module_utils._kube.api.errors import Problem
 from ..ca import key_problems
-from ..findings import INVENTORY, PreflightFinding, merge_duplicates
-from ..inventory import FOLDER, Host
-from ..roles import role_options
+from ..inventory.findings import INVENTORY, PreflightFinding, merge_duplicates
+from ..inventory.hostvars import FOLDER, Host
 from .context import Findings, PreflightContext
+from .role_options import role_options
 
 RELEASE = {"etcd_version": (str, int, float), "etcd_extra_flags": Mapping}
 AUTHORITY = {"etcd_ca_dir": str, "etcd_ca_host": str, "etcd_ca_key_dir": str, "etcd_ca_passphrase": str}

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ..findings import INVENTORY, PreflightFinding
-from ..names import name_mistake, suggested_name
+from ..inventory.findings import INVENTORY, PreflightFinding
+from ..inventory.hostnames import name_mistake, suggested_name
 from .context import Findings, PreflightContext
 
 RULE = "lower-case letters, digits, '-' and '.' (RFC 1123), not digits alone"

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import ipaddress
 
-from ..findings import ERROR, WARNING, PreflightFinding
-from ..site import ClusterHost
+from ..inventory.findings import ERROR, WARNING, PreflightFinding
+from ..inventory.topology import ClusterHost
 from .cluster import makes_cluster
 from .context import Findings, PreflightContext
 

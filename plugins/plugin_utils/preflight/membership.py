@@ -8,8 +8,8 @@ from __future__ import annotations
 import difflib
 
 from ...module_utils._etcd.declared import MOST, size_problems
-from ..findings import INVENTORY, WARNING, PreflightFinding
-from ..inventory import GROUPS
+from ..inventory.findings import INVENTORY, WARNING, PreflightFinding
+from ..inventory.hostvars import GROUPS
 from .context import Findings, PreflightContext
 
 _ANSIBLES_OWN = ("all", "ungrouped")

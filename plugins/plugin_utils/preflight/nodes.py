@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from ...module_utils._kube.api.versions import default_feature_gates
 from ...module_utils._kube.nodes.declarations import DeclarationParser
-from ..findings import PreflightFinding, merge_duplicates
-from ..nodes import Mistake, declared_of
+from ..inventory.findings import PreflightFinding, merge_duplicates
+from ..inventory.nodes import Mistake, declared_of
 from .context import Findings, PreflightContext
 
 

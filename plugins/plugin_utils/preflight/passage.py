@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ...module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
-from ..findings import PreflightFinding, some_of
-from ..site import API_PORT, Topology
+from ..inventory.findings import PreflightFinding, some_of
+from ..inventory.topology import API_PORT, Topology
 from .cluster import makes_cluster
 from .context import Findings, PreflightContext
 from .provider import proxy_of

@@ -11,8 +11,8 @@ from typing import Any
 
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.interfaces import interface_for
-from ..addresses import parse_address, unfit
-from ..findings import PreflightFinding, some_of
+from ..inventory.addresses import parse_address, unfit
+from ..inventory.findings import PreflightFinding, some_of
 from .context import Findings, PreflightContext
 
 

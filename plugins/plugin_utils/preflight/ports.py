@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
-from ..findings import PreflightFinding
-from ..site import API_PORT, ClusterHost
+from ..inventory.findings import PreflightFinding
+from ..inventory.topology import API_PORT, ClusterHost
 from .cluster import makes_cluster
 from .context import Findings, PreflightContext
 from .provider import proxy_of

@@ -9,8 +9,8 @@ from typing import Any
 
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.external_lb import parse_load_balancer, plan
-from ..findings import INVENTORY, PreflightFinding
-from ..site import API_PORT, Topology
+from ..inventory.findings import INVENTORY, PreflightFinding
+from ..inventory.topology import API_PORT, Topology
 from .context import Findings, PreflightContext
 
 _VARIABLES = {

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ..findings import ERROR, WARNING, PreflightFinding
-from ..site import is_place
+from ..inventory.findings import ERROR, WARNING, PreflightFinding
+from ..inventory.topology import is_place
 from .context import Findings, PreflightContext
 
 

@@ -9,11 +9,11 @@ from collections.abc import Iterator, Mapping
 from difflib import get_close_matches
 from typing import Any
 
-from ..findings import PreflightFinding, merge_duplicates
-from ..inventory import Unreadable
+from ..inventory.findings import PreflightFinding, merge_duplicates
+from ..inventory.hostvars import Unreadable
 from ..option_values import value_mistakes
-from ..roles import COLLECTION, role_options, role_prefixes
 from .context import Findings, PreflightContext
+from .role_options import COLLECTION, role_options, role_prefixes
 from .spelling import NEAR, unread
 
 

@@ -9,9 +9,9 @@ import difflib
 import re
 from collections.abc import Sequence
 
-from ..findings import ACCEPTABLE, ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates, some_of
-from ..inventory import GROUPS
-from ..variables import VARIABLES
+from ..inventory.findings import ACCEPTABLE, ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates, some_of
+from ..inventory.hostvars import GROUPS
+from ..inventory.variables import VARIABLES
 from .context import Findings, PreflightContext
 
 NEAR = 0.85

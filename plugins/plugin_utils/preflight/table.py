@@ -8,7 +8,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Sequence
 
-from ..findings import ACCEPTABLE, ERROR, PreflightFinding
+from ..inventory.findings import ACCEPTABLE, ERROR, PreflightFinding
 
 HEADINGS = ("", "host", "variable", "found", "expected", "how to mend")
 WIDTHS = (7, 24, 28, 40, 36, 44)

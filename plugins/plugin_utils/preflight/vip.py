@@ -10,7 +10,7 @@ from typing import Any
 
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.interfaces import interface_for
-from ..findings import INVENTORY, WARNING, PreflightFinding
+from ..inventory.findings import INVENTORY, WARNING, PreflightFinding
 from .context import Findings, PreflightContext
 
 

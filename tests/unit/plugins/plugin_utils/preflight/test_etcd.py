@@ -9,10 +9,10 @@ import subprocess
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import Unreadable, read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import Unreadable, read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
-from ansible_collections.quorum.kube.plugins.plugin_utils.roles import role_options
-from ansible_collections.quorum.kube.plugins.plugin_utils.topology import topology
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options
+from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 
 SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan", "kube_cluster_name": "guide"}
 HOSTS = {"m1": "10.77.0.11", "m2": "10.77.0.12", "m3": "10.77.0.13", "n1": "10.77.0.21"}

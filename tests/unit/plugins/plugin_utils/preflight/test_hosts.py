@@ -8,9 +8,9 @@ from __future__ import annotations
 import copy
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge, questions
-from ansible_collections.quorum.kube.plugins.plugin_utils.roles import role_options
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options
 
 ENDPOINT = "10.77.0.100"
 ADDRESSES = {"m1": "10.77.0.11", "m2": "10.77.0.12", "m3": "10.77.0.13", "n1": "10.77.0.21", "n2": "10.77.0.22"}

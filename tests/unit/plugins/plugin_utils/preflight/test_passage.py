@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.topology import parse
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import passage
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.context import PreflightContext
-from ansible_collections.quorum.kube.plugins.plugin_utils.site import parse
 
 ADDRESSES = {"m1": "10.77.0.11", "m2": "10.77.0.12", "n1": "10.77.0.21"}
 GROUPS = {"kube_control_plane": ["m1", "m2"], "kube_node": ["n1"]}

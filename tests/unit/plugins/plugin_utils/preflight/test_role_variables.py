@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleTemplateSyntaxError, AnsibleUndefinedVariable
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
-from ansible_collections.quorum.kube.plugins.plugin_utils.roles import role_options, role_prefixes
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options, role_prefixes
 
 COLLECTION = Path(__file__).parents[5]
 SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan"}

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.plugin_utils.findings import WARNING, PreflightFinding
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.findings import WARNING, PreflightFinding
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.table import summary, table
 
 TWIN = PreflightFinding(

@@ -11,11 +11,11 @@ from typing import Any
 
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._net.urls import url
-from .findings import ERROR
-from .inventory import read
+from .inventory.findings import ERROR
+from .inventory.hostvars import read
+from .inventory.topology import API_PORT, ClusterHost, Topology
 from .preflight import judge_inventory
-from .roles import role_options
-from .site import API_PORT, ClusterHost, Topology
+from .preflight.role_options import role_options
 
 
 def topology(

@@ -9,8 +9,8 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .node_states import HEADINGS, Nodes, node_problems, node_rows
-from .table import table
+from ..table import table
+from .nodes import HEADINGS, Nodes, node_problems, node_rows
 
 OK = "ok"
 API_BACKEND = "kube_api"

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.plugin_utils.eviction_table import eviction_table
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.eviction_table import eviction_table
 
 
 def test_the_order_of_eviction_is_a_table_for_each_node():

@@ -10,10 +10,10 @@ import re
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from ..module_utils._cluster.versions import NEWEST, OLDEST, parse_release, supported
-from ..module_utils._kube.api.quantity import QuantityError, parse_quantity
+from ...module_utils._cluster.versions import NEWEST, OLDEST, parse_release, supported
+from ...module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .addresses import parse_address, unfit
-from .names import name_mistake
+from .hostnames import name_mistake
 
 
 class WrongValueError(ValueError):

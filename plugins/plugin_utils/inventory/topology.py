@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ..module_utils._etcd.urls import client_url
-from ..module_utils._net.vrrp import default_vrid
+from ...module_utils._etcd.urls import client_url
+from ...module_utils._net.vrrp import default_vrid
 from .addresses import parse_address, unfit
 from .findings import INVENTORY, PreflightFinding, merge_duplicates, some_of
-from .inventory import FOLDER, Host, Inventory, Unreadable, cluster_hosts
+from .hostvars import FOLDER, Host, Inventory, Unreadable, cluster_hosts
 from .variables import VARIABLES, WrongValueError
 
 API_PORT = 6443

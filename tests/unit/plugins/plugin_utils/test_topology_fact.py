@@ -10,9 +10,9 @@ import copy
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import cluster_hosts, read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import cluster_hosts, read
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
-from ansible_collections.quorum.kube.plugins.plugin_utils.topology import topology
+from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 
 SITE = {
     "kube_bootstrap": "none",

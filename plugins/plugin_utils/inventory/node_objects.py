@@ -9,11 +9,11 @@ from collections.abc import Iterable, Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from ..module_utils._kube.api.objects import HOSTNAME
-from ..module_utils._kube.api.quantity import parse_quantity
-from .inventory import GROUPS, Host, Unreadable, read
+from ...module_utils._kube.api.objects import HOSTNAME
+from ...module_utils._kube.api.quantity import parse_quantity
+from ..plain import plain
+from .hostvars import GROUPS, Host, Unreadable, read
 from .nodes import CONTROL_PLANE_KEYS, InventoryNode, nodes_of, refuse
-from .plain import plain
 
 PODS = "110"
 """What the kubelet allows when it is not told otherwise (kubelet v1beta1 maxPods)."""

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.plugin_utils.changes import Changes
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.changes import Changes
 
 
 def test_a_run_without_changes_says_so():

@@ -15,9 +15,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_option
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.modules import schedule_info
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import read
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory_nodes import inventory_nodes, without_capacity
-from ansible_collections.quorum.kube.plugins.plugin_utils.nodes import declared_nodes
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.node_objects import (
+    inventory_nodes,
+    without_capacity,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.nodes import declared_nodes
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
 
 GROUPS = {"kube_control_plane": ["m1"], "kube_node": ["n1", "n2"], "etcd": ["e1"]}

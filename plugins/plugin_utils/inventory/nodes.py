@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any, NamedTuple
 
-from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._kube.api.versions import default_feature_gates
-from ..module_utils._kube.nodes.declarations import EMPTY_DECLARATION, AbsentTaint, DeclarationParser, NodeDeclaration
+from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._kube.api.versions import default_feature_gates
+from ...module_utils._kube.nodes.declarations import EMPTY_DECLARATION, AbsentTaint, DeclarationParser, NodeDeclaration
 from .addresses import parse_address
 from .findings import VAULTED
-from .inventory import Host, Inventory, Unreadable, read
+from .hostvars import Host, Inventory, Unreadable, read
 from .variables import VARIABLES, WrongValueError
 
 CONTROL_PLANE_KEYS = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")

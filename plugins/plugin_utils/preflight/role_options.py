@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from ansible.module_utils.common.yaml import yaml_load
 
 COLLECTION = "quorum.kube"
-_FOLDER = Path(__file__).resolve().parents[2] / "roles"
+_FOLDER = Path(__file__).resolve().parents[3] / "roles"
 
 
 class Option(NamedTuple):

@@ -12,8 +12,8 @@ from ansible.errors import AnsibleError, AnsibleTemplateSyntaxError
 from ansible.parsing.vault import VaultHelper
 from jinja2.exceptions import UndefinedError
 
+from ..plain import plain
 from .findings import INVENTORY
-from .plain import plain
 
 GROUPS = ("kube_control_plane", "kube_node", "etcd", "kube_load_balancer")
 CONNECTION = ("ansible_connection", "ansible_host", "ansible_port")

@@ -9,8 +9,8 @@ import json
 import textwrap
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.node_states import node_problems, read_nodes
-from ansible_collections.quorum.kube.plugins.plugin_utils.status import host_report, problems, render
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import host_report, problems, render
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.nodes import node_problems, read_nodes
 
 MASTERS = ["master-1", "master-2", "master-3"]
 

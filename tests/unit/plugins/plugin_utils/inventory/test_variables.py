@@ -9,11 +9,11 @@ import pathlib
 import re
 
 import yaml
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory import GROUPS
-from ansible_collections.quorum.kube.plugins.plugin_utils.variables import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import GROUPS
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
 
 HAPROXY_BACKEND = "kube_api"
-ROOT = pathlib.Path(__file__).parents[4]
+ROOT = pathlib.Path(__file__).parents[5]
 
 
 def test_playbooks_and_examples_use_no_variable_that_preflight_calls_misspelt():
