@@ -16,9 +16,9 @@
         apply:
           tags: container_runtime
       vars:
-        container_runtime_source: "{{ kube_source | default('urls') }}"
-        container_runtime_source_dir: "{{ kube_source_dir | default('') }}"
-        container_runtime_source_remote: "{{ kube_source_remote | default(false) }}"
+        container_runtime_source: "{{ __topology.source }}"
+        container_runtime_source_dir: "{{ __topology.source_dir }}"
+        container_runtime_source_remote: "{{ __topology.source_remote }}"
         container_runtime_ipv6: "{{ ':' in __topology.pod_subnet }}"
       when: __topology.bootstrap == 'kubeadm'
       tags: always

@@ -14,8 +14,8 @@
       address: "{{ __topology.address }}"
       port: "{{ __topology.port }}"
       backends: "{{ __topology.api_servers }}"
-      proxy_address: "{{ kube_external_lb_proxy_address | default('127.0.64.43') }}"
-      proxy_port: "{{ kube_external_lb_proxy_port | default(8443) }}"
+      proxy_address: "{{ __topology.external_lb_proxy_address }}"
+      proxy_port: "{{ __topology.external_lb_proxy_port }}"
     __proxy: "{{ (__settings | quorum.kube.external_lb_plan(inventory_hostname)).proxy if __external else none }}"
     __balancing: "{{ inventory_hostname in __topology.load_balancers }}"
     # What preflight has seen in the same run, so that a host which has nothing is not asked again.

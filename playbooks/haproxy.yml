@@ -27,7 +27,7 @@
           tags: haproxy
       vars:
         haproxy_backends: "{{ __topology.api_servers }}"
-        haproxy_load_balancers: "{{ __topology.balancers }}"
+        haproxy_load_balancers: "{{ __topology.load_balancer_hosts }}"
         haproxy_bind_addresses: "{{ [__topology.address] if __topology.address_only else ['::'] if __addresses | select('search', ':') else ['*'] }}"
         haproxy_bind_nonlocal: "{{ __topology.address_only }}"
         haproxy_bind_port: "{{ __topology.port }}"

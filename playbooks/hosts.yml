@@ -12,7 +12,7 @@
   roles:
     - role: quorum.kube.hosts
       vars:
-        hosts_entries: "{{ __topology | quorum.kube.hosts_entries }}"
+        hosts_entries: "{{ __topology.hosts_entries }}"
         hosts_domain: "{{ __topology.domain }}"
         hosts_excluded_hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
       tags: hosts

@@ -24,7 +24,7 @@
         apply:
           tags: keepalived
       vars:
-        keepalived_hosts: "{{ __topology.balancers }}"
+        keepalived_hosts: "{{ __topology.load_balancer_hosts }}"
         keepalived_virtual_address: "{{ __topology.address }}"
         keepalived_cluster_name: "{{ __topology.cluster_name }}"
         keepalived_vrid: "{{ __topology.vrid }}"

@@ -13,9 +13,9 @@
     __excluded_hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) | difference(ansible_play_hosts_all) }}"
 
     kubeadm_version: "{{ __topology.version }}"
-    kubeadm_source: "{{ kube_source | default('urls') }}"
-    kubeadm_source_dir: "{{ kube_source_dir | default('') }}"
-    kubeadm_source_remote: "{{ kube_source_remote | default(false) }}"
+    kubeadm_source: "{{ __topology.source }}"
+    kubeadm_source_dir: "{{ __topology.source_dir }}"
+    kubeadm_source_remote: "{{ __topology.source_remote }}"
     kubeadm_node_name: "{{ __own.node_name }}"
     kubeadm_address: "{{ __own.address }}"
     kubeadm_control_plane: "{{ __topology.api_servers }}"

@@ -13,6 +13,6 @@
     - role: quorum.kube.ssh_trust
       vars:
         ssh_trust_cluster_name: "{{ __topology.cluster_name }}"
-        ssh_trust_hosts: "{{ __topology | quorum.kube.ssh_trust_hosts }}"
+        ssh_trust_hosts: "{{ __topology.ssh_trust_hosts }}"
         ssh_trust_excluded_hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', ansible_play_hosts_all) }}"
       tags: ssh_trust

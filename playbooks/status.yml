@@ -48,7 +48,7 @@
       quorum.kube.ssh_trust_logins_info:
         cluster: "{{ __topology.cluster_name }}"
         own: "{{ inventory_hostname }}"
-        hosts: "{{ __topology | quorum.kube.ssh_trust_hosts }}"
+        hosts: "{{ __topology.ssh_trust_hosts }}"
       register: __status_logins
       when: __asked and ssh_trust_logins is not defined
       failed_when: false

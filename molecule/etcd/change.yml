@@ -7,7 +7,7 @@
   any_errors_fatal: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    addresses: "{{ site | quorum.kube.etcd_members | map(attribute='address') }}"
+    addresses: "{{ site.etcd_members | map(attribute='address') }}"
   tasks:
     - name: Start the writer
       ansible.builtin.include_tasks: steps/write.yml
@@ -40,7 +40,7 @@
   any_errors_fatal: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    addresses: "{{ site | quorum.kube.etcd_members | map(attribute='address') }}"
+    addresses: "{{ site.etcd_members | map(attribute='address') }}"
   tasks:
     - name: See what runs
       ansible.builtin.shell:
@@ -80,7 +80,7 @@
   any_errors_fatal: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    addresses: "{{ site | quorum.kube.etcd_members | map(attribute='address') }}"
+    addresses: "{{ site.etcd_members | map(attribute='address') }}"
   tasks:
     - name: Read the certificates
       ansible.builtin.shell:
@@ -121,7 +121,7 @@
   tasks:
     - name: "E28: a change with which etcd does not start"
       vars:
-        etcd_members: "{{ site | quorum.kube.etcd_members }}"
+        etcd_members: "{{ site.etcd_members }}"
         etcd_cluster_name: "{{ site.cluster_name }}"
         etcd_source: local
         etcd_source_dir: /opt/lab/programs

@@ -6,7 +6,7 @@
   any_errors_fatal: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    addresses: "{{ site | quorum.kube.etcd_members | map(attribute='address') }}"
+    addresses: "{{ site.etcd_members | map(attribute='address') }}"
   tasks:
     - name: Start the writer
       ansible.builtin.include_tasks: steps/write.yml

@@ -5,7 +5,7 @@
   become: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    members: "{{ site | quorum.kube.etcd_members }}"
+    members: "{{ site.etcd_members }}"
     own: "{{ (members | selectattr('name', 'equalto', inventory_hostname) | first).address }}"
     endpoints: "{{ members | map(attribute='address') | map('regex_replace', '^(.*)$', 'https://\\1:2379') | list }}"
     credentials: "--cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/health.crt --key=/etc/etcd/pki/health.key"

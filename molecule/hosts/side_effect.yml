@@ -55,7 +55,7 @@
             name: quorum.kube.hosts
           vars: &conflict
             hosts_path: /root/hosts.conflict
-            hosts_entries: "{{ hostvars | quorum.kube.topology(groups) | quorum.kube.hosts_entries }}"
+            hosts_entries: "{{ (hostvars | quorum.kube.topology(groups)).hosts_entries }}"
             hosts_domain: "{{ kube_domain }}"
             hosts_cloud_init_managed: false
 

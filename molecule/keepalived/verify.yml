@@ -5,7 +5,7 @@
   become: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    keepalived_hosts: "{{ site.balancers }}"
+    keepalived_hosts: "{{ site.load_balancer_hosts }}"
     keepalived_virtual_address: "{{ site.address }}"
     keepalived_cluster_name: "{{ site.cluster_name }}"
     keepalived_vrid: "{{ site.vrid }}"

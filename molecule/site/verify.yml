@@ -38,6 +38,6 @@
       quorum.kube.ssh_trust_logins_info:
         cluster: "{{ site.cluster_name }}"
         own: "{{ inventory_hostname }}"
-        hosts: "{{ site | quorum.kube.ssh_trust_hosts }}"
+        hosts: "{{ site.ssh_trust_hosts }}"
       register: logins
       failed_when: logins.logins.values() | reject('equalto', 'ok') | length > 0

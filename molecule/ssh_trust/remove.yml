@@ -5,7 +5,7 @@
   become: true
   vars: &mesh
     ssh_trust_cluster_name: "{{ kube_cluster_name }}"
-    ssh_trust_hosts: "{{ hostvars | quorum.kube.topology(groups) | quorum.kube.ssh_trust_hosts | rejectattr('name', 'eq', 'node-2') }}"
+    ssh_trust_hosts: "{{ (hostvars | quorum.kube.topology(groups)).ssh_trust_hosts | rejectattr('name', 'eq', 'node-2') }}"
     ssh_trust_revocation: true
   tasks:
     - name: Read the key of node-2

@@ -12,7 +12,7 @@
       quorum.kube.ssh_trust_key:
         cluster: guide
         own: "{{ inventory_hostname }}"
-        hosts: "{{ hostvars | quorum.kube.topology(groups) | quorum.kube.ssh_trust_hosts }}"
+        hosts: "{{ (hostvars | quorum.kube.topology(groups)).ssh_trust_hosts }}"
         stage: next
       when: inventory_hostname == 'master-2'
 

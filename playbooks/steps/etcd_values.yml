@@ -1,8 +1,8 @@
 ---
 # What the playbooks of etcd tell its role, beside the role's own variables in the inventory.
-etcd_members: "{{ __topology | quorum.kube.etcd_members }}"
+etcd_members: "{{ __topology.etcd_members }}"
 etcd_cluster_name: "{{ __topology.cluster_name }}"
-etcd_allow_even_members: "{{ kube_etcd_allow_even_members | default(false) | bool or 'even-members' in kube_preflight_ignore | default([]) }}"
-etcd_source: "{{ kube_source | default('urls') }}"
-etcd_source_dir: "{{ kube_source_dir | default('') }}"
-etcd_source_remote: "{{ kube_source_remote | default(false) }}"
+etcd_allow_even_members: "{{ __topology.etcd_allow_even_members }}"
+etcd_source: "{{ __topology.source }}"
+etcd_source_dir: "{{ __topology.source_dir }}"
+etcd_source_remote: "{{ __topology.source_remote }}"

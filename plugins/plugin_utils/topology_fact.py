@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Container, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -16,6 +16,21 @@ from .inventory.hostvars import read
 from .inventory.topology import API_PORT, ClusterHost, Topology
 from .preflight import judge_inventory
 from .preflight.role_options import role_options
+
+_PLAIN_SETTINGS = (
+    "bootstrap",
+    "cluster_name",
+    "domain",
+    "external_lb_method",
+    "external_lb_proxy_address",
+    "external_lb_proxy_port",
+    "network",
+    "source",
+    "source_dir",
+    "source_remote",
+    "version",
+)
+"""Keys that hold the value of the variable `kube_<key>`."""
 
 
 def topology(
@@ -35,57 +50,72 @@ def topology(
     ]
     if problems:
         raise InputError(problems)
-    return as_mapping(site)
+    return _as_dict(site)
 
 
-def as_mapping(site: Topology) -> dict[str, Any]:
-    """The site in plain values; the order of the hosts is the inventory's."""
-    settings = site.settings
+def _as_dict(topology: Topology) -> dict[str, Any]:
+    settings = topology.settings
+    ignored_checks = settings["kube_preflight_ignore"]
     return {
-        "cluster_name": settings["kube_cluster_name"],
-        "domain": settings["kube_domain"],
+        **{key: settings[f"kube_{key}"] for key in _PLAIN_SETTINGS},
         "mode": settings["kube_ha_mode"],
         "address": str(settings["kube_ha_address"]),
         "address_only": settings["kube_ha_address_only"],
         "name": settings["kube_ha_name"],
-        "port": site.port,
-        "url": url("https", str(settings["kube_ha_address"]), site.port),
+        "port": topology.port,
+        "url": url("https", str(settings["kube_ha_address"]), topology.port),
         "api_port": API_PORT,
-        "vrid": site.vrid,
-        "bootstrap": settings["kube_bootstrap"],
-        "etcd_mode": site.etcd_mode,
-        "etcd_endpoints": site.etcd_endpoints,
-        "kubeconfig": site.kubeconfig,
-        "version": settings["kube_version"],
+        "vrid": topology.vrid,
+        "etcd_mode": topology.etcd_mode,
+        "etcd_endpoints": topology.etcd_endpoints,
+        "etcd_allow_even_members": settings["kube_etcd_allow_even_members"] or "even-members" in ignored_checks,
+        "kubeconfig": topology.kubeconfig,
         "pod_subnet": str(settings["kube_pod_subnet"]),
         "service_subnet": str(settings["kube_service_subnet"]),
-        "network": settings["kube_network"],
         "network_manifests": [os.path.abspath(os.path.expanduser(path)) for path in settings["kube_network_manifests"]],
-        "external_lb_method": settings["kube_external_lb_method"],
-        "hosts": [_host(site, member) for member in site.members],
-        "api_servers": _places(site, site.control_plane),
-        "balancers": _places(site, site.load_balancers),
-        "control_plane": list(site.control_plane),
-        "load_balancers": list(site.load_balancers),
-        "etcd": list(site.etcd),
-        "nodes": list(site.nodes),
+        "control_plane": list(topology.control_plane),
+        "load_balancers": list(topology.load_balancers),
+        "etcd": list(topology.etcd),
+        "nodes": list(topology.nodes),
+        **_host_lists(topology),
     }
 
 
-def _places(site: Topology, names: Container[str]) -> list[dict[str, str]]:
-    """Name and address of these hosts, as the roles' variables take them."""
-    return [{"name": one.name, "address": str(one.addresses[0])} for one in site.members if one.name in names]
-
-
-def _host(site: Topology, member: ClusterHost) -> dict[str, Any]:
+def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:
+    """Return the hosts in the formats that the roles take."""
+    hosts = {host.name: _host(topology, host) for host in topology.members}
+    targets = [{"name": name, "address": host["address"]} for name, host in hosts.items()]
+    entries = [{"name": name, "addresses": host["addresses"]} for name, host in hosts.items()]
+    if topology.settings["kube_ha_mode"] == "keepalived":  # Otherwise the role external_lb maps the endpoint's name.
+        address = str(topology.settings["kube_ha_address"])
+        entries.append({"name": topology.settings["kube_ha_name"], "addresses": [address], "type": "endpoint"})
     return {
-        "name": member.name,
-        "short_name": member.name.split(".")[0],
-        "node_name": member.settings["kube_node_name"] or member.name,
-        "fqdn": site.fqdn(member.name),
-        "address": str(member.addresses[0]),
-        "addresses": [str(address) for address in member.addresses],
-        "ssh_address": member.ssh_address,
-        "ssh_port": member.ssh_port,
-        "groups": list(member.groups),
+        "hosts": list(hosts.values()),
+        "api_servers": [target for target in targets if target["name"] in topology.control_plane],
+        "load_balancer_hosts": [target for target in targets if target["name"] in topology.load_balancers],
+        "etcd_members": [_etcd_member(hosts[name]) for name in topology.etcd],
+        "hosts_entries": entries,
+        "ssh_trust_hosts": [
+            {"name": name, "aliases": [] if host["fqdn"] == name else [host["fqdn"]], "addresses": host["addresses"]}
+            for name, host in hosts.items()
+        ],
+    }
+
+
+def _etcd_member(host: Mapping[str, Any]) -> dict[str, Any]:
+    names = sorted({host["name"], host["short_name"], host["fqdn"]})
+    return {"name": host["name"], "address": host["address"], "addresses": host["addresses"], "names": names}
+
+
+def _host(topology: Topology, host: ClusterHost) -> dict[str, Any]:
+    return {
+        "name": host.name,
+        "short_name": host.name.split(".")[0],
+        "node_name": host.settings["kube_node_name"] or host.name,
+        "fqdn": topology.fqdn(host.name),
+        "address": str(host.addresses[0]),
+        "addresses": [str(address) for address in host.addresses],
+        "ssh_address": host.ssh_address,
+        "ssh_port": host.ssh_port,
+        "groups": list(host.groups),
     }

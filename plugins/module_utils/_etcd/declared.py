@@ -102,17 +102,3 @@ def restore_problems(
     found = f"{told['cluster']} {', '.join(urls)}".strip()
     wanted = f"{cluster} with {', '.join(names)}"
     return [f"it is of the cluster {found} (expected one of {wanted}, or etcd_restore_other_cluster: true)"]
-
-
-def site_members(site: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """The members of a site, in the order of its group."""
-    hosts = {host["name"]: host for host in site["hosts"]}
-    return [
-        {
-            "name": name,
-            "address": hosts[name]["address"],
-            "addresses": list(hosts[name]["addresses"]),
-            "names": sorted({name, hosts[name]["short_name"], hosts[name]["fqdn"]}),
-        }
-        for name in site["etcd"]
-    ]

@@ -12,21 +12,9 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 
 VARIABLES = {
-    "topology": {
-        "hosts": [{"name": "m1", "fqdn": "m1.lan", "addresses": ["10.0.0.1"]}],
-        "mode": "keepalived",
-        "external_lb_method": "local_proxy",
-        "name": "api.lan",
-        "address": "10.0.0.9",
-    },
     "logins": [{"name": "m1", "logins": {"m2": "ok", "m3": "Permission denied"}}],
 }
 EXPRESSIONS: list[tuple[str, Any]] = [
-    (
-        "topology | quorum.kube.hosts_entries",
-        [{"name": "m1", "addresses": ["10.0.0.1"]}, {"name": "api.lan", "addresses": ["10.0.0.9"], "type": "endpoint"}],
-    ),
-    ("topology | quorum.kube.ssh_trust_hosts", [{"name": "m1", "aliases": ["m1.lan"], "addresses": ["10.0.0.1"]}]),
     (
         "logins | quorum.kube.login_matrix",
         ["from / to  m2  m3", "m1         ok  FAIL", "m1 -> m3: Permission denied"],

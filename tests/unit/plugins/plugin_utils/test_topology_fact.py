@@ -86,6 +86,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
     found = topology(changed(kube_bootstrap=None, inventory_dir="/site"), GROUPS)
 
     hosts = found.pop("hosts")
+    assert [3, 6, 5] == [len(found.pop(key)) for key in ("etcd_members", "hosts_entries", "ssh_trust_hosts")]
     assert {
         "cluster_name": "guide",
         "domain": "k8s.lan",
@@ -107,8 +108,14 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "network": "none",
         "network_manifests": [],
         "external_lb_method": "local_proxy",
+        "external_lb_proxy_address": "127.0.64.43",
+        "external_lb_proxy_port": 8443,
+        "etcd_allow_even_members": False,
+        "source": "urls",
+        "source_dir": "",
+        "source_remote": False,
         "api_servers": places("m1", "m2", "m3"),
-        "balancers": places("m1", "m2", "m3"),
+        "load_balancer_hosts": places("m1", "m2", "m3"),
         "control_plane": ["m1", "m2", "m3"],
         "load_balancers": ["m1", "m2", "m3"],
         "etcd": ["m1", "m2", "m3"],
@@ -759,3 +766,48 @@ def test_the_kubeconfig_lies_where_the_inventory_says():
     hostvars = changed(inventory_dir="/site", kube_admin_kubeconfig="/srv/admin.conf")
 
     assert "/srv/admin.conf" == topology(hostvars, GROUPS)["kubeconfig"]
+
+
+def two_host_topology(**variables):
+    hostvars = {
+        "m1": {**SITE, **variables, "kube_node_ip": "10.77.0.1,fd77::1"},
+        "lb.corp.example": {**SITE, **variables, "kube_node_ip": "10.77.0.2"},
+    }
+    return topology(hostvars, {"kube_control_plane": ["m1"], "kube_load_balancer": ["lb.corp.example"]})
+
+
+@pytest.mark.parametrize(
+    ("mode", "endpoint"),
+    [("keepalived", [{"name": "api.k8s.lan", "addresses": ["10.77.0.100"], "type": "endpoint"}]), ("external", [])],
+)
+def test_every_host_of_every_group_has_a_hosts_entry_h12(mode, endpoint):
+    assert [
+        {"name": "m1", "addresses": ["10.77.0.1", "fd77::1"]},
+        {"name": "lb.corp.example", "addresses": ["10.77.0.2"]},
+        *endpoint,
+    ] == two_host_topology(kube_ha_mode=mode)["hosts_entries"]
+
+
+def test_the_endpoint_needs_a_name():
+    with pytest.raises(InputError, match="kube_ha_name"):
+        two_host_topology(kube_ha_name="")
+
+
+def test_ssh_trust_hosts_have_their_fqdn_as_alias():
+    assert [
+        {"name": "m1", "aliases": ["m1.k8s.lan"], "addresses": ["10.77.0.1", "fd77::1"]},
+        {"name": "lb.corp.example", "aliases": [], "addresses": ["10.77.0.2"]},
+    ] == two_host_topology()["ssh_trust_hosts"]
+
+
+def test_etcd_members_have_all_their_names_and_addresses():
+    assert [
+        {"name": "m1", "address": "10.77.0.1", "addresses": ["10.77.0.1", "fd77::1"], "names": ["m1", "m1.k8s.lan"]}
+    ] == two_host_topology()["etcd_members"]
+
+
+@pytest.mark.parametrize(
+    "variables", [{"kube_etcd_allow_even_members": "yes"}, {"kube_preflight_ignore": "even-members"}]
+)
+def test_either_variable_allows_an_even_number_of_etcd_members(variables):
+    assert two_host_topology(**variables)["etcd_allow_even_members"] is True

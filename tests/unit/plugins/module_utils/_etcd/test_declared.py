@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.declared import problems, restore_problems, site_members
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.declared import problems, restore_problems
 
 
 def declared(count):
@@ -121,13 +121,3 @@ def test_a_restore_begins_with_a_snapshot_of_the_same_cluster_alone(expected, to
 def test_a_snapshot_of_another_cluster_is_restored_when_it_is_wanted_but_never_a_broken_one():
     assert [] == restore_problems(tried("elsewhere", "x1", "10.99.0.1"), declared(3), "guide", foreign=True)
     assert ["it is cut"] == restore_problems({"error": "it is cut"}, declared(3), "guide", foreign=True)
-
-
-def test_the_members_of_a_site_have_all_their_names_and_addresses():
-    m1 = {"name": "m1", "address": "10.77.0.1", "addresses": ["10.77.0.1"], "short_name": "m1", "fqdn": "m1.lan"}
-    m2 = {"name": "m2", "address": "10.77.0.2", "addresses": ["10.77.0.2", "fd77::2"], "short_name": "m2"}
-    site = {"etcd": ["m2"], "hosts": [m1, {**m2, "fqdn": "m2.k8s.lan"}]}
-
-    assert [
-        {"name": "m2", "address": "10.77.0.2", "addresses": ["10.77.0.2", "fd77::2"], "names": ["m2", "m2.k8s.lan"]}
-    ] == site_members(site)
