@@ -1,6 +1,6 @@
 ---
-# containerd on every host of the cluster (kube_bootstrap: kubeadm). A host that fails stops nobody else.
-- name: Run containers
+# A host that fails does not stop the others.
+- name: Set up the container runtime
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false
   become: true

@@ -7,42 +7,34 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: to_toml
-short_description: A mapping as the text of a TOML file
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Writes a mapping as TOML 1.0, in the mapping's order. Values that TOML has no form for, such as V(null), are errors.
+short_description: "Internal: convert a mapping to TOML"
+description: Returns TOML 1.0 in the order of the mapping. Fails on a value that TOML cannot represent, such as V(null).
 options:
-  _input:
-    description: The mapping.
-    type: dict
-    required: true
+  _input: {type: dict, required: true, description: The mapping to convert.}
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Show a configuration of containerd
+- name: Show a containerd configuration
   ansible.builtin.debug:
     msg: "{{ {'version': 3, 'debug': {'level': 'warn'}} | quorum.kube.to_toml }}"
 """
 
 RETURN = r"""
-_value:
-  description: The text, with a line end at its end.
-  type: str
-  sample: "version = 3\n\n[debug]\nlevel = \"warn\"\n"
+_value: {type: str, description: The TOML document with a final newline.}
 """
 
 from collections.abc import Mapping
 
-from ..plugin_utils.toml import toml as written
+from ..plugin_utils.toml import format_toml
 
 
-def to_toml(value):
+def to_toml(value: object) -> str:
     if not isinstance(value, Mapping):
         raise ValueError(f"expected a mapping, found {type(value).__name__}")
-    return written(value)
+    return format_toml(value)
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"to_toml": to_toml}

@@ -7,78 +7,34 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: container_runtime_info
-short_description: What a host has to run containers with
-description:
-  - Tells the versions of containerd's programs and of CNI plugins, and whether the program that starts containers is
-    there, by asking the programs themselves. Changes nothing.
+short_description: "Internal: get the versions of containerd, the OCI runtime and the CNI plugins"
+description: Runs each binary to get its version. The version is empty if the binary is missing or does not start.
 options:
-  bin_dir:
-    description: Folder of containerd's programs.
-    type: path
-    default: /usr/local/bin
-  cni_bin_dir:
-    description: Folder of the CNI plugins.
-    type: path
-    default: /opt/cni/bin
-  cni_plugins:
-    description: The CNI plugins that are asked.
-    type: list
-    elements: str
-    default: [bridge, host-local, loopback, portmap]
-  oci_runtime:
-    description: The program that starts containers.
-    type: str
-    default: runc
-  paths:
-    description: Files and folders of which it is told whether they are there.
-    type: list
-    elements: path
-    default: []
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of the containerd binaries.}
+  cni_bin_dir: {type: path, default: /opt/cni/bin, description: Directory of the CNI plugins.}
+  cni_plugins: {type: list, elements: str, default: [], description: Names of the CNI plugins.}
+  oci_runtime: {type: str, default: runc, description: Name or path of the OCI runtime.}
+  paths: {type: list, elements: path, default: [], description: Paths to test for existence.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: See what runs containers here
+- name: Get the versions of containerd and runc
   quorum.kube.container_runtime_info:
-  register: found
+  register: runtime
 """
 
 RETURN = r"""
-programs:
-  description: The version of each of containerd's programs; an empty text for one that is not there or does not start.
-  returned: always
-  type: dict
-  sample: {containerd: 2.4.2, containerd-shim-runc-v2: 2.4.2, ctr: 2.4.2}
-plugins:
-  description: The version of each CNI plugin, in the same way.
-  returned: always
-  type: dict
-  sample: {bridge: 1.10.0, loopback: 1.10.0}
-oci_runtime:
-  description: Path of the program that starts containers; empty when there is none.
-  returned: always
-  type: str
-  sample: /usr/sbin/runc
-oci_runtime_version:
-  description: Its version; an empty text when there is none.
-  returned: always
-  type: str
-  sample: 1.1.15
-paths:
-  description: Those of O(paths) that are there.
-  returned: always
-  type: list
-  elements: str
-  sample: [/etc/containerd/config.toml]
-machine:
-  description: The machine's architecture as the kernel tells it.
-  returned: always
-  type: str
-  sample: x86_64
+binaries: {type: dict, returned: always, description: Version of each containerd binary by name.}
+plugins: {type: dict, returned: always, description: Version of each CNI plugin by name.}
+oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
+oci_runtime_version: {type: str, returned: always, description: Version of the OCI runtime., sample: 1.1.15}
+paths: {type: list, elements: str, returned: always, description: The O(paths) that exist.}
+architecture: {type: str, returned: always, description: Output of C(uname -m)., sample: x86_64}
 """
 
 import os
@@ -87,49 +43,36 @@ import re
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
 
-PROGRAMS = ("containerd", "containerd-shim-runc-v2", "ctr")
+BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
 VERSION = re.compile(r"(?:^|[\s:])v?(\d+\.\d+\.\d+\S*)")
-
+# crun's version can have two parts, and both runtimes also print the version of the specification.
 OCI_VERSION = re.compile(r"version v?(\d+(?:\.\d+)+)")
 
 ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "cni_bin_dir": {"type": "path", "default": "/opt/cni/bin"},
-    "cni_plugins": {
-        "type": "list",
-        "elements": "str",
-        "default": ["bridge", "host-local", "loopback", "portmap"],
-    },
+    "cni_plugins": {"type": "list", "elements": "str", "default": []},
     "oci_runtime": {"type": "str", "default": "runc"},
     "paths": {"type": "list", "elements": "path", "default": []},
 }
 
 
-def version_of(host: Host, *command: str) -> str:
-    """What the program says of itself; without a variable of CNI a plugin prints its version to the standard error."""
-    if not host.which(command[0]):
-        return ""
-    dummy, out, err = host.run(command)
-    found = VERSION.search(out + err)
-    return found.group(1) if found else ""
-
-
-def oci_version_of(host: Host, path: str) -> str:
-    """The version of runc or crun, which may have two numbers; that of the specification stands there as well."""
-    found = OCI_VERSION.search(host.run([path, "--version"])[1]) if path else None
-    return found.group(1) if found else ""
+def read_version(host: Host, *argv: str, pattern: re.Pattern[str] = VERSION) -> str:
+    """Return the version that a command prints, or "". A CNI plugin prints it to stderr if CNI_COMMAND is unset."""
+    result = host.run(argv)
+    match = pattern.search(result.stdout + result.stderr)
+    return match[1] if match else ""
 
 
 def work(host: Host, params: Params) -> Result:
-    plugins = {name: os.path.join(params["cni_bin_dir"], name) for name in params["cni_plugins"]}
     oci_runtime = host.which(params["oci_runtime"], prefer=["/usr/sbin", "/usr/local/sbin"]) or ""
     return {
-        "programs": {name: version_of(host, os.path.join(params["bin_dir"], name), "-v") for name in PROGRAMS},
-        "plugins": {name: version_of(host, path) for name, path in plugins.items()},
+        "binaries": {name: read_version(host, f"{params['bin_dir']}/{name}", "-v") for name in BINARIES},
+        "plugins": {name: read_version(host, f"{params['cni_bin_dir']}/{name}") for name in params["cni_plugins"]},
         "oci_runtime": oci_runtime,
-        "oci_runtime_version": oci_version_of(host, oci_runtime),
+        "oci_runtime_version": oci_runtime and read_version(host, oci_runtime, "--version", pattern=OCI_VERSION),
         "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
-        "machine": os.uname().machine,
+        "architecture": os.uname().machine,
     }
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Mappings as TOML 1.0 text."""
+"""Format mappings as TOML 1.0."""
 
 from __future__ import annotations
 
@@ -13,29 +13,29 @@ from typing import Any
 _BARE_KEY = re.compile(r"[A-Za-z0-9_-]+")
 
 
-def toml(value: Mapping[str, Any]) -> str:
-    """The document: plain values of a table before the tables below it, in the order of the mapping."""
+def format_toml(value: Mapping[str, Any]) -> str:
+    """Return the document; the keys of a table precede its subtables. Raise ValueError for an unsupported value."""
     return "\n".join(_table(value, ())).strip() + "\n"
 
 
 def _table(table: Mapping[str, Any], path: tuple[str, ...]) -> list[str]:
-    plain = {key: value for key, value in table.items() if not isinstance(value, Mapping)}
-    below = {key: value for key, value in table.items() if isinstance(value, Mapping)}
+    pairs = {key: value for key, value in table.items() if not isinstance(value, Mapping)}
+    subtables = {key: value for key, value in table.items() if isinstance(value, Mapping)}
     lines = []
-    if path and (plain or not below):
+    if path and (pairs or not subtables):
         lines += ["", f"[{'.'.join(map(_key, path))}]"]
-    lines += [f"{_key(key)} = {_value(value, (*path, key))}" for key, value in plain.items()]
-    for key, inner in below.items():
+    lines += [f"{_key(key)} = {_value(value, (*path, key))}" for key, value in pairs.items()]
+    for key, inner in subtables.items():
         lines += _table(inner, (*path, key))
     return lines
 
 
 def _key(key: str) -> str:
-    return key if _BARE_KEY.fullmatch(key) else _text(key)
+    return key if _BARE_KEY.fullmatch(key) else _basic_string(key)
 
 
-def _text(text: str) -> str:
-    """A basic string: JSON escapes what TOML does, but for the one control character that JSON lets through."""
+def _basic_string(text: str) -> str:
+    # TOML requires the escapes of JSON, and one for DEL.
     return json.dumps(str(text), ensure_ascii=False).replace("\x7f", "\\u007f")
 
 
@@ -43,7 +43,7 @@ def _value(value: Any, path: tuple[str, ...]) -> str:
     if isinstance(value, bool):
         return str(value).lower()
     if isinstance(value, str):
-        return _text(value)
+        return _basic_string(value)
     if isinstance(value, (int, float)):
         return json.dumps(value)
     if isinstance(value, Mapping):
@@ -51,6 +51,4 @@ def _value(value: Any, path: tuple[str, ...]) -> str:
         return f"{{ {', '.join(pairs)} }}" if value else "{}"
     if isinstance(value, (list, tuple)):
         return f"[{', '.join(_value(inner, path) for inner in value)}]"
-    raise ValueError(
-        f"{'.'.join(path)}: {value!r} has no form in TOML (expected a text, number, boolean, list or mapping)"
-    )
+    raise ValueError(f"{'.'.join(path)}: {value!r} (expected a TOML string, number, boolean, array or table)")

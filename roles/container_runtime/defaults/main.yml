@@ -1,72 +1,72 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# Where containerd and the CNI plugins come from: urls, a local folder, or packages of a repository that the host has.
+# Source of containerd and the CNI plugins. With packages, the host must have the repositories. Choices: urls, local,
+# packages.
 container_runtime_source: urls
 
-# local: the folder with containerd-vVERSION and cni-plugins-vVERSION in it, on the controller, or on the host itself.
+# Directory with containerd-vVERSION and cni-plugins-vVERSION. Required if the source is local.
 container_runtime_source_dir: ""
 
-# local: the folder with containerd-vVERSION and cni-plugins-vVERSION in it, on the controller, or on the host itself.
+# Whether the source directory is on the host instead of the Ansible controller.
 container_runtime_source_remote: false
 
-# The releases. containerd's must be 2.0 or newer, also where a package brings it.
+# Version of containerd, 2.0 or newer. It does not select the version of a package.
 container_runtime_version: 2.4.2
 
-# The releases. containerd's must be 2.0 or newer, also where a package brings it.
+# Version of the CNI plugins, unless they come from a package.
 container_runtime_cni_version: 1.10.0
 
-# urls: where the releases are. Checksums are those published beside the archives, unless they are given here.
+# Base URL of the containerd release archives.
 container_runtime_url: "https://github.com/containerd/containerd/releases/download"
 
-# urls: where the releases are. Checksums are those published beside the archives, unless they are given here.
+# Base URL of the release archives of the CNI plugins.
 container_runtime_cni_url: "https://github.com/containernetworking/plugins/releases/download"
 
-# urls: where the releases are. Checksums are those published beside the archives, unless they are given here.
+# Checksums (sha256:HEX) to use instead of the published ones. Keys are containerd and cni-plugins.
 container_runtime_checksums: {}
 
-# packages: the package that brings containerd.
+# Name of the containerd package, if the source is packages.
 container_runtime_package: containerd.io
 
-# packages: the package that brings the CNI plugins, which kubelet's package needs in any case.
+# Name of the package with the CNI plugins, if the source is packages.
 container_runtime_cni_package: kubernetes-cni
 
-# The program that starts containers, runc or crun. The distribution's package brings it where it is not there.
+# OCI runtime. If it is missing, the role installs the distribution's package. Choices: runc, crun.
 container_runtime_oci_runtime: runc
 
-# Which CNI plugins are installed, and where.
+# Names of the managed CNI plugins.
 container_runtime_cni_plugins: [bridge, host-local, loopback, portmap]
 
-# Which CNI plugins are installed, and where.
+# Directory of the CNI plugins.
 container_runtime_cni_bin_dir: /opt/cni/bin
 
-# The image that holds a pod's namespaces. kubeadm warns when it is not the one of its release.
+# Pod sandbox (pause) image. kubeadm warns if it differs from the image that it expects.
 container_runtime_sandbox_image: "registry.k8s.io/pause:3.10.2"
 
-# Whether the cgroups are made by systemd. It must be what kubelet does (cgroupDriver), and is by default.
+# Whether containerd uses the systemd cgroup driver. It must match the kubelet's cgroupDriver.
 container_runtime_systemd_cgroup: true
 
-# What is put into containerd's configuration (version 3), in the place where it belongs there.
+# Settings to merge into containerd's config.toml (version 3).
 container_runtime_settings: {}
 
-# Variables of containerd's process, such as HTTPS_PROXY and NO_PROXY.
+# Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY.
 container_runtime_environment: {}
 
-# Archives of images that containerd gets without a registry, on the host, with wildcards where wanted.
+# Image archives on the host to import into containerd. Paths can contain wildcards.
 container_runtime_image_archives: []
 
-# Kernel modules and settings that containers on a bridge need.
+# Kernel modules to load, now and at boot.
 container_runtime_kernel_modules: [overlay, br_netfilter]
 
-# Kernel modules and settings that containers on a bridge need.
+# Sysctls to set, now and at boot.
 container_runtime_kernel_settings:
   net.bridge.bridge-nf-call-iptables: 1
   net.bridge.bridge-nf-call-ip6tables: 1
   net.ipv4.ip_forward: 1
 
-# Whether containers have IPv6 addresses. A host that forwards IPv6 takes no routes from router advertisements any more
-# (accept_ra: 1).
+# Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
 container_runtime_ipv6: false
 
-# uninstall: whether images, and all else in /var/lib/containerd, are removed, too.
+# Whether uninstall also deletes the images and all other data in /var/lib/containerd.
 container_runtime_remove_images: false

@@ -1,155 +1,109 @@
 ---
 argument_specs:
   main:
-    short_description: Run containerd
-    description:
-      - Installs containerd, the program that starts containers and CNI plugins, and runs containerd with a configuration that it accepts.
-      - Images come from archives where no registry is to be asked.
+    short_description: Set up containerd
+    description: Installs containerd, an OCI runtime and the CNI plugins, starts containerd and imports image archives.
     options:
-      container_runtime_source:
-        description:
-          - 'Where containerd and the CNI plugins come from: urls, a local folder, or packages of a repository that the host has.'
+      container_runtime_source: &source
+        description: Source of containerd and the CNI plugins. With packages, the host must have the repositories.
         type: str
         default: urls
         choices: [urls, local, packages]
       container_runtime_source_dir:
-        description:
-          - 'local: the folder with containerd-vVERSION and cni-plugins-vVERSION in it, on the controller, or on the host itself.'
+        description: Directory with containerd-vVERSION and cni-plugins-vVERSION. Required if the source is local.
         type: str
         default: ""
       container_runtime_source_remote:
-        description:
-          - 'local: the folder with containerd-vVERSION and cni-plugins-vVERSION in it, on the controller, or on the host itself.'
+        description: Whether the source directory is on the host instead of the Ansible controller.
         type: bool
         default: false
       container_runtime_version:
-        description:
-          - The releases. containerd's must be 2.0 or newer, also where a package brings it.
+        description: Version of containerd, 2.0 or newer. It does not select the version of a package.
         type: str
         default: 2.4.2
       container_runtime_cni_version:
-        description:
-          - The releases. containerd's must be 2.0 or newer, also where a package brings it.
+        description: Version of the CNI plugins, unless they come from a package.
         type: str
         default: 1.10.0
       container_runtime_url:
-        description:
-          - 'urls: where the releases are.'
-          - Checksums are those published beside the archives, unless they are given here.
+        description: Base URL of the containerd release archives.
         type: str
         default: https://github.com/containerd/containerd/releases/download
       container_runtime_cni_url:
-        description:
-          - 'urls: where the releases are.'
-          - Checksums are those published beside the archives, unless they are given here.
+        description: Base URL of the release archives of the CNI plugins.
         type: str
         default: https://github.com/containernetworking/plugins/releases/download
       container_runtime_checksums:
-        description:
-          - 'urls: where the releases are.'
-          - Checksums are those published beside the archives, unless they are given here.
+        description: Checksums (sha256:HEX) to use instead of the published ones. Keys are containerd and cni-plugins.
         type: dict
         default: {}
       container_runtime_package:
-        description:
-          - 'packages: the package that brings containerd.'
+        description: Name of the containerd package, if the source is packages.
         type: str
         default: containerd.io
       container_runtime_cni_package:
-        description:
-          - "packages: the package that brings the CNI plugins, which kubelet's package needs in any case."
+        description: Name of the package with the CNI plugins, if the source is packages.
         type: str
         default: kubernetes-cni
       container_runtime_oci_runtime:
-        description:
-          - The program that starts containers, runc or crun.
-          - The distribution's package brings it where it is not there.
+        description: OCI runtime. If it is missing, the role installs the distribution's package.
         type: str
         default: runc
         choices: [runc, crun]
-      container_runtime_cni_plugins:
-        description:
-          - Which CNI plugins are installed, and where.
+      container_runtime_cni_plugins: &cni_plugins
+        description: Names of the managed CNI plugins.
         type: list
         default: [bridge, host-local, loopback, portmap]
         elements: str
-      container_runtime_cni_bin_dir:
-        description:
-          - Which CNI plugins are installed, and where.
+      container_runtime_cni_bin_dir: &cni_bin_dir
+        description: Directory of the CNI plugins.
         type: path
         default: /opt/cni/bin
       container_runtime_sandbox_image:
-        description:
-          - The image that holds a pod's namespaces. kubeadm warns when it is not the one of its release.
+        description: Pod sandbox (pause) image. kubeadm warns if it differs from the image that it expects.
         type: str
         default: registry.k8s.io/pause:3.10.2
       container_runtime_systemd_cgroup:
-        description:
-          - Whether the cgroups are made by systemd.
-          - It must be what kubelet does (cgroupDriver), and is by default.
+        description: Whether containerd uses the systemd cgroup driver. It must match the kubelet's cgroupDriver.
         type: bool
         default: true
       container_runtime_settings:
-        description:
-          - What is put into containerd's configuration (version 3), in the place where it belongs there.
+        description: Settings to merge into containerd's config.toml (version 3).
         type: dict
         default: {}
       container_runtime_environment:
-        description:
-          - Variables of containerd's process, such as HTTPS_PROXY and NO_PROXY.
+        description: Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY.
         type: dict
         default: {}
       container_runtime_image_archives:
-        description:
-          - Archives of images that containerd gets without a registry, on the host, with wildcards where wanted.
+        description: Image archives on the host to import into containerd. Paths can contain wildcards.
         type: list
         default: []
         elements: str
       container_runtime_kernel_modules:
-        description:
-          - Kernel modules and settings that containers on a bridge need.
+        description: Kernel modules to load, now and at boot.
         type: list
         default: [overlay, br_netfilter]
         elements: str
       container_runtime_kernel_settings:
-        description:
-          - Kernel modules and settings that containers on a bridge need.
+        description: Sysctls to set, now and at boot.
         type: dict
         default:
           net.bridge.bridge-nf-call-iptables: 1
           net.bridge.bridge-nf-call-ip6tables: 1
           net.ipv4.ip_forward: 1
       container_runtime_ipv6:
-        description:
-          - >-
-            Whether containers have IPv6 addresses. A host that forwards IPv6 takes no routes from router advertisements any more (accept_ra: 1).
+        description: Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
         type: bool
         default: false
   uninstall:
-    short_description: Put the host back to what it was before containerd was set up
-    description:
-      - Ends containers that are left, and removes programs, units, settings and packages that this role has brought.
-      - A configuration that was there before is put back.
+    short_description: Uninstall containerd
+    description: Stops all containers, removes the managed files and packages, and restores the previous configuration.
     options:
       container_runtime_remove_images:
-        description:
-          - 'uninstall: whether images, and all else in /var/lib/containerd, are removed, too.'
+        description: Whether uninstall also deletes the images and all other data in /var/lib/containerd.
         type: bool
         default: false
-      container_runtime_source:
-        description:
-          - 'Where containerd and the CNI plugins come from: urls, a local folder, or packages of a repository that the host has.'
-        type: str
-        default: urls
-        choices: [urls, local, packages]
-      container_runtime_cni_plugins:
-        description:
-          - Which CNI plugins are installed, and where.
-        type: list
-        default: [bridge, host-local, loopback, portmap]
-        elements: str
-      container_runtime_cni_bin_dir:
-        description:
-          - Which CNI plugins are installed, and where.
-        type: path
-        default: /opt/cni/bin
+      container_runtime_source: *source
+      container_runtime_cni_plugins: *cni_plugins
+      container_runtime_cni_bin_dir: *cni_bin_dir

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The quorum.kube authors
-  description: containerd with CNI plugins, from releases, packages or a folder
+  description: Install and configure containerd and the CNI plugins
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

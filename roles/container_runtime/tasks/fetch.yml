@@ -1,23 +1,27 @@
 ---
-- name: Make the folder to install from
+- name: Create the staging directory
   ansible.builtin.file:
-    path: "{{ __container_runtime_brought }}"
+    path: "{{ __container_runtime_staging_dir }}"
     state: directory
     mode: "0755"
 
-- name: Download the releases
+- name: Download the release archives
   ansible.builtin.get_url:
-    url: "{{ __container_runtime_urls[item] }}"
-    checksum: "{{ container_runtime_checksums[item] | default('sha256:' ~ __container_runtime_urls[item] ~ '.' ~ __container_runtime_sums[item]) }}"
-    dest: "{{ __container_runtime_brought }}/"
+    url: "{{ __container_runtime_url }}"
+    checksum: >-
+      {{ container_runtime_checksums[item]
+         | default('sha256:' ~ __container_runtime_url ~ '.' ~ __container_runtime_downloads[item].checksum_suffix) }}
+    dest: "{{ __container_runtime_staging_dir }}/"
     mode: "0644"
-  loop: "{{ __container_runtime_wanted }}"
+  vars:
+    __container_runtime_url: "{{ __container_runtime_downloads[item].url }}/{{ __container_runtime_archives[item] }}"
+  loop: "{{ __container_runtime_missing_releases }}"
   when: container_runtime_source != 'local'
 
-- name: Copy the releases from the controller
+- name: Copy the binaries from the controller
   ansible.builtin.copy:
-    src: "{{ container_runtime_source_dir }}/{{ __container_runtime_folders[item] }}"
-    dest: "{{ __container_runtime_brought }}/"
+    src: "{{ container_runtime_source_dir }}/{{ __container_runtime_local_dirs[item] }}"
+    dest: "{{ __container_runtime_staging_dir }}/"
     mode: preserve
-  loop: "{{ __container_runtime_wanted }}"
+  loop: "{{ __container_runtime_missing_releases }}"
   when: container_runtime_source == 'local'

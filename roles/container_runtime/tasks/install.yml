@@ -1,45 +1,50 @@
 ---
-- name: Install what belongs together once the checksum of every release is right
+# Download first, so that a wrong checksum leaves the host unchanged.
+- name: Install the missing packages and binaries
   block:
-    - name: Bring the releases to the host
+    - name: Stage the binaries
       ansible.builtin.include_tasks: fetch.yml
-      when: not __container_runtime_on_host and __container_runtime_wanted | length > 0
+      when: not __container_runtime_source_on_host and __container_runtime_missing_releases | length > 0
 
-    - name: Remember what the packages bring
+    - name: Save the package list for uninstall
       quorum.kube.package_record:
-        path: "{{ __container_runtime_packages_folder }}"
-        packages: "{{ __container_runtime_packages }}"
-      when: __container_runtime_packages | length > 0
+        path: "{{ __container_runtime_package_record }}"
+        packages: "{{ __container_runtime_missing_packages }}"
+      when: __container_runtime_missing_packages | length > 0
 
     - name: Install the packages
       ansible.builtin.package:
-        name: "{{ __container_runtime_packages }}"
+        name: "{{ __container_runtime_missing_packages }}"
         state: present
-      when: __container_runtime_packages | length > 0
+      when: __container_runtime_missing_packages | length > 0
 
-    - name: Install the programs
+    - name: Install the binaries
       quorum.kube.release_binaries:
-        releases: "{{ __container_runtime_wanted | map('extract', __container_runtime_releases) }}"
-      when: __container_runtime_wanted | length > 0 and (__container_runtime_on_host or not ansible_check_mode)
+        releases: "{{ __container_runtime_missing_releases | map('extract', __container_runtime_releases) }}"
+      when:
+        - __container_runtime_missing_releases | length > 0
+        - __container_runtime_source_on_host or not ansible_check_mode
 
   always:
-    - name: Remove what was brought to install from
+    - name: Remove the staging directory
       ansible.builtin.file:
-        path: "{{ __container_runtime_brought }}"
+        path: "{{ __container_runtime_staging_dir }}"
         state: absent
       changed_when: false
 
-- name: Look for what the host has now
+- name: Get the new state of the host
   ansible.builtin.import_tasks: inspect.yml
 
-- name: Refuse programs that are not what was asked for
+- name: Verify the installation
   ansible.builtin.assert:
     that:
-      - ansible_check_mode or __container_runtime_found.programs.containerd is version('2.0', '>=')
-      - ansible_check_mode or __container_runtime_found.oci_runtime | length > 0
-      - ansible_check_mode or '' not in __container_runtime_found.plugins.values()
+      - __container_runtime_host.binaries.containerd is version('2.0', '>=')
+      - __container_runtime_host.oci_runtime | length > 0
+      - __container_runtime_host.plugins.values() is all
     fail_msg: >-
-      {{ inventory_hostname }}: containerd {{ __container_runtime_found.programs.containerd or 'is not there' }},
-      {{ container_runtime_oci_runtime }} {{ __container_runtime_found.oci_runtime or 'is not there' }}, CNI plugins {{ __container_runtime_found.plugins }}
-      (expected containerd 2.0 or newer, the program, and all plugins)
+      {{ inventory_hostname }}: containerd {{ __container_runtime_host.binaries.containerd or 'is missing' }},
+      {{ container_runtime_oci_runtime }} {{ __container_runtime_host.oci_runtime or 'is missing' }},
+      CNI plugins {{ __container_runtime_host.plugins }}
+      (expected containerd 2.0 or newer, the OCI runtime and all CNI plugins)
     quiet: true
+  when: not ansible_check_mode

@@ -1,5 +1,5 @@
 ---
-- name: Check the values and the host before anything changes
+- name: Check the variables and the host
   ansible.builtin.import_tasks: preflight.yml
   tags:
     - container_runtime
@@ -9,8 +9,13 @@
     - container_runtime_run
     - container_runtime_images
 
-- name: Keep what was there
-  ansible.builtin.import_tasks: back_up_config.yml
+# The file is unmanaged only if neither the drop-in nor a record of the containerd package exists.
+# Copy it before the installation, because a package creates its default configuration.
+- name: Save the unmanaged containerd configuration
+  ansible.builtin.command:
+    argv: [cp, --archive, --no-clobber, "{{ __container_runtime_config }}", "{{ __container_runtime_backup }}"]
+  changed_when: true
+  when: __container_runtime_host.paths == [__container_runtime_config]
   tags: [container_runtime, container_runtime_install, container_runtime_configure]
 
 - name: Install containerd and the CNI plugins
@@ -18,21 +23,20 @@
     file: install.yml
     apply:
       tags: [container_runtime, container_runtime_install]
-  when: __container_runtime_wanted | length > 0 or __container_runtime_packages | length > 0
+  when: __container_runtime_missing_releases | length > 0 or __container_runtime_missing_packages | length > 0
   tags: [container_runtime, container_runtime_install]
 
-- name: Prepare the kernel
+- name: Configure the kernel
   ansible.builtin.import_tasks: configure.yml
   tags: [container_runtime, container_runtime_configure]
 
-- name: Run containerd
+- name: Set up the containerd service
   ansible.builtin.import_tasks: run.yml
   tags: [container_runtime, container_runtime_configure, container_runtime_run]
 
-- name: Import images
-  ansible.builtin.include_tasks:
-    file: images.yml
-    apply:
-      tags: [container_runtime, container_runtime_images]
+- name: Import the missing images
+  quorum.kube.container_images:
+    archives: "{{ container_runtime_image_archives }}"
+    ctr: "{{ __container_runtime_bin_dir }}/ctr"
   when: container_runtime_image_archives | length > 0
   tags: [container_runtime, container_runtime_images]

@@ -1,21 +1,23 @@
 ---
-- name: Refuse values that cannot work
+- name: Check the source and the version of containerd
   ansible.builtin.assert:
     that:
       - container_runtime_source != 'local' or container_runtime_source_dir | length > 0
       - container_runtime_version is version('2.0', '>=')
     fail_msg: >-
-      container_runtime_source_dir: '{{ container_runtime_source_dir }}' with container_runtime_source: {{ container_runtime_source }},
-      container_runtime_version: {{ container_runtime_version }} (expected a folder with source local, and containerd 2.0 or newer)
+      container_runtime_source: {{ container_runtime_source }},
+      container_runtime_version: {{ container_runtime_version }},
+      container_runtime_source_dir: '{{ container_runtime_source_dir }}'
+      (expected containerd 2.0 or newer, and a directory if the source is local)
     quiet: true
 
-- name: Look for what the host has
+- name: Get the state of the host
   ansible.builtin.import_tasks: inspect.yml
 
-- name: Refuse a machine without programs
+- name: Check the CPU architecture
   ansible.builtin.assert:
-    that: __container_runtime_found.machine in __container_runtime_architectures
+    that: __container_runtime_host.architecture in __container_runtime_architectures
     fail_msg: >-
-      {{ inventory_hostname }}: no releases for {{ __container_runtime_found.machine }}
+      {{ inventory_hostname }}: unsupported architecture {{ __container_runtime_host.architecture }}
       (expected {{ __container_runtime_architectures | join(', ') }})
     quiet: true

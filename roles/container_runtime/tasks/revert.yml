@@ -1,5 +1,5 @@
 ---
-- name: End containers that are left, and what holds them
+- name: Stop the remaining containers and containerd
   ansible.builtin.command:
     argv:
       - sh
@@ -14,51 +14,53 @@
         done
         systemctl disable --now containerd
         systemctl kill --kill-whom=all --signal=KILL containerd
-        findmnt --raw --noheadings --output TARGET | grep '^/run/containerd/' | sort --reverse | xargs --no-run-if-empty umount --lazy
+        findmnt --raw --noheadings --output TARGET | grep '^/run/containerd/' | sort --reverse |
+          xargs --no-run-if-empty umount --lazy
         true
     removes: "{{ __container_runtime_bin_dir }}/ctr"
   changed_when: true
 
-- name: Read which packages this role has brought
+- name: Get the packages that the role installed
   quorum.kube.package_record:
-    path: "{{ __container_runtime_packages_folder }}"
+    path: "{{ __container_runtime_package_record }}"
     state: absent
-  register: __container_runtime_brought_packages
+  register: __container_runtime_recorded
 
-- name: Remove these packages
+- name: Remove the packages that the role installed
   ansible.builtin.package:
-    name: "{{ __container_runtime_brought_packages.packages }}"
+    name: "{{ __container_runtime_recorded.packages }}"
     state: absent
-    purge: "{{ true if __container_runtime_brought_packages.apt else omit }}"
-  when: __container_runtime_brought_packages.packages | length > 0
+    purge: "{{ true if __container_runtime_recorded.apt else omit }}"
+  when: __container_runtime_recorded.packages | length > 0
 
-- name: Put the configuration of before back
+- name: Restore the unmanaged containerd configuration
   ansible.builtin.command:
-    argv: [cp, --archive, "{{ __container_runtime_before }}", "{{ __container_runtime_config }}"]
+    argv: [cp, --archive, "{{ __container_runtime_backup }}", "{{ __container_runtime_config }}"]
   changed_when: true
-  when: __container_runtime_before in __container_runtime_found.stdout_lines
+  when: __container_runtime_backup in __container_runtime_host.paths
 
-- name: Take the kernel's settings back for the next boot
+- name: Remove the kernel settings for the next boot
   quorum.kube.kernel_settings:
-    name: "{{ __container_runtime_requirements }}"
+    name: "{{ __container_runtime_kernel_file }}"
     state: absent
 
-- name: Remove the images, and all else that containerd keeps
+- name: Remove the images and all other containerd data
   ansible.builtin.command:
     argv: [find, /var/lib/containerd, -mindepth, "1", -delete]
     removes: /var/lib/containerd
   changed_when: true
   when: container_runtime_remove_images | bool
 
-- name: Remove what this role has written, and folders in which nobody else has files
+- name: Remove the managed files and empty directories
   quorum.kube.remove_files:
     files: >-
-      {{ ([] if __container_runtime_before in __container_runtime_found.stdout_lines else [__container_runtime_config])
-         + __container_runtime_own_programs + __container_runtime_own }}
+      {{ ([] if __container_runtime_backup in __container_runtime_host.paths else [__container_runtime_config])
+         + ([] if __container_runtime_from_packages else __container_runtime_unpackaged_files)
+         + __container_runtime_managed_files }}
     directories:
       - "{{ __container_runtime_config | dirname }}"
       - "{{ __container_runtime_drop_in | dirname }}"
-      - "{{ __container_runtime_folder | dirname }}"
+      - "{{ __container_runtime_state_dir | dirname }}"
       - "{{ container_runtime_cni_bin_dir }}"
       - "{{ container_runtime_cni_bin_dir | dirname }}"
       - /etc/cni/net.d
@@ -71,28 +73,34 @@
       - /opt/containerd
       - /var/lib/containerd
   vars:
-    __container_runtime_own:
+    __container_runtime_unpackaged_files: >-
+      {{ [__container_runtime_unit]
+         + __container_runtime_binaries | map('regex_replace', '^', __container_runtime_bin_dir ~ '/')
+         + container_runtime_cni_plugins | map('regex_replace', '^', container_runtime_cni_bin_dir ~ '/') }}
+    __container_runtime_managed_files:
       - /run/containerd
-      - "{{ __container_runtime_record }}"
-      - "{{ __container_runtime_folder }}"
-      - "{{ __container_runtime_brought }}"
+      - /var/lib/quorum.kube/containerd.taken
+      - "{{ __container_runtime_state_dir }}"
+      - "{{ __container_runtime_staging_dir }}"
       - "{{ __container_runtime_drop_in }}"
 
-- name: Let systemd read its settings
+- name: Reload systemd
   ansible.builtin.systemd_service:
     daemon_reload: true
 
-- name: Run the containerd that was there before
+- name: Start the unmanaged containerd
   ansible.builtin.systemd_service:
     name: containerd
     state: started
     enabled: true
-  register: __container_runtime_again
-  failed_when: __container_runtime_again is failed and 'Could not find' not in __container_runtime_again.msg
-  when: __container_runtime_before in __container_runtime_found.stdout_lines and container_runtime_package not in __container_runtime_brought_packages.packages
+  register: __container_runtime_start
+  failed_when: __container_runtime_start is failed and 'Could not find' not in __container_runtime_start.msg
+  when:
+    - __container_runtime_backup in __container_runtime_host.paths
+    - container_runtime_package not in __container_runtime_recorded.packages
 
-# It goes last, since it tells that there is something to put back: a run that is killed is taken up again.
-- name: Remove the copy of the configuration of before
+# Remove it last: an interrupted uninstall resumes as long as the backup exists.
+- name: Remove the backup of the configuration
   ansible.builtin.file:
-    path: "{{ __container_runtime_before }}"
+    path: "{{ __container_runtime_backup }}"
     state: absent

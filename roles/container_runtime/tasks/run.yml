@@ -1,8 +1,12 @@
 ---
-- name: Run containerd with a configuration that it accepts
+- name: Configure and start containerd
   quorum.kube.service_config:
     name: containerd
-    config: "{{ __container_runtime_unit_files + __container_runtime_settings_files if __container_runtime_usable else [] }}"
+    # In check mode, a clean host has no containerd that could validate the files.
+    config: >-
+      {{ [] if ansible_check_mode and not __container_runtime_host.binaries.containerd else
+         ([] if __container_runtime_from_packages else [__container_runtime_unit_file])
+         + __container_runtime_config_files }}
     files:
       - "{{ __container_runtime_config }}"
       - "{{ __container_runtime_drop_in }}"
@@ -12,15 +16,17 @@
       - "{{ __container_runtime_drop_in }}"
     apply: restart
   vars:
-    __container_runtime_unit_files: "{{ [] if container_runtime_source == 'packages' else [__container_runtime_unit_file] }}"
     __container_runtime_unit_file:
       path: "{{ __container_runtime_unit }}"
       content: "{{ lookup('ansible.builtin.template', 'containerd.service.j2') }}"
-    __container_runtime_accepts: told=$({{ __container_runtime_bin_dir }}/containerd --config "$0" config dump 2>&1 >/dev/null) || { echo "$told"; exit 1; }
-    __container_runtime_settings_files:
+    # containerd only warns about an unknown key, so a misspelled setting would have no effect.
+    __container_runtime_validate: >-
+      log=$({{ __container_runtime_bin_dir }}/containerd --config "$0" config dump 2>&1 >/dev/null)
+      || { echo "$log"; exit 1; }; ! echo "$log" | grep "unknown key"
+    __container_runtime_config_files:
       - path: "{{ __container_runtime_config }}"
         content: "{{ lookup('ansible.builtin.template', 'config.toml.j2') }}"
-        validate: "sh -c {{ (__container_runtime_accepts ~ '; ! echo \"$told\" | grep \"unknown key\"') | quote }} %s"
+        validate: sh -c {{ __container_runtime_validate | quote }} %s
       - path: "{{ __container_runtime_drop_in }}"
         content: "{{ lookup('ansible.builtin.template', 'quorum-kube.conf.j2') }}"
         mode: "0600"

@@ -1,17 +1,17 @@
 ---
-- name: Look for what this role has set up
-  ansible.builtin.command:
-    argv: "{{ ['ls', '-1d'] + __container_runtime_own_traces }}"
-  register: __container_runtime_found
-  changed_when: false
-  failed_when: false
-  check_mode: false
+- name: Get the managed files of containerd
+  quorum.kube.container_runtime_info:
+    paths:
+      - "{{ __container_runtime_drop_in }}"
+      - "{{ __container_runtime_backup }}"
+      - "{{ __container_runtime_package_record }}"
+  register: __container_runtime_host
   tags: [container_runtime, container_runtime_uninstall]
 
-- name: Put the host back
+- name: Remove containerd and the CNI plugins
   ansible.builtin.include_tasks:
     file: revert.yml
     apply:
       tags: [container_runtime, container_runtime_uninstall]
-  when: __container_runtime_found.stdout_lines | intersect(__container_runtime_own_traces) | length > 0
+  when: __container_runtime_host.paths | length > 0
   tags: [container_runtime, container_runtime_uninstall]

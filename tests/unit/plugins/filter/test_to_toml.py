@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The filter toml: what is written is read back by the standard library."""
+"""The filter to_toml."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ VALUES = {
 }
 
 
-def test_what_is_written_is_read_back_as_it_was():
+def test_tomllib_parses_the_output_to_the_same_values():
     assert VALUES == tomllib.loads(to_toml(VALUES))
 
 
-def test_plain_values_come_before_the_tables_and_need_no_heading_of_their_own():
+def test_keys_precede_subtables_and_parent_tables_get_no_header():
     expected = 'version = 3\n\n[plugins."io.containerd.cri.v1.images".pinned_images]\nsandbox = "pause"\n'
 
     assert expected == to_toml(
@@ -41,12 +41,10 @@ def test_plain_values_come_before_the_tables_and_need_no_heading_of_their_own():
 @pytest.mark.parametrize(
     ("value", "text"),
     [
-        pytest.param(
-            {"a": {"b": None}}, "a.b: None has no form in TOML", id="a value without a form is named by its place"
-        ),
+        pytest.param({"a": {"b": None}}, r"a.b: None \(expected a TOML string", id="the error contains the path"),
         pytest.param(["a"], "expected a mapping, found list", id="no mapping"),
     ],
 )
-def test_what_toml_cannot_say_is_an_error(value, text):
+def test_an_unsupported_value_is_an_error(value, text):
     with pytest.raises(ValueError, match=text):
         to_toml(value)
