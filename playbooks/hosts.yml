@@ -1,6 +1,6 @@
 ---
-# Every host of the cluster is known to every other by name, before anything else needs it. A host that is down is in the block all the same.
-- name: Name every host on every host
+# The entries come from the inventory, so they include hosts that are down.
+- name: Set up /etc/hosts
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
   become: true

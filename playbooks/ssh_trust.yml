@@ -1,6 +1,6 @@
 ---
-# Every host logs in to the others with a key of its own. Keys are exchanged over Ansible's connection, so all hosts of a run go together (no serial).
-- name: Let the hosts log in to each other
+# Do not set serial: the hosts exchange their keys within one batch.
+- name: Set up SSH trust
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
   become: true

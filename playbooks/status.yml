@@ -47,7 +47,7 @@
     - name: Try the logins
       quorum.kube.ssh_trust_logins_info:
         cluster: "{{ __topology.cluster_name }}"
-        own: "{{ inventory_hostname }}"
+        hostname: "{{ inventory_hostname }}"
         hosts: "{{ __topology.ssh_trust_hosts }}"
       register: __status_logins
       when: __asked and ssh_trust_logins is not defined

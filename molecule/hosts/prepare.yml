@@ -1,11 +1,11 @@
 ---
-# Not on the nodes: cloud-init there cannot read an odd byte and writes the file itself.
-- name: Give the hosts files a past
+# Not on the workers, because cloud-init cannot read an invalid byte.
+- name: Prepare existing hosts files
   hosts: kube_control_plane
   gather_facts: false
   become: true
   tasks:
-    - name: "H1, H9: another name for localhost, the own name on loopback, an odd byte, an unfinished last line"
+    - name: "H1, H9: write aliases, an invalid byte and no final newline"
       ansible.builtin.shell:
         cmd: >-
           printf '127.0.0.1 localhost app.local\n127.0.1.1 %s\n::1 localhost ip6-localhost ip6-loopback\n# caf\351\n10.9.9.9 db.corp.example'
@@ -22,12 +22,12 @@
         cmd: cp /etc/hosts /run/hosts && mount --bind /run/hosts /etc/hosts
       changed_when: true
 
-- name: Let cloud-init manage the hosts file
+- name: Set up cloud-init to manage the hosts file
   hosts: kube_node
   gather_facts: false
   become: true
   vars:
-    # node-1 is told by a file, node-2 by the platform's user data, which no file overrides.
+    # node-1 gets the setting from a file, node-2 from user data, which no file overrides.
     setting: "manage_etc_hosts: true\nfqdn: {{ inventory_hostname }}.{{ kube_domain }}\n"
     in_user_data: "{{ inventory_hostname == 'node-2' }}"
   tasks:
@@ -36,13 +36,13 @@
         name: cloud-init
         install_recommends: false
 
-    - name: Make the seed's folder
+    - name: Create the seed directory
       ansible.builtin.file:
         path: /var/lib/cloud/seed/nocloud
         state: directory
         mode: "0755"
 
-    - name: H7 write what cloud-init reads
+    - name: "H7: configure cloud-init"
       ansible.builtin.copy:
         dest: "{{ item.path }}"
         content: "{{ item.content }}"
@@ -65,7 +65,7 @@
       loop_control:
         label: "{{ item.path }}"
 
-    - name: Find out that a reboot has cloud-init render the file
+    - name: Restart the host
       ansible.builtin.command:
         argv: "{{ [lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/molecule/lab/lab', item, inventory_hostname] }}"
       loop: [kill, start]
@@ -80,11 +80,11 @@
       ansible.builtin.command: cloud-init status --wait
       changed_when: false
 
-    - name: Find the file rendered
+    - name: Verify that cloud-init wrote the file
       ansible.builtin.command: grep -c "Your system has configured 'manage_etc_hosts' as True" /etc/hosts
       changed_when: false
 
-- name: Remember the hosts files
+- name: Back up the hosts files
   hosts: all
   gather_facts: false
   become: true

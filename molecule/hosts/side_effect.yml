@@ -1,10 +1,10 @@
 ---
-- name: Run the role again
+- name: Record the file status
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Look at the file
+    - name: Get the file status
       ansible.builtin.stat:
         path: /etc/hosts
       register: before
@@ -12,43 +12,43 @@
 - name: "H16: run again"
   ansible.builtin.import_playbook: quorum.kube.hosts
 
-- name: See that nothing was written
+- name: Verify that nothing was written
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Look at the file again
+    - name: Get the file status again
       ansible.builtin.stat:
         path: /etc/hosts
       register: after
 
-    - name: "H16: the second run left the file alone"
+    - name: "H16: verify that the file is untouched"
       ansible.builtin.assert:
         that: (before.stat.inode, before.stat.mtime, before.stat.ctime) == (after.stat.inode, after.stat.mtime, after.stat.ctime)
         quiet: true
 
-- name: Forget the block on one host
+- name: Uninstall on one host
   hosts: master-1
   gather_facts: false
   become: true
   tasks:
-    - name: Take the block away
+    - name: Remove the block
       ansible.builtin.include_role:
         name: quorum.kube.hosts
         tasks_from: uninstall
 
-- name: Contradict the block
+- name: Test conflicting lines
   hosts: master-2
   gather_facts: false
   become: true
   tasks:
-    - name: Write a file with lines of long ago
+    - name: Write a file with outdated lines
       ansible.builtin.copy:
         dest: /root/hosts.conflict
         content: "127.0.0.1 localhost\n10.9.9.1 master-1 db.corp.example\n10.9.9.2 node-1\n"
         mode: "0644"
 
-    - name: Refuse both lines at once and change nothing
+    - name: Verify that the role rejects both lines
       block:
         - name: Write the block
           ansible.builtin.include_role:
@@ -59,42 +59,42 @@
             hosts_domain: "{{ kube_domain }}"
             hosts_cloud_init_managed: false
 
-        - name: Expect a refusal
+        - name: Fail if the lines were accepted
           ansible.builtin.fail:
             msg: The lines were accepted
       rescue:
-        - name: Both lines are told with their numbers
+        - name: Verify the reported line numbers
           ansible.builtin.assert:
             that: ansible_failed_result.problems | map(attribute='place') == ['/root/hosts.conflict:2', '/root/hosts.conflict:3']
             fail_msg: "{{ ansible_failed_result.msg }}"
 
-    - name: Take the names off on request
+    - name: Remove the conflicting names
       ansible.builtin.include_role:
         name: quorum.kube.hosts
       vars:
         <<: *conflict
         hosts_conflicts: comment
 
-    - name: Ask who is at the old addresses
+    - name: Verify the names at the old addresses
       ansible.builtin.command: grep -n '^10\.9\.9\.' /root/hosts.conflict
       register: old
       changed_when: false
       failed_when: old.stdout != '3:10.9.9.1 db.corp.example'
 
-    - name: Take the block away
+    - name: Remove the block
       ansible.builtin.include_role:
         name: quorum.kube.hosts
         tasks_from: uninstall
       vars: *conflict
 
-    - name: The file is as it was
+    - name: Verify that the file is restored
       ansible.builtin.command:
         cmd: cat /root/hosts.conflict
       register: restored
       changed_when: false
       failed_when: restored.stdout_lines != ['127.0.0.1 localhost', '10.9.9.1 master-1 db.corp.example', '10.9.9.2 node-1']
 
-- name: Run as people do
+- name: Test the playbook from the command line
   hosts: localhost
   connection: local
   gather_facts: false
@@ -103,7 +103,7 @@
     playbook: quorum.kube.hosts
     expected_codes: [0]
   tasks:
-    - name: "H9: give a host a second network, of both families"
+    - name: "H9: create a second, dual-stack network"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, master-1, --, sh, -ec, "{{ second_network }}"]
       changed_when: true
@@ -117,7 +117,7 @@
       vars:
         arguments: ["--inventory={{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}/two_networks", --limit, master-1]
 
-    - name: "H9: the own name leads to the declared addresses, of each family"
+    - name: "H9: verify that the hostname resolves to both addresses"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, master-1, --, getent, "{{ item.0 }}", master-1]
       loop: "{{ ['ahostsv4', 'ahostsv6'] | zip(['10.88.0.1', 'fd88::1']) }}"
@@ -130,13 +130,13 @@
       vars:
         arguments: [--limit, node-2]
 
-    - name: "H4: the hosts that were left out are named, with the command"
+    - name: "H4: verify the warning about excluded hosts"
       ansible.builtin.assert:
         that:
-          - "'The hosts files of master-1, master-2, master-3, node-1 were not looked at' in run.stdout"
+          - "'The hosts files of master-1, master-2, master-3, node-1 were not updated' in run.stdout"
           - "'ansible-playbook quorum.kube.hosts' in run.stdout"
 
-    - name: "H6, N9: end a host"
+    - name: "H6, N9: stop a host"
       ansible.builtin.command:
         argv: ["{{ lab }}", kill, node-1]
       changed_when: true
@@ -147,7 +147,7 @@
         arguments: []
         expected_codes: [4]
 
-    - name: "H6, N9: the others are complete and it is named"
+    - name: "H6, N9: verify that the other hosts succeed"
       ansible.builtin.assert:
         that:
           - run.stdout is search('master-1 .*changed=1 .*unreachable=0 .*failed=0')
@@ -173,7 +173,7 @@
       ansible.builtin.command: cloud-init status --wait
       changed_when: false
 
-- name: Change the domain and change it back
+- name: Change and restore the domain
   hosts: localhost
   connection: local
   gather_facts: false
@@ -187,7 +187,7 @@
       vars:
         arguments: [-e, kube_domain=corp.example, --limit, "master-2,master-3"]
 
-    - name: "H14: ask for the full names"
+    - name: "H14: verify the fully qualified names"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, "{{ item }}", --, hostname, -f]
       loop: [master-2, master-3]
@@ -195,12 +195,12 @@
       changed_when: false
       failed_when: full.stdout != item ~ '.corp.example'
 
-    - name: "H4: write the hosts outside the limit too, by delegation"
+    - name: "H4: update the excluded hosts by delegation"
       ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments: [--limit, master-2, -e, hosts_update_excluded_hosts=true]
 
-    - name: "H4: the domain is the old one on the other host as well"
+    - name: "H4: verify the domain on an excluded host"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, master-3, --, hostname, -f]
       register: full

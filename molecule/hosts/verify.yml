@@ -1,40 +1,40 @@
 ---
-- name: Resolve names as programs do
+- name: Verify name resolution
   hosts: all
   gather_facts: false
   become: true
   vars:
-    everyone: "{{ groups['kube_control_plane'] + groups['kube_node'] }}"
+    cluster_hosts: "{{ groups['kube_control_plane'] + groups['kube_node'] }}"
   tasks:
-    - name: "H3: ask for the full name"
+    - name: "H3: verify the fully qualified name"
       ansible.builtin.command: hostname -f
       register: full
       changed_when: false
       failed_when: full.stdout != inventory_hostname ~ '.' ~ kube_domain
 
-    - name: "H3, H12: ask for every host by its short and its full name"
+    - name: "H3, H12: get every host by both names"
       ansible.builtin.command:
-        argv: "{{ ['getent', 'hosts'] + everyone + everyone | map('regex_replace', '$', '.' ~ kube_domain) }}"
+        argv: "{{ ['getent', 'hosts'] + cluster_hosts + cluster_hosts | map('regex_replace', '$', '.' ~ kube_domain) }}"
       register: found
       changed_when: false
 
-    - name: "H3, H12: every host is known by both, the full name first"
+    - name: "H3, H12: verify that the canonical name comes first"
       ansible.builtin.assert:
-        that: found.stdout.split() == (wanted + wanted) | flatten
+        that: found.stdout.split() == (expected + expected) | flatten
         fail_msg: "{{ found.stdout_lines }}"
         quiet: true
       vars:
-        wanted: "{{ everyone | map('extract', hostvars, 'ansible_host') | zip(everyone | map('regex_replace', '$', '.' ~ kube_domain), everyone) | list }}"
+        expected: "{{ cluster_hosts | map('extract', hostvars, 'ansible_host') | zip(cluster_hosts | map('regex_replace', '$', '.' ~ kube_domain), cluster_hosts) | list }}"
 
-    - name: "H9: ask for the address of the own name"
+    - name: "H9: verify the address of the hostname"
       ansible.builtin.shell:
         cmd: set -o pipefail; getent ahostsv4 "$(hostname)" | cut -d' ' -f1 | sort -u
         executable: /bin/bash
-      register: own
+      register: resolved
       changed_when: false
-      failed_when: own.stdout != ansible_host
+      failed_when: resolved.stdout != ansible_host
 
-    - name: "H10: ask for localhost"
+    - name: "H10: verify the address of localhost"
       ansible.builtin.shell:
         cmd: set -o pipefail; getent ahostsv4 localhost | cut -d' ' -f1 | sort -u
         executable: /bin/bash
@@ -42,19 +42,19 @@
       changed_when: false
       failed_when: local.stdout != '127.0.0.1'
 
-    - name: Ask for the endpoint
+    - name: Verify the address of the API endpoint
       ansible.builtin.command: getent hosts {{ kube_ha_name }}
       register: endpoint
       changed_when: false
       failed_when: endpoint.stdout.split() != [kube_ha_address, kube_ha_name]
 
-    - name: "H1, H16: foreign lines are as they were, and the block is there once"
+    - name: "H1, H16: verify the unmanaged lines and the single block"
       ansible.builtin.shell:
         cmd: >-
           set -o pipefail;
           sed -e '/^# BEGIN quorum.kube hosts$/,/^# END quorum.kube hosts$/d' -e 's/^#quorum.kube hosts was: //' /etc/hosts
           | cmp -n "$(stat -c %s /root/hosts.before)" - /root/hosts.before && grep -c '^# BEGIN quorum.kube hosts$' /etc/hosts
         executable: /bin/bash
-      register: foreign
+      register: unmanaged
       changed_when: false
-      failed_when: foreign.rc != 0 or foreign.stdout != '1'
+      failed_when: unmanaged.rc != 0 or unmanaged.stdout != '1'

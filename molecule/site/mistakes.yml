@@ -18,4 +18,4 @@
           - ran.stdout is search('kube_ha_mod\\b')
           - ran.stdout is search('kube_version')
           - ran.stdout is not search('changed=[1-9]')
-          - ran.stdout is not search('Write the names of all hosts')
+          - ran.stdout is not search('Write the hosts file')

@@ -37,7 +37,7 @@
     - name: Every host logs in to every other one
       quorum.kube.ssh_trust_logins_info:
         cluster: "{{ site.cluster_name }}"
-        own: "{{ inventory_hostname }}"
+        hostname: "{{ inventory_hostname }}"
         hosts: "{{ site.ssh_trust_hosts }}"
       register: logins
       failed_when: logins.logins.values() | reject('equalto', 'ok') | length > 0

@@ -1,15 +1,15 @@
 ---
-- name: Take the trust away
+- name: Uninstall the role
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Take the trust away
+    - name: Remove SSH trust
       ansible.builtin.include_role:
         name: quorum.kube.ssh_trust
         tasks_from: uninstall
 
-    - name: "S3: the files of others are byte for byte what they were"
+    - name: "S3: verify that the shared files are restored exactly"
       ansible.builtin.shell:
         cmd: |
           cmp /root/.ssh/authorized_keys /root/authorized_keys.before

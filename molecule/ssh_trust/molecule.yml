@@ -1,5 +1,5 @@
 ---
-# After the mesh of root: rotation, a host that goes and comes back, revocation, another user, a host that is down.
+# Side effects: rotation, a removed host, revocation, another user, a host that is down.
 scenario:
   test_sequence:
     - destroy

@@ -1,5 +1,5 @@
 ---
-- name: Change who may log in to whom
+- name: Change the mesh
   hosts: localhost
   connection: local
   gather_facts: false
@@ -7,32 +7,32 @@
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
     playbook: quorum.kube.ssh_trust
     expected_codes: [0]
-    there: [exec, node-1, --, ssh, -n, -o, BatchMode=yes, master-1, "true"]
-    back: [exec, master-1, --, ssh, -n, -o, BatchMode=yes, node-1, "true"]
+    to_first: [exec, node-1, --, ssh, -n, -o, BatchMode=yes, master-1, "true"]
+    from_first: [exec, master-1, --, ssh, -n, -o, BatchMode=yes, node-1, "true"]
   tasks:
-    - name: Let the first host log in to all others, restricted, from its own address
+    - name: Run with from_first and restricted keys
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: [-e, ssh_trust_mesh=from_first, -e, '{"ssh_trust_authorized_options": ["restrict"], "ssh_trust_authorized_from_addresses": true}']
 
-    - name: The first host logs in
+    - name: Verify that the first host can log in
       ansible.builtin.command:
-        argv: "{{ [lab] + back }}"
+        argv: "{{ [lab] + from_first }}"
       changed_when: false
 
-    - name: The others do not
+    - name: Verify that another host cannot log in
       ansible.builtin.command:
-        argv: "{{ [lab] + there }}"
-      register: refused
+        argv: "{{ [lab] + to_first }}"
+      register: rejected
       changed_when: false
-      failed_when: refused.rc == 0
+      failed_when: rejected.rc == 0
 
-    - name: Let everyone log in to everyone again
+    - name: Restore the full mesh
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: []
 
-    - name: "N9: end a host"
+    - name: "N9: stop a host"
       ansible.builtin.command:
         argv: ["{{ lab }}", kill, node-2]
       changed_when: true
@@ -43,7 +43,7 @@
         arguments: []
         expected_codes: [4]
 
-    - name: "N9: the others are complete, and it is named in the matrix"
+    - name: "N9: verify that the others succeed and report the host"
       ansible.builtin.assert:
         that:
           - run.stdout is search('master-1 .*unreachable=0 .*failed=0')
@@ -51,12 +51,12 @@
           - "'master-1 -> node-2: ' in run.stdout"
         fail_msg: "{{ run.stdout_lines }}"
 
-    - name: "N9: its lines are kept"
+    - name: "N9: verify that its key stays authorized"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, master-1, --, grep, -c, quorum.kube/guide/node-2, /root/.ssh/authorized_keys]
       changed_when: false
 
-    - name: "N9: bring it back"
+    - name: "N9: start the host"
       ansible.builtin.command:
         argv: ["{{ lab }}", start, node-2]
       changed_when: true
@@ -66,13 +66,13 @@
       vars:
         arguments: [--limit, "node-1,node-2"]
 
-    - name: "H4: the hosts that were left out are named, with the command"
+    - name: "H4: verify the warning about excluded hosts"
       ansible.builtin.assert:
         that:
-          - "'master-1, master-2, master-3 were not looked at' in run.stdout"
+          - "'master-1, master-2, master-3 were not updated' in run.stdout"
           - "'ansible-playbook quorum.kube.ssh_trust' in run.stdout"
 
-    - name: Make the mesh whole again
+    - name: Run on all hosts
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: []
@@ -88,7 +88,7 @@
     playbook: quorum.kube.ssh_trust
     drop_in: /etc/ssh/sshd_config.d/99-no-root.conf
   tasks:
-    - name: "S9: have a host refuse root"
+    - name: "S9: configure a host to reject root"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, node-1, --, sh, -c, "echo 'PermitRootLogin no' > {{ drop_in }} && systemctl reload ssh"]
       changed_when: true
@@ -99,7 +99,7 @@
         arguments: []
         expected_codes: [2]
 
-    - name: "S9: the host is told, with the setting, and the others are complete"
+    - name: "S9: verify that only this host fails, naming the setting"
       ansible.builtin.assert:
         that:
           - run.stdout is search('PermitRootLogin.*root cannot log in to this host')
@@ -107,42 +107,42 @@
           - run.stdout is search('node-1 .*changed=0 .*failed=1')
         fail_msg: "{{ run.stdout_lines }}"
 
-    - name: "S9: trust that user instead"
+    - name: "S9: set up trust for that user"
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: [-e, ssh_trust_user=deploy]
         expected_codes: [0]
 
-    - name: "S9: its files are its own"
+    - name: "S9: verify the owner and modes of the files"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, node-1, --, sh, -c, "cd ~deploy/.ssh && stat -c '%n %U %a' . authorized_keys quorum_guide quorum_guide.pub"]
       register: files
       changed_when: false
       failed_when: files.stdout_lines != ['. deploy 700', 'authorized_keys deploy 600', 'quorum_guide deploy 600', 'quorum_guide.pub deploy 644']
 
-    - name: "S9: it logs in"
+    - name: "S9: test the login of that user"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, node-1, --, runuser, -u, deploy, --, ssh, -n, -o, BatchMode=yes, master-1, whoami]
       register: who
       changed_when: false
       failed_when: who.stdout != 'deploy'
 
-    - name: "S9: let root in again"
+    - name: "S9: enable root logins again"
       ansible.builtin.command:
         argv: ["{{ lab }}", exec, node-1, --, sh, -c, "rm {{ drop_in }} && systemctl reload ssh"]
       changed_when: true
 
-- name: Forget the other user
+- name: Uninstall for the other user
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Take the trust of the user away
+    - name: Remove SSH trust
       ansible.builtin.include_role:
         name: quorum.kube.ssh_trust
         tasks_from: uninstall
       vars:
         ssh_trust_user: deploy
 
-- name: Trust root again
+- name: Restore SSH trust for root
   ansible.builtin.import_playbook: quorum.kube.ssh_trust

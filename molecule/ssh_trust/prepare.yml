@@ -1,10 +1,10 @@
 ---
-- name: Give the hosts keys and lines of others
+- name: Prepare unmanaged keys
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: "S3: foreign keys with options and a comment, foreign known hosts"
+    - name: "S3: write unmanaged authorized keys and known hosts"
       ansible.builtin.shell:
         cmd: |
           ssh-keygen -q -t ed25519 -N '' -C 'an admin' -f /root/foreign

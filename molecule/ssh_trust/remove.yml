@@ -1,5 +1,5 @@
 ---
-- name: Take node-2 out of the mesh, and revoke its key
+- name: Remove node-2 from the mesh and revoke its key
   hosts: all:!node-2
   gather_facts: false
   become: true
@@ -8,13 +8,13 @@
     ssh_trust_hosts: "{{ (hostvars | quorum.kube.topology(groups)).ssh_trust_hosts | rejectattr('name', 'eq', 'node-2') }}"
     ssh_trust_revocation: true
   tasks:
-    - name: Read the key of node-2
+    - name: Get the key of node-2
       ansible.builtin.command: cat /root/.ssh/quorum_guide.pub
       delegate_to: node-2
       register: key
       changed_when: false
 
-    - name: "S6: let its key stand among the foreign lines too"
+    - name: "S6: copy its key to an unmanaged file"
       ansible.builtin.shell:
         cmd: echo '{{ key.stdout }}' > /root/.ssh/authorized_keys2
       when: inventory_hostname == 'master-1'
@@ -29,7 +29,7 @@
   gather_facts: false
   become: true
   tasks:
-    - name: "S6: every other host refuses it"
+    - name: "S6: verify that all other hosts reject the key"
       ansible.builtin.command:
         argv: [ssh, -n, -o, BatchMode=yes, "{{ item }}", "true"]
       loop: "{{ groups['all'] | difference(['node-2', 'localhost']) }}"
@@ -37,19 +37,19 @@
       changed_when: false
       failed_when: login.rc != 255 or 'Permission denied' not in login.stderr
 
-- name: Make the file of revoked keys unreadable
+- name: Test an unreadable RevokedKeys file
   hosts: all:!node-2
   gather_facts: false
   become: true
   vars: *mesh
   tasks:
-    - name: "S6: node-2 is no known host any more"
+    - name: "S6: verify that node-2 is no longer a known host"
       ansible.builtin.command: grep -c node-2 /etc/ssh/ssh_known_hosts
       register: known
       changed_when: false
       failed_when: known.stdout != '0'
 
-    - name: "S7: take all rights from the file"
+    - name: "S7: remove all permissions from the file"
       ansible.builtin.file:
         path: /etc/ssh/quorum_kube_revoked_keys
         mode: "0000"
@@ -58,7 +58,7 @@
       ansible.builtin.include_role:
         name: quorum.kube.ssh_trust
 
-    - name: "S7: the file can be read, and sshd takes its configuration"
+    - name: "S7: verify the file mode and the sshd configuration"
       ansible.builtin.shell:
         cmd: set -o pipefail; sshd -t && stat -c '%a %U' /etc/ssh/quorum_kube_revoked_keys && sshd -T | grep -i '^revokedkeys'
         executable: /bin/bash
@@ -66,7 +66,7 @@
       changed_when: false
       failed_when: revoked.stdout_lines != ['644 root', 'revokedkeys /etc/ssh/quorum_kube_revoked_keys']
 
-- name: Take node-2 in again
+- name: Add node-2 again
   hosts: localhost
   connection: local
   gather_facts: false
@@ -74,22 +74,22 @@
     playbook: quorum.kube.ssh_trust
     expected_codes: [0]
   tasks:
-    - name: Its key is in use again and is not revoked
+    - name: Verify that a key in use is no longer revoked
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: [-e, ssh_trust_revocation=true]
 
-    - name: Have sshd forget about revoked keys
+    - name: Run without revocation
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: []
 
-- name: See what is left
+- name: Verify that revocation is disabled
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Nothing of the revocation is left, and sshd lives
+    - name: Verify that its files are removed and sshd works
       ansible.builtin.shell:
         cmd: |
           set -o pipefail

@@ -1,5 +1,5 @@
 ---
-- name: Keep a copy of the old key, as a thief would
+- name: Prepare the rotation
   hosts: all
   gather_facts: false
   become: true
@@ -8,10 +8,10 @@
       ansible.builtin.command: cp -p /root/.ssh/quorum_guide /root/old_key
       changed_when: true
 
-    - name: Begin a rotation that is broken off
+    - name: Start a rotation and leave it incomplete
       quorum.kube.ssh_trust_key:
         cluster: guide
-        own: "{{ inventory_hostname }}"
+        hostname: "{{ inventory_hostname }}"
         hosts: "{{ (hostvars | quorum.kube.topology(groups)).ssh_trust_hosts }}"
         stage: next
       when: inventory_hostname == 'master-2'
@@ -24,17 +24,17 @@
     playbook: quorum.kube.ssh_trust
     expected_codes: [0]
   tasks:
-    - name: Run again in between
+    - name: Run without rotation first
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: []
 
-    - name: Rotate, and tell everything that there is to tell
+    - name: Run the rotation with verbose output
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: [-e, ssh_trust_rotate=true, -vvv]
 
-    - name: "S5: no private key is in the output"
+    - name: "S5: verify that the output has no private key"
       ansible.builtin.assert:
         that: "'PRIVATE KEY' not in run.stdout + run.stderr"
         quiet: true
@@ -46,7 +46,7 @@
   vars:
     other: "{{ 'master-2' if inventory_hostname == 'master-1' else 'master-1' }}"
   tasks:
-    - name: The old key is refused
+    - name: Verify that the old key is rejected
       ansible.builtin.command:
         argv: [ssh, -n, -F, /dev/null, -i, /root/old_key, -o, IdentitiesOnly=yes, -o, BatchMode=yes, "{{ hostvars[other].ansible_host }}", "true"]
       register: old

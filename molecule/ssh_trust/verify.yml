@@ -7,7 +7,7 @@
     others: "{{ (groups['kube_control_plane'] + groups['kube_node']) | difference([inventory_hostname]) }}"
     destinations: "{{ others + others | map('regex_replace', '$', '.' ~ kube_domain) + others | map('extract', hostvars, 'ansible_host') }}"
   tasks:
-    - name: Log in by name, full name and address, as a person would
+    - name: Test logins by short name, full name and address
       ansible.builtin.shell:
         cmd: "set -o pipefail; for host in {{ destinations | join(' ') }}; do ssh -n -o BatchMode=yes -o IdentitiesOnly=yes $host hostname; done"
         executable: /bin/bash
@@ -15,7 +15,7 @@
       changed_when: false
       failed_when: login.stdout_lines != others + others + others
 
-    - name: "S5: host keys are checked"
+    - name: "S5: verify strict host key checking"
       ansible.builtin.shell:
         cmd: set -o pipefail; ssh -G {{ others[0] }} | grep -i '^stricthostkeychecking'
         executable: /bin/bash
@@ -23,7 +23,7 @@
       changed_when: false
       failed_when: checking.stdout.split()[1] not in ['true', 'yes']
 
-    - name: "S1: each host key of each host stands there once"
+    - name: "S1: verify that each host key is listed once"
       ansible.builtin.shell:
         cmd: set -o pipefail; sed -n '/^# BEGIN quorum.kube/,/^# END quorum.kube/p' /etc/ssh/ssh_known_hosts | grep -vc '^#'
         executable: /bin/bash
@@ -31,27 +31,27 @@
       changed_when: false
       failed_when: known.stdout | int != 3 * others | length
 
-    - name: "S3: foreign lines are byte for byte what they were"
+    - name: "S3: verify that unmanaged lines are unchanged"
       ansible.builtin.shell:
         cmd: |
           set -o pipefail
           sed '/^# BEGIN quorum.kube ssh_trust$/,/^# END quorum.kube ssh_trust$/d' /root/.ssh/authorized_keys | cmp - /root/authorized_keys.before
           sed '/^# BEGIN quorum.kube ssh_trust$/,/^# END quorum.kube ssh_trust$/d' /etc/ssh/ssh_known_hosts | cmp - /root/ssh_known_hosts.before
         executable: /bin/bash
-      register: foreign
+      register: unmanaged
       changed_when: false
-      failed_when: foreign.stdout + foreign.stderr != ''
+      failed_when: unmanaged.stdout + unmanaged.stderr != ''
 
-    - name: "S5: there is one private key, readable by its owner alone"
+    - name: "S5: verify that there is one private key with mode 0600"
       ansible.builtin.shell:
         cmd: set -o pipefail; stat -c '%n %a %U' /root/.ssh/quorum_* && ssh-keygen -lf /root/.ssh/quorum_guide | cut -d' ' -f2
         executable: /bin/bash
-      register: own
+      register: key_files
       changed_when: false
-      failed_when: own.stdout_lines[:-1] != ['/root/.ssh/quorum_guide 600 root', '/root/.ssh/quorum_guide.pub 644 root']
+      failed_when: key_files.stdout_lines[:-1] != ['/root/.ssh/quorum_guide 600 root', '/root/.ssh/quorum_guide.pub 644 root']
 
-    - name: "S5: no two hosts have the same key"
+    - name: "S5: verify that each host has a different key"
       ansible.builtin.assert:
-        that: groups['all'] | map('extract', hostvars) | map(attribute='own.stdout_lines') | map('last') | unique | length == groups['all'] | length
+        that: groups['all'] | map('extract', hostvars) | map(attribute='key_files.stdout_lines') | map('last') | unique | length == groups['all'] | length
         quiet: true
       run_once: true

@@ -9,66 +9,29 @@ from __future__ import annotations
 class ModuleDocFragment:
     DOCUMENTATION = r"""
 options:
-  cluster:
-    description: The cluster's name. It is in the comment of every key of ours, and in the name of the key file.
-    type: str
-    default: ""
-  own:
-    description: O(hosts[].name) of the host on which the module runs.
-    type: str
-    default: ""
+  cluster: {type: str, default: "", description: Cluster name for key comments and the default key file.}
+  hostname: {type: str, default: "", description: Name of the current host in O(hosts).}
   hosts:
-    description: Every host of the mesh, also those that this run leaves out.
+    description: All hosts of the mesh, including those outside C(--limit).
     type: list
     elements: dict
     default: []
     suboptions:
-      name:
-        description: The name by which the others call it.
-        type: str
-        required: true
-      aliases:
-        description: Further names, such as the one with the domain.
-        type: list
-        elements: str
-        default: []
-      addresses:
-        description: Its addresses. The first one is where its names lead.
-        type: list
-        elements: str
-        required: true
-      port:
-        description: The port of its sshd, where the others reach it at another port than the one that sshd names.
-        type: int
-  mesh:
-    description:
-      - Who logs in to whom.
-      - V(full) is everyone to everyone, V(from_first) the first of O(hosts) to all others, V(pairs) what O(pairs) says.
-    type: str
-    choices: [from_first, full, pairs]
-    default: full
+      name: {type: str, required: true, description: Hostname.}
+      aliases: {type: list, elements: str, default: [], description: Additional names.}
+      addresses: {type: list, elements: str, required: true, description: IP addresses. Logins by name use the first.}
+      port: {type: int, description: SSH port. Defaults to the port in the host's sshd configuration.}
+  mesh: {type: str, choices: [from_first, full, pairs], default: full, description: Which hosts log in to which.}
   pairs:
-    description: The logins that are to work with O(mesh=pairs).
+    description: Allowed logins with O(mesh=pairs).
     type: list
     elements: dict
     default: []
     suboptions:
-      source:
-        description: The host that logs in.
-        type: str
-        required: true
-      target:
-        description: The host that is logged in to.
-        type: str
-        required: true
-  user:
-    description: Whose login it is, on every host.
-    type: str
-    default: root
-  key_file:
-    description: The private key, below the user's home folder. Empty is C(.ssh/quorum_<cluster>).
-    type: str
-    default: ""
+      source: {type: str, required: true, description: Host that logs in.}
+      target: {type: str, required: true, description: Host that accepts the login.}
+  user: {type: str, default: root, description: User on both ends of a login.}
+  key_file: {type: str, default: "", description: Private key in the home directory. Empty is C(.ssh/quorum_<cluster>).}
 requirements:
   - OpenSSH
   - root on the host
@@ -77,28 +40,13 @@ requirements:
     IDENTITIES = r"""
 options:
   identities:
-    description:
-      - What M(quorum.kube.ssh_trust_key) returned on each host of this run.
-      - A host that is not among them has not been asked. What is known of it stays, and a login to it may fail.
+    description: Results of M(quorum.kube.ssh_trust_key) on the hosts that this run contacted.
     type: list
     elements: dict
     default: []
     suboptions:
-      name:
-        description: The host.
-        type: str
-        required: true
-      public_keys:
-        description: Its public keys.
-        type: list
-        elements: str
-        default: []
-      host_keys:
-        description: The public keys of its sshd.
-        type: list
-        elements: str
-        default: []
-      port:
-        description: The port of its sshd.
-        type: int
+      name: {type: str, required: true, description: Hostname.}
+      public_keys: {type: list, elements: str, default: [], description: Public keys of the user.}
+      host_keys: {type: list, elements: str, default: [], description: Public keys of sshd.}
+      port: {type: int, description: Port of sshd.}
 """

@@ -7,37 +7,26 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: login_matrix
-short_description: Who can log in where, as lines of text
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Gives a line for each host that logs in and a column for each host that is logged in to,
-    and below them what ssh said where a login fails.
+short_description: "Internal: format the results of SSH logins as a table"
+description: Returns a row per source host and a column per target host, followed by the error of each failed login.
 options:
-  _input:
-    description:
-      - Results of M(quorum.kube.ssh_trust_logins_info), which the role C(ssh_trust) registers as C(ssh_trust_logins).
-    type: list
-    elements: dict
-    required: true
+  _input: {type: list, elements: dict, required: true, description: Results of M(quorum.kube.ssh_trust_logins_info).}
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Show who can log in where
+- name: Show the SSH logins
   ansible.builtin.debug:
     msg: "{{ [ssh_trust_logins] | quorum.kube.login_matrix }}"
 """
 
 RETURN = r"""
-_value:
-  description: Lines of equal columns.
-  type: list
-  elements: str
+_value: {type: list, elements: str, description: Lines of the table.}
 """
 
 from ..module_utils._hosts.matrix import login_matrix
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"login_matrix": login_matrix}

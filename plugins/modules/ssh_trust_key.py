@@ -7,103 +7,53 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ssh_trust_key
-short_description: A key pair of a host for its logins on other hosts, and what the others must know of it
+short_description: "Internal: create or rotate the SSH key pair of a host"
 description:
-  - Makes the key pair where the host logs in to others and has none.
-  - Gives the public key and the keys of the host's sshd.
-  - The private key never leaves the host and is in no output. An existing one is never made anew, except by O(stage).
-  - With O(state=absent) every pair of ours in the user's C(.ssh) goes, whatever the cluster's name.
-  - Files are touched with the rights of O(user), in whose home folder they are.
-  - Refuses a host whose sshd would refuse the logins of others, before anything is changed.
-author:
-  - The quorum.kube authors (@quorum-kube)
+  - Creates a key pair if the host logs in to other hosts. The private key never leaves the host.
+  - To rotate it, O(stage=next) creates a second pair, and O(stage=promote) replaces the first pair with it.
+  - Fails before it changes anything if sshd would reject the logins of other hosts.
 options:
-  state:
-    description: Whether the pair is there or gone.
-    type: str
-    choices: [present, absent]
-    default: present
-  stage:
-    description:
-      - V(keep) keeps the pair that there is.
-      - V(next) makes a second pair beside it, the first step of a rotation.
-        One of a rotation that was broken off is taken up again.
-      - V(promote) puts the second pair in the place of the first, which is gone then.
-    type: str
-    choices: [keep, next, promote]
-    default: keep
-  type:
-    description: The kind of a new key.
-    type: str
-    choices: [ed25519, rsa]
-    default: ed25519
-  bits:
-    description: The length of a new RSA key.
-    type: int
-    default: 4096
+  state: {type: str, choices: [present, absent], default: present, description: V(absent) removes all managed pairs.}
+  stage: {type: str, choices: [keep, next, promote], default: keep, description: Step of a rotation.}
+  type: {type: str, choices: [ed25519, rsa], default: ed25519, description: Type of a new key.}
+  bits: {type: int, default: 4096, description: Length of a new RSA key.}
+attributes:
+  diff_mode:
+    support: none
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
   - quorum.kube.ssh_trust
-attributes:
-  diff_mode:
-    support: full
-    details:
-      - Shows public keys only.
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Make the key of this host
+- name: Generate the SSH key pair
   quorum.kube.ssh_trust_key:
-    cluster: guide
-    own: "{{ inventory_hostname }}"
-    hosts:
-      - name: master-1
-        addresses: [172.19.170.183]
-      - name: master-2
-        addresses: [172.19.170.184]
-  register: key
+    cluster: production
+    hostname: "{{ inventory_hostname }}"
+    hosts: "{{ ssh_trust_hosts }}"
 """
 
 RETURN = r"""
 identity:
-  description:
-    - What the other hosts must know of this one, as O(quorum.kube.ssh_trust_peers#module:identities) takes it.
+  description: Public keys and SSH port, as an element of O(quorum.kube.ssh_trust_peers#module:identities).
   returned: with O(state=present)
   type: dict
-  contains:
-    name:
-      description: The host.
-      type: str
-    public_keys:
-      description:
-        - The host's own public keys. Two in a rotation, none when it logs in nowhere
-          or when the key would be made but for check mode.
-      type: list
-      elements: str
-    host_keys:
-      description: The public keys of its sshd.
-      type: list
-      elements: str
-    port:
-      description: The port of its sshd.
-      type: int
 """
 
 import os
 import pwd
-from typing import Any, Optional
 
-from ..module_utils._host.files import acting_as, read_exact
+from ..module_utils._host.files import acting_as, read_exact, set_permissions
 from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_keygen import new_key
-from ..module_utils._host.ssh_trust import OPTIONS, key_path, require_root, sshd_settings, trust_of, user_of
+from ..module_utils._host.ssh_trust import NEXT_SUFFIX, OPTIONS, TrustOptions, parse_options, sshd_settings
 from ..module_utils._hosts.ssh_lines import key_owner, parse_key
-from ..module_utils._hosts.sshd import login_problems, port
+from ..module_utils._hosts.sshd import Settings, login_problems, port
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
-
-NEXT = ".next"
 
 ARGUMENT_SPEC = {
     **OPTIONS,
@@ -114,127 +64,109 @@ ARGUMENT_SPEC = {
 }
 
 
-def host_keys(host: Host, settings: Optional[dict[str, list[str]]]) -> list[str]:
-    """The public keys of the host's sshd, without comments."""
-    named = [f"{path}.pub" for path in (settings or {}).get("hostkey", [])]
-    lines = [read_exact(host, path) or "" for path in named or host.glob("/etc/ssh/ssh_host_*_key.pub")]
-    return sorted(str(key) for key in map(parse_key, lines) if key is not None)
+def host_keys(host: Host, settings: Settings) -> list[str]:
+    """Return the public keys of sshd without their comments."""
+    paths = [f"{path}.pub" for path in settings.get("hostkey", ())] or host.glob("/etc/ssh/ssh_host_*_key.pub")
+    return sorted(str(key) for path in paths if (key := parse_key(read_exact(host, path) or "")))
 
 
 def public_key(host: Host, path: str) -> str:
-    """The public key of a private one; one that is damaged or has a passphrase is refused, never replaced."""
-    code, output, error = host.run(["ssh-keygen", "-y", "-P", "", "-f", host.path(path)])
-    key = parse_key(output) if code == 0 else None
-    if key is None:
-        found = (error.strip().splitlines() or ["no key in it"])[-1]
-        raise InputError([Problem(path, found, "a private key without a passphrase; remove the file to have one made")])
+    """Derive the public key. Raise InputError if the private key is damaged or has a passphrase."""
+    result = host.run(["ssh-keygen", "-y", "-P", "", "-f", host.path(path)])
+    key = parse_key(result.stdout)
+    if result.error or key is None:
+        error = (result.error or "not a key").splitlines()[-1]
+        raise InputError([Problem(path, error, "a private key without a passphrase; remove the file to get a new key")])
     return str(key)
 
 
-def ensure_folder(host: Host, folder: str, user: pwd.struct_passwd, check_mode: bool) -> bool:
-    """The folder of the key is the user's own and no one else can write to it, as sshd's StrictModes wants it."""
-    if not os.path.isdir(host.path(folder)):
-        if not check_mode:
-            os.makedirs(host.path(folder), mode=0o700)
+def ensure_directory(host: Host, path: str, user: pwd.struct_passwd) -> bool:
+    """Create or restrict the directory as sshd's StrictModes requires. Return whether it changed."""
+    if not os.path.isdir(host.path(path)):
+        if not host.check_mode:
+            os.makedirs(host.path(path), mode=0o700)
         return True
-    found = os.stat(host.path(folder))
-    if found.st_uid != user.pw_uid:
-        raise InputError([Problem(folder, f"owned by the user id {found.st_uid}", f"owned by {user.pw_name}")])
-    if not found.st_mode & 0o022:
-        return False
-    if not check_mode:
-        os.chmod(host.path(folder), found.st_mode & 0o7755)
-    return True
+    stat = os.stat(host.path(path))
+    if stat.st_uid != user.pw_uid:
+        raise InputError([Problem(path, f"owned by UID {stat.st_uid}", f"the owner {user.pw_name}")])
+    return set_permissions(host, path, stat.st_mode & 0o7755)
 
 
-def make_pair(host: Host, params: Params, path: str, comment: str) -> None:
-    """A new pair is at `path`, whole or not at all."""
-    kind, bits = params["type"], str(params["bits"])
-    with new_key(host, path, "-t", kind, *(["-b", bits] if kind == "rsa" else []), "-C", comment) as made:
-        os.replace(host.path(f"{made}.pub"), host.path(f"{path}.pub"))
-        os.replace(host.path(made), host.path(path))
+def create_pair(host: Host, path: str, key_type: str, bits: int, comment: str) -> str:
+    """Return the public key of a new pair. The private key appears last, so it is never without its `.pub` file."""
+    length = ["-b", str(bits)] if key_type == "rsa" else []
+    with new_key(host, path, "-t", key_type, *length, "-C", comment) as temporary:
+        os.replace(host.path(f"{temporary}.pub"), host.path(f"{path}.pub"))
+        os.replace(host.path(temporary), host.path(path))
+    return public_key(host, path)
 
 
-def tidy_pair(host: Host, params: Params, path: str, comment: str) -> tuple[str, bool]:
-    """The public key of an existing pair; its mode and its public file are put right when they are not."""
-    changed = bool(os.stat(host.path(path)).st_mode & 0o077)
-    if changed and not host.check_mode:
-        os.chmod(host.path(path), 0o600)
+def repair_pair(host: Host, path: str, key_type: str, comment: str) -> tuple[str, bool]:
+    """Repair the mode and the `.pub` file of a private key. Return the public key and whether anything changed."""
+    changed = bool(os.stat(host.path(path)).st_mode & 0o077) and set_permissions(host, path, 0o600)
     key = public_key(host, path)
-    beside = parse_key(read_exact(host, f"{path}.pub") or "")
-    if str(beside) != key:
+    if str(parse_key(read_exact(host, f"{path}.pub") or "")) != key:
         changed = True
         if not host.check_mode:
-            with open(host.path(f"{path}.pub"), "w", encoding="utf-8") as file:
-                file.write(f"{key} {comment}\n")
-    if not key.startswith(f"ssh-{params['type']} "):
-        host.warn(f"{path} is a key of another type than {params['type']}; rotate the keys to change that")
+            host.write(f"{path}.pub", f"{key} {comment}\n")
+    if not key.startswith(f"ssh-{key_type} "):
+        host.warn(f"{path} is not an {key_type} key; rotate the keys to change their type")
     return key, changed
 
 
-def pair(host: Host, params: Params, path: str, comment: str, wanted: bool) -> tuple[list[str], bool]:
-    """The public key at `path` as a list, made first when it is wanted and not there."""
-    if os.path.lexists(host.path(path)):
-        key, changed = tidy_pair(host, params, path, comment)
-        return [key], changed
-    if not wanted:
-        return [], False
-    if host.check_mode:
-        return [], True
-    make_pair(host, params, path, comment)
-    return [public_key(host, path)], True
-
-
 def promote(host: Host, path: str) -> bool:
-    """The second pair is the first one; a run that was killed in between is completed by the next."""
-    if not os.path.lexists(host.path(path + NEXT)):
+    """Replace the pair with the next one, if any. After an interruption, `repair_pair` updates the `.pub` file."""
+    current, successor = host.path(path), host.path(path + NEXT_SUFFIX)
+    if not os.path.lexists(successor):
         return False
     if not host.check_mode:
-        os.replace(host.path(path + NEXT), host.path(path))
-        if os.path.lexists(host.path(f"{path}{NEXT}.pub")):
-            os.replace(host.path(f"{path}{NEXT}.pub"), host.path(f"{path}.pub"))
+        os.replace(successor, current)
+        if os.path.lexists(f"{successor}.pub"):
+            os.replace(f"{successor}.pub", f"{current}.pub")
     return True
 
 
-def remove(host: Host, params: Params, user: pwd.struct_passwd) -> dict[str, Any]:
-    """Every pair of ours is gone; they are known by the comment of their public keys."""
-    given = [key_path(params, user)] if params["key_file"] else []
-    candidates = [*given, *host.glob(os.path.join(user.pw_dir, ".ssh", "quorum_*"))]
-    ours = [path for path in candidates if key_owner(read_exact(host, f"{path}.pub") or "")]
-    files = [name for path in ours for name in (path, f"{path}.pub") if os.path.lexists(host.path(name))]
-    for name in files if not host.check_mode else ():
-        host.remove(name)
-    return {"changed": bool(files)}
+def remove_pairs(host: Host, options: TrustOptions) -> bool:
+    """Remove the pairs whose comment marks them as managed, for any cluster. Return whether there were any."""
+    candidates = [options.key_path, *host.glob(os.path.join(options.user.pw_dir, ".ssh", "quorum_*"))]
+    managed = [path for path in candidates if key_owner(read_exact(host, f"{path}.pub") or "")]
+    if not host.check_mode:
+        for path in managed:
+            host.remove(path)
+            host.remove(f"{path}.pub")
+    return bool(managed)
 
 
 def work(host: Host, params: Params) -> Result:
-    """The pair is as asked for, and what the others must know of this host is told."""
-    require_root()
-    user = user_of(params)
-    if params["state"] == "absent":
+    """Create, rotate or remove the key pair, and return the identity of the host."""
+    options = parse_options(params)
+    user, trust, key_path = options.user, options.trust, options.key_path
+    if trust is None:
         with acting_as(user):
-            return remove(host, params, user)
-    trust, path = trust_of(params), key_path(params, user)
-    if params["type"] == "rsa" and params["bits"] < 3072:
-        raise InputError([Problem("bits", str(params["bits"]), "3072 or more")])
+            return {"changed": remove_pairs(host, options)}
+    key_type, bits, stage = params["type"], params["bits"], params["stage"]
+    if key_type == "rsa" and bits < 3072:
+        raise InputError([Problem("bits", str(bits), "3072 or more")])
     settings = sshd_settings(host, user.pw_name)
-    problems = login_problems(settings, user.pw_name) if settings and trust.sources else []
-    if problems:
+    if trust.sources and (problems := login_problems(settings, user.pw_name)):
         raise InputError(problems)
-    comment, is_source = trust.comment(trust.own), bool(trust.targets)
+    comment, is_source = trust.comment(trust.hostname), bool(trust.targets)
+    keys = []
     with acting_as(user):
-        changed = ensure_folder(host, os.path.dirname(path), user, host.check_mode) if is_source else False
-        changed = (promote(host, path) if params["stage"] == "promote" else False) or changed
-        current, made = pair(host, params, path, comment, is_source)
-        following, made_next = pair(host, params, path + NEXT, comment, is_source and params["stage"] == "next")
-    keys = current + following
-    identity = {
-        "name": trust.own,
-        "public_keys": keys,
-        "host_keys": host_keys(host, settings),
-        "port": port(settings) if settings else None,
-    }
-    return {"identity": identity, "changed": changed or made or made_next}
+        changed = is_source and ensure_directory(host, os.path.dirname(key_path), user)
+        if stage == "promote":
+            changed |= promote(host, key_path)
+        for path, required in ((key_path, is_source), (key_path + NEXT_SUFFIX, is_source and stage == "next")):
+            if os.path.lexists(host.path(path)):
+                key, repaired = repair_pair(host, path, key_type, comment)
+                keys.append(key)
+                changed |= repaired
+            elif required:
+                changed = True
+                if not host.check_mode:
+                    keys.append(create_pair(host, path, key_type, bits, comment))
+    sshd = {"host_keys": host_keys(host, settings), "port": port(settings)}
+    return {"changed": changed, "identity": {"name": trust.hostname, "public_keys": keys, **sshd}}
 
 
 def main() -> None:

@@ -7,154 +7,112 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ssh_trust_logins_info
-short_description: Whether the logins of a host on the others work
-description:
-  - Logs in from this host to each host that the mesh says, with C(BatchMode) and C(StrictHostKeyChecking=yes),
-    all at once and in bounded time.
-  - Runs C(true) there and nothing else.
-author:
-  - The quorum.kube authors (@quorum-kube)
+short_description: "Internal: test the SSH logins from a host to the other hosts"
+description: Runs C(true) on all targets of the host in parallel, in batch mode and with strict host key checking.
 options:
-  stage:
-    description: V(keep) logs in as a person would. V(next) shows the second key of a rotation and no other.
-    type: str
-    choices: [keep, next]
-    default: keep
-  timeout:
-    description: Seconds until a host that does not answer is given up. Three times as long for the login as a whole.
-    type: int
-    default: 5
-  parallel:
-    description: How many logins are tried at a time.
-    type: int
-    default: 16
+  stage: {type: str, choices: [keep, next], default: keep, description: V(next) uses only the new key of a rotation.}
+  timeout: {type: int, default: 5, description: Connection timeout in seconds. A login may take three times as long.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
   - quorum.kube.ssh_trust
   - quorum.kube.ssh_trust.identities
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Try the logins
+- name: Test the SSH logins
   quorum.kube.ssh_trust_logins_info:
-    cluster: guide
-    own: "{{ inventory_hostname }}"
+    cluster: production
+    hostname: "{{ inventory_hostname }}"
     hosts: "{{ ssh_trust_hosts }}"
-  register: logins
 """
 
 RETURN = r"""
-name:
-  description: The host that logged in.
-  returned: always
-  type: str
-  sample: master-1
-logins:
-  description: For each host that this one logs in to, V(ok) or what ssh says.
-  returned: always
-  type: dict
-  sample: {"master-2": "ok", "node-2": "ssh: connect to host 172.19.170.187 port 22: No route to host"}
-refused:
-  description: Hosts of this run to which the login fails.
-  returned: always
-  type: list
-  elements: str
-unreached:
-  description: Other hosts to which the login fails.
-  returned: always
-  type: list
-  elements: str
-  sample: [node-2]
+name: {type: str, returned: success, description: Name of the current host.}
+logins: {type: dict, returned: success, description: V(ok) or the error of ssh for each target.}
+rejected: {type: list, elements: str, returned: success, description: Hosts in O(identities) whose login failed.}
+unreachable: {type: list, elements: str, returned: success, description: Other hosts whose login failed.}
 """
 
-import pwd
 from concurrent.futures import ThreadPoolExecutor
-from typing import Optional
+from typing import cast
 
 from ..module_utils._host.host import TIMED_OUT, Host
-from ..module_utils._host.ssh_trust import IDENTITIES, OPTIONS, key_path, trust_of, user_of
-from ..module_utils._hosts.ssh_lines import parse_identities
+from ..module_utils._host.ssh_trust import IDENTITIES, NEXT_SUFFIX, OPTIONS, TrustOptions, parse_options
+from ..module_utils._hosts.matrix import OK
+from ..module_utils._hosts.ssh_lines import NOT_CONTACTED, SSH_PORT
 from ..module_utils._hosts.trust import Peer, Trust
 from ..module_utils._module import Params, Result, run
 
 ATTEMPTS = 3
-# What a busy sshd says when too many log in at a time (sshd_config(5), MaxStartups).
-BUSY = ("kex_exchange_identification", "Connection closed by", "Connection reset by")
+PARALLEL_LOGINS = 16
+# Errors of ssh when sshd drops excess connections (sshd_config(5), MaxStartups).
+BUSY_ERRORS = ("kex_exchange_identification", "Connection closed by", "Connection reset by")
+SSH_OPTIONS = (
+    "-oBatchMode=yes",
+    "-oStrictHostKeyChecking=yes",
+    "-oUpdateHostKeys=no",
+    "-oPreferredAuthentications=publickey",
+    "-oIdentitiesOnly=yes",
+    "-oClearAllForwardings=yes",
+    "-oLogLevel=ERROR",
+)
 
 ARGUMENT_SPEC = {
     **OPTIONS,
     "identities": IDENTITIES,
     "stage": {"type": "str", "choices": ["keep", "next"], "default": "keep"},
     "timeout": {"type": "int", "default": 5},
-    "parallel": {"type": "int", "default": 16},
 }
 
 
-def command(peer: Peer, port: Optional[int], key: str, params: Params) -> list[str]:
-    options = [
-        "BatchMode=yes",
-        "StrictHostKeyChecking=yes",
-        "UpdateHostKeys=no",
-        "PreferredAuthentications=publickey",
-        "IdentitiesOnly=yes",
-        "ClearAllForwardings=yes",
-        "LogLevel=ERROR",
-        f"ConnectTimeout={params['timeout']}",
-    ]
-    alone = ["-F", "/dev/null", "-i", f"{key}.next"] if params["stage"] == "next" else []
-    if alone and port:
-        alone += ["-p", str(port)]
-    destination = peer.addresses[0] if alone else peer.name
-    flags = [part for option in options for part in ("-o", option)]
-    return ["ssh", "-n", "-T", *alone, *flags, "-l", params["user"], destination, "true"]
+def ssh_command(options: TrustOptions, peer: Peer, stage: str, timeout: int) -> list[str]:
+    """Return the command that logs in to `peer`."""
+    ssh = ["ssh", "-n", "-T", *SSH_OPTIONS, f"-oConnectTimeout={timeout}", "-l", options.user.pw_name]
+    if stage != "next":
+        return [*ssh, peer.name, "true"]
+    # Bypass ssh_config, which would also offer the old key.
+    port = peer.port or options.identities.get(peer.name, NOT_CONTACTED).port or SSH_PORT
+    return [*ssh, "-F", "/dev/null", "-i", options.key_path + NEXT_SUFFIX, "-p", str(port), peer.addresses[0], "true"]
 
 
-def login(host: Host, words: list[str], user: pwd.struct_passwd, seconds: int) -> str:
-    """`ok`, or the last thing that ssh said; a busy sshd is asked again."""
-    said = ""
+def log_in(host: Host, options: TrustOptions, peer: Peer, stage: str, timeout: int) -> str:
+    """Return OK or the last error line of ssh. Retry while sshd is busy."""
+    argv = ssh_command(options, peer, stage, timeout)
     for attempt in range(ATTEMPTS):
         host.clock.sleep(attempt)
-        done = host.run(words, timeout=seconds, user=user, env={"LC_ALL": "C"})
-        if done.rc == TIMED_OUT:
-            return f"no login within {seconds} seconds"
-        if done.rc == 0:
-            return "ok"
-        lines = [line.strip() for line in done.stderr.splitlines() if line.strip()]
-        said = lines[-1] if lines else f"ssh ended with {done.rc}"
-        if not any(word in said for word in BUSY):
-            return said
-    return said
+        result = host.run(argv, timeout=3 * timeout, user=options.user, env={"LC_ALL": "C"})
+        if result.rc == TIMED_OUT:
+            return f"no login within {3 * timeout} seconds"
+        if result.rc == 0:
+            return OK
+        error = (result.stderr.strip() or f"ssh exited with code {result.rc}").splitlines()[-1].strip()
+        if not any(text in error for text in BUSY_ERRORS):
+            break
+    return error
 
 
-def in_turn(trust: Trust) -> list[Peer]:
-    """The targets, beginning behind this host, so that not every host knocks at the first one at the same time."""
-    names = [peer.name for peer in trust.hosts]
-    own = names.index(trust.own)
-    return sorted(trust.targets, key=lambda peer: (names.index(peer.name) - own) % len(names))
+def staggered_targets(trust: Trust) -> list[Peer]:
+    """Return the targets starting after this host, so that the hosts do not all connect to the same one at once."""
+    index = {peer.name: number for number, peer in enumerate(trust.hosts)}
+    return sorted(trust.targets, key=lambda peer: (index[peer.name] - index[trust.hostname]) % len(index))
 
 
 def work(host: Host, params: Params) -> Result:
-    """Every login was tried once, and again where sshd was busy."""
-    trust, user = trust_of(params), user_of(params)
-    identities = parse_identities(params["identities"])
-    key = key_path(params, user)
-    ports = {name: identity.port for name, identity in identities.items()}
-    targets = in_turn(trust)
-
-    def try_login(peer: Peer) -> str:
-        return login(host, command(peer, peer.port or ports.get(peer.name), key, params), user, 3 * params["timeout"])
-
-    with ThreadPoolExecutor(max_workers=max(1, params["parallel"])) as pool:
-        said = list(pool.map(try_login, targets))
-    results = {peer.name: text for peer, text in zip(targets, said)}
-    logins = {peer.name: results[peer.name] for peer in trust.targets}
-    failed = [name for name, text in logins.items() if text != "ok"]
+    """Test the login to each target."""
+    options, stage, timeout = parse_options(params), params["stage"], params["timeout"]
+    trust = cast(Trust, options.trust)  # this module has no `state: absent`
+    with ThreadPoolExecutor(PARALLEL_LOGINS) as pool:
+        futures = {peer: pool.submit(log_in, host, options, peer, stage, timeout) for peer in staggered_targets(trust)}
+    logins = {peer.name: futures[peer].result() for peer in trust.targets}
+    failed = [name for name, text in logins.items() if text != OK]
     return {
-        "name": trust.own,
+        "name": trust.hostname,
         "logins": logins,
-        "refused": [name for name in failed if name in identities],
-        "unreached": [name for name in failed if name not in identities],
+        "rejected": [name for name in failed if name in options.identities],
+        "unreachable": [name for name in failed if name not in options.identities],
     }
 
 

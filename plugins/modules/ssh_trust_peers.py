@@ -7,90 +7,54 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ssh_trust_peers
-short_description: Who may log in to a host, and whom it knows
+short_description: "Internal: manage the authorized keys, known hosts and SSH client settings of a host"
 description:
-  - Keeps one fenced block in the user's authorized keys, with the keys of the hosts that may log in,
-    and leaves every other line alone.
-  - Keeps one fenced block in C(/etc/ssh/ssh_known_hosts) with the host keys of the hosts that it logs in to,
-    under each name and address.
-  - Keeps a file in C(/etc/ssh/ssh_config.d) by which C(ssh NAME) leads to the host's address
-    and shows the key of the mesh, with C(StrictHostKeyChecking yes).
-  - Keys and host keys are those that the hosts gave over Ansible's own connection. The network is never asked.
-  - A host of O(hosts) without an entry in O(identities) keeps the lines that it has.
-    A host that is not in O(hosts) loses them.
-author:
-  - The quorum.kube authors (@quorum-kube)
+  - Manages blocks in C(authorized_keys) and C(/etc/ssh/ssh_known_hosts), and a drop-in in C(/etc/ssh/ssh_config.d).
+  - A host that is missing from O(identities) keeps its lines. A host that is missing from O(hosts) loses them.
 options:
-  state:
-    description: Whether the blocks are there, or gone.
-    type: str
-    choices: [present, absent]
-    default: present
-  authorized_options:
-    description: Options on each line of ours in the authorized keys, such as C(restrict) or C(no-agent-forwarding).
-    type: list
-    elements: str
-    default: []
-  authorized_from_addresses:
-    description: Whether each line of ours says that the key is good from its host's addresses only.
-    type: bool
-    default: false
+  state: {type: str, choices: [present, absent], default: present, description: Whether the blocks and drop-in exist.}
+  authorized_options: {type: list, elements: str, default: [], description: Options of each authorized key.}
+  authorized_from_addresses: {type: bool, default: false, description: Whether a key works only from its host.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
   - quorum.kube.ssh_trust
   - quorum.kube.ssh_trust.identities
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Let the hosts know each other
+- name: Configure the SSH peers
   quorum.kube.ssh_trust_peers:
-    cluster: guide
-    own: "{{ inventory_hostname }}"
+    cluster: production
+    hostname: "{{ inventory_hostname }}"
     hosts: "{{ ssh_trust_hosts }}"
     identities: "{{ identities }}"
-    authorized_options: [no-agent-forwarding, no-X11-forwarding]
 """
 
 RETURN = r"""
-written:
-  description: How each file was written.
-  returned: when something was written
-  type: dict
-  sample: {"/etc/ssh/ssh_known_hosts": "renamed"}
-unheard:
-  description: Hosts of the mesh that this run has not heard of. Their lines are as they were.
-  returned: with O(state=present)
-  type: list
-  elements: str
-  sample: [node-2]
+written: {type: dict, returned: if files were written, description: How each file was written.}
+not_contacted: {type: list, elements: str, returned: with O(state=present), description: Hosts without an identity.}
 """
 
-import pwd
-import re
 from typing import Any, Optional
 
-from ..module_utils._host.files import FileChanges, acting_as, read_exact
+from ..module_utils._host.files import FileChanges, acting_as
 from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_trust import (
+    DROP_IN_HEADER,
     IDENTITIES,
     MARKER,
     OPTIONS,
-    relative_key_path,
-    require_root,
+    TrustOptions,
+    includes_drop_ins,
+    parse_options,
+    read_block,
     sshd_settings,
-    trust_of,
-    user_of,
 )
-from ..module_utils._hosts.managed_block import Fenced, Line, insert_block, lines_of, remove_block, text_of
-from ..module_utils._hosts.ssh_lines import (
-    authorized_keys,
-    check_options,
-    client_config,
-    known_hosts,
-    parse_identities,
-    remembered,
-)
+from ..module_utils._hosts import ssh_lines
+from ..module_utils._hosts.managed_block import SplitFile, insert_block, join_lines
 from ..module_utils._hosts.sshd import authorized_keys_path
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
@@ -99,7 +63,6 @@ KNOWN_HOSTS = "/etc/ssh/ssh_known_hosts"
 CLIENT_CONFIG = "/etc/ssh/ssh_config"
 DROP_INS = "/etc/ssh/ssh_config.d"
 DROP_IN = f"{DROP_INS}/50-quorum-kube.conf"
-INCLUDE = f"Include {DROP_INS}/*.conf"
 
 ARGUMENT_SPEC = {
     **OPTIONS,
@@ -110,75 +73,52 @@ ARGUMENT_SPEC = {
 }
 
 
-def fenced(host: Host, path: str) -> Fenced:
-    return remove_block(lines_of(read_exact(host, path) or ""), MARKER, path)
+def with_content(file: SplitFile, content: list[str]) -> Optional[str]:
+    """Return the text with new content in its block. Omit an empty block, and return None for an empty file."""
+    return insert_block(file.outside, MARKER, content, file.position) if content else join_lines(file.outside) or None
 
 
-def with_content(found: Fenced, content: list[str]) -> Optional[str]:
-    """The file's text with the block, without it when there is nothing to say, or None when nothing is left."""
-    lines: list[Line] = list(found.outside)
-    if content:
-        lines = insert_block(found.outside, MARKER, content, found.at)
-    return text_of(lines) or None
-
-
-def want_client_config(host: Host, edits: FileChanges, lines: list[str]) -> None:
-    """Notes the drop-in, and the line that has ssh read drop-ins where the distribution's file has none."""
-    head = ["# Ansible managed: quorum.kube ssh_trust"]
-    edits.stage(DROP_IN, "\n".join([*head, *lines]) + "\n" if lines else None)
-    found = fenced(host, CLIENT_CONFIG)
-    included = any(
-        re.match(rf"\s*Include\s+.*{re.escape(DROP_INS)}/\*", line.text, re.IGNORECASE) for line in found.outside
-    )
-    needed = bool(lines) and not included
-    text = text_of(insert_block(found.outside, MARKER, [INCLUDE], 0)) if needed else text_of(found.outside)
-    if text:
-        edits.stage(CLIENT_CONFIG, text)
-
-
-def apply(system: FileChanges, personal: FileChanges, user: pwd.struct_passwd) -> dict[str, Any]:
-    """Writes the files of the system as root and those of the user as that user."""
-    written = system.apply(directory_mode=0o755)
-    with acting_as(user):
-        written.update(personal.apply(directory_mode=0o700))
-    changed = [*system.changed, *personal.changed]
-    return {
-        "changed": bool(changed),
-        "diff": [*system.diff, *personal.diff],
-        **({"written": written} if written else {}),
-    }
+def stage_client_files(host: Host, options: TrustOptions) -> FileChanges:
+    """Stage the known hosts, the drop-in, and an Include line if ssh_config has none."""
+    changes, trust = FileChanges(host), options.trust
+    targets = trust.targets if trust else ()
+    known_hosts = read_block(host, KNOWN_HOSTS)
+    identities = ssh_lines.with_stored_host_keys(targets, options.identities, known_hosts.content)
+    changes.stage(KNOWN_HOSTS, with_content(known_hosts, ssh_lines.known_hosts(targets, identities)))
+    lines = ssh_lines.client_config(trust, options.user.pw_name, f"~/{options.key_file}", identities) if trust else []
+    changes.stage(DROP_IN, "\n".join([DROP_IN_HEADER, *lines, ""]) if lines else None)
+    config = read_block(host, CLIENT_CONFIG)
+    include = [f"Include {DROP_INS}/*.conf"] if lines and not includes_drop_ins(config, DROP_INS) else []
+    if text := with_content(config._replace(position=0), include):
+        changes.stage(CLIENT_CONFIG, text)
+    return changes
 
 
 def work(host: Host, params: Params) -> Result:
-    """The blocks hold what the mesh says, or are gone."""
-    require_root()
-    present, user = params["state"] == "present", user_of(params)
-    trust = trust_of(params) if present else None
-    identities = parse_identities(params["identities"])
-    check_options(params["authorized_options"])
-    settings = sshd_settings(host, user.pw_name) or {}
+    """Write the files in /etc/ssh as root, and the authorized keys as their user."""
+    options = parse_options(params)
+    user, trust, identities = options.user, options.trust, options.identities
+    key_options, from_addresses = params["authorized_options"], params["authorized_from_addresses"]
+    ssh_lines.check_options(key_options)
+    settings = sshd_settings(host, user.pw_name)
     path = authorized_keys_path(settings, user.pw_name, user.pw_dir)
     if path is None:
-        where = " ".join(settings["authorizedkeysfile"])
-        raise InputError([Problem("sshd: AuthorizedKeysFile", where, f"a file in the home folder of {user.pw_name}")])
-    system, personal = FileChanges(host), FileChanges(host)
-    known = fenced(host, KNOWN_HOSTS)
-    targets = trust.targets if trust else ()
-    recalled = remembered(targets, identities, [line.body for line in known.inside])
-    lines = known_hosts(targets, recalled)
-    system.stage(KNOWN_HOSTS, with_content(known, lines))
-    key_file = f"~/{relative_key_path(params)}"
-    want_client_config(host, system, client_config(trust, user.pw_name, key_file, recalled) if trust else [])
+        expected = f"a file in the home directory of {user.pw_name}"
+        raise InputError([Problem("sshd: AuthorizedKeysFile", " ".join(settings["authorizedkeysfile"]), expected)])
+    system, home = stage_client_files(host, options), FileChanges(host)
     with acting_as(user):
-        authorized = fenced(host, path)
-        kept = [line.body for line in authorized.inside]
-        options, from_addresses = params["authorized_options"], params["authorized_from_addresses"]
-        lines = authorized_keys(trust, identities, kept, options, from_addresses) if trust else []
-        personal.stage(path, with_content(authorized, lines), mode=0o600)
-    result = apply(system, personal, user)
-    if trust is None:
-        return result
-    return {**result, "unheard": [peer.name for peer in trust.hosts if peer.name not in identities]}
+        file = read_block(host, path)
+        lines = ssh_lines.authorized_keys(trust, identities, file.content, key_options, from_addresses) if trust else []
+        home.stage(path, with_content(file, lines), mode=0o600)
+    written = system.apply(directory_mode=0o755)
+    with acting_as(user):
+        written.update(home.apply(directory_mode=0o700))
+    result: dict[str, Any] = {"changed": bool(system.changed or home.changed), "diff": system.diff + home.diff}
+    if written:
+        result["written"] = written
+    if trust:
+        result["not_contacted"] = [peer.name for peer in trust.hosts if peer.name not in identities]
+    return result
 
 
 def main() -> None:

@@ -1,12 +1,12 @@
 ---
-# Runs one of the collection's playbooks as a person would, with the scenario's inventory; its end is in `run`.
+# Runs a playbook from the command line with the scenario's inventory, and registers `run`.
 - name: Run the playbook
   ansible.builtin.command:
     argv: "{{ ['ansible-playbook'] + (ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list) + [playbook] + arguments }}"
   environment:
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
-    # Molecule's own configuration sends failures to stderr; people read them among the other lines.
+    # Molecule sends failures to stderr, but users see them on stdout.
     ANSIBLE_DISPLAY_FAILED_STDERR: "0"
   vars:
     arguments: []

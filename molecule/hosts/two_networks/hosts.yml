@@ -1,5 +1,5 @@
 ---
-# Read beside the others: a host whose cluster is in another network than its SSH, with an address of each family.
+# An additional inventory: the host has a dual-stack cluster network that is separate from its SSH network.
 kube_control_plane:
   hosts:
     master-1:

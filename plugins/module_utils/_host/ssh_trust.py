@@ -1,21 +1,27 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the modules of the role `ssh_trust` share: options, the user, sshd."""
+"""Options and OpenSSH access that the modules of the role `ssh_trust` share."""
 
 from __future__ import annotations
 
 import os
 import pwd
+import re
 from collections.abc import Mapping
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
-from .._hosts.sshd import parse_settings
+from .._hosts.managed_block import SplitFile, remove_block
+from .._hosts.ssh_lines import Identity, parse_identities
+from .._hosts.sshd import Settings, parse_settings
 from .._hosts.trust import Trust, parse_trust
 from .._kube.api.errors import InputError, Problem
+from .files import read_exact
 from .host import Host
 
 MARKER = "ssh_trust"
+DROP_IN_HEADER = "# Ansible managed: quorum.kube ssh_trust"
+NEXT_SUFFIX = ".next"  # of the new key during a rotation
 
 HOST_OPTIONS = {
     "name": {"type": "str", "required": True},
@@ -26,7 +32,7 @@ HOST_OPTIONS = {
 PAIR_OPTIONS = {"source": {"type": "str", "required": True}, "target": {"type": "str", "required": True}}
 OPTIONS: dict[str, Any] = {
     "cluster": {"type": "str", "default": ""},
-    "own": {"type": "str", "default": ""},
+    "hostname": {"type": "str", "default": ""},
     "hosts": {"type": "list", "elements": "dict", "options": HOST_OPTIONS, "default": []},
     "mesh": {"type": "str", "choices": ["from_first", "full", "pairs"], "default": "full"},
     "pairs": {"type": "list", "elements": "dict", "options": PAIR_OPTIONS, "default": []},
@@ -42,47 +48,53 @@ IDENTITY_OPTIONS = {
 IDENTITIES = {"type": "list", "elements": "dict", "options": IDENTITY_OPTIONS, "default": []}
 
 
-def require_root() -> None:
-    """Refuses to go on without root, because sshd's files are root's."""
+class TrustOptions(NamedTuple):
+    """The parsed options that all modules share."""
+
+    user: pwd.struct_passwd
+    key_file: str  # relative to the home directory
+    trust: Optional[Trust]  # None with `state: absent`
+    identities: dict[str, Identity]
+
+    @property
+    def key_path(self) -> str:
+        return os.path.join(self.user.pw_dir, self.key_file)
+
+
+def parse_options(params: Mapping[str, Any]) -> TrustOptions:
+    """Return the shared options. Raise InputError if they are invalid or the module does not run as root."""
     if os.geteuid() != 0:
-        raise InputError([Problem("the user of the module", f"the user id {os.geteuid()}", "root (become: true)")])
-
-
-def trust_of(params: Mapping[str, Any]) -> Trust:
-    """The mesh of the module's options."""
-    require_root()
-    return parse_trust(params["cluster"], params["hosts"], params["mesh"], params["pairs"], params["own"])
-
-
-def user_of(params: Mapping[str, Any]) -> pwd.struct_passwd:
-    """The user whose login it is."""
-    name = params["user"]
+        raise InputError([Problem("remote user", f"UID {os.geteuid()}", "root; set become: true")])
+    name, key_file = params["user"], params["key_file"] or f".ssh/quorum_{params['cluster']}"
     try:
-        return pwd.getpwnam(name)
+        user = pwd.getpwnam(name)
     except KeyError:
         raise InputError([Problem("user", f"no user {name!r} on this host", "a user that every host has")]) from None
+    trust = None
+    if params.get("state") != "absent":
+        trust = parse_trust(params["cluster"], params["hosts"], params["mesh"], params["pairs"], params["hostname"])
+    if os.path.isabs(key_file) or ".." in key_file.split("/"):
+        raise InputError([Problem("key_file", repr(key_file), "a relative path in the user's home directory")])
+    return TrustOptions(user, key_file, trust, parse_identities(params.get("identities", ())))
 
 
-def key_path(params: Mapping[str, Any], user: pwd.struct_passwd) -> str:
-    """The user's private key of this mesh."""
-    return os.path.join(user.pw_dir, relative_key_path(params))
+def read_block(host: Host, path: str) -> SplitFile:
+    """Return a file split at the role's managed block. A missing file counts as empty."""
+    return remove_block(read_exact(host, path) or "", MARKER, path)
 
 
-def relative_key_path(params: Mapping[str, Any]) -> str:
-    """The private key, below the user's home folder."""
-    given = params["key_file"] or f".ssh/quorum_{params['cluster']}"
-    if os.path.isabs(given) or ".." in given.split("/"):
-        raise InputError([Problem("key_file", repr(given), "a path below the user's home folder")])
-    return str(given)
+def includes_drop_ins(config: SplitFile, directory: str) -> bool:
+    """Return whether an unmanaged line of ssh_config or sshd_config includes the files in `directory`."""
+    include = re.compile(rf"\s*Include\s+.*{re.escape(directory)}/\*", re.IGNORECASE)
+    return any(include.match(line.text) for line in config.outside)
 
 
-def sshd_settings(host: Host, user: str) -> Optional[dict[str, list[str]]]:
-    """What the host's sshd says of its settings for this user; None, with a warning, when it cannot say."""
-    sshd = host.which("sshd")
-    if sshd is None:
-        raise InputError([Problem("sshd", "not installed on this host", "OpenSSH's server")])
-    code, output, error = host.run([sshd, "-T", "-C", f"user={user},host=localhost,addr=127.0.0.1"])
-    if code != 0:
-        host.warn(f"sshd does not tell its settings: {error.strip() or output.strip()}")
-        return None
-    return parse_settings(output)
+def sshd_settings(host: Host, user: str) -> Settings:
+    """Return the effective sshd settings for a user. If `sshd -T` fails, warn and return no settings."""
+    if host.which("sshd") is None:
+        raise InputError([Problem("sshd", "not installed on this host", "the OpenSSH server")])
+    result = host.run(["sshd", "-T", "-C", f"user={user},host=localhost,addr=127.0.0.1"])
+    if result.error:
+        host.warn(f"cannot get the sshd settings: {result.error}")
+        return {}
+    return parse_settings(result.stdout)

@@ -1,61 +1,42 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whether cloud-init renders the hosts file anew at each boot, and what turns that off."""
+"""Find the cloud-init settings that rewrite the hosts file at each boot."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping
 from typing import NamedTuple
 
-DROP_IN = "99-zz-quorum-kube-hosts.cfg"
 DROP_IN_TEXT = """\
-# The hosts file holds blocks of quorum.kube; cloud-init would render it anew at each boot without them.
+# Keeps cloud-init from overwriting the quorum.kube blocks in the hosts file at each boot.
 manage_etc_hosts: false
 """
-
-# What stands for the host's own names in cloud-init's templates.
+# The names of the current host in cloud-init's templates.
 PLACEHOLDERS = ("{{fqdn}}", "{{hostname}}")
 
 _SETTING = re.compile(r"""^["']?manage_etc_hosts["']?\s*:\s*["']?([A-Za-z0-9]+)""", re.MULTILINE)
 
 
-class Source(NamedTuple):
-    """A file of cloud-init's configuration; `overrides` when it comes from the platform, above every file in /etc."""
-
-    path: str
-    text: str
-    overrides: bool = False
-
-
 class Setting(NamedTuple):
-    """One place that says what becomes of the hosts file.
-
-    `template`: rendered anew, `localhost`: its 127.0.1.1 line is written, `off`: nothing.
-    """
+    """An occurrence of `manage_etc_hosts`. The last one wins (cloud-init 24.1, cc_update_etc_hosts)."""
 
     path: str
     line: int
-    mode: str
-    overrides: bool
+    mode: str  # "template" rewrites the file, "localhost" its 127.0.1.1 line, "off" nothing
 
 
-def settings(sources: Sequence[Source]) -> tuple[Setting, ...]:
-    """Every place that sets `manage_etc_hosts`, in the order of `sources`.
-
-    The last one decides (cloud-init 24.1, cc_update_etc_hosts).
-    """
-    found: list[Setting] = []
-    for source in sources:
-        for match in _SETTING.finditer(source.text):
-            line = source.text.count("\n", 0, match.start()) + 1
-            found.append(Setting(source.path, line, _mode(match.group(1)), source.overrides))
-    return tuple(found)
+def find_settings(files: Mapping[str, str]) -> list[Setting]:
+    """Return the settings in the order of `files`, which maps paths to their text."""
+    return [
+        Setting(path, text.count("\n", 0, match.start()) + 1, _mode(match[1].lower()))
+        for path, text in files.items()
+        for match in _SETTING.finditer(text)
+    ]
 
 
 def _mode(value: str) -> str:
-    word = value.lower()
-    if word in ("true", "1", "on", "yes", "template"):
+    if value in ("true", "1", "on", "yes", "template"):
         return "template"
-    return "localhost" if word == "localhost" else "off"
+    return "localhost" if value == "localhost" else "off"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who is known by which names at which addresses, and the hosts(5) lines that say so."""
+"""Validate the entries of a hosts file."""
 
 from __future__ import annotations
 
@@ -13,61 +13,55 @@ from .names import NAME_RULE, is_host_name, parse_address
 
 
 class HostsEntry(NamedTuple):
-    """A host or an endpoint: its names, the canonical one first, and its addresses in canonical form."""
+    """A host or an API endpoint. The first name is the canonical one, as in hosts(5)."""
 
     key: str
     names: tuple[str, ...]
     addresses: tuple[str, ...]
-    shared: bool = False
+    is_endpoint: bool = False
 
     def lines(self) -> list[str]:
-        """One line an address, so that both families have the same names (hosts(5): canonical name first)."""
+        """Return one line per address, so that both IP families have the same names."""
         return [" ".join((address, *self.names)) for address in self.addresses]
 
 
 def parse_entries(items: Sequence[Mapping[str, Any]], domain: Optional[str]) -> tuple[HostsEntry, ...]:
-    """The entries in the order given, one a name; everything that is wrong with them is refused at once."""
+    """Return the distinct entries in the given order. Raise InputError with all problems."""
     problems: list[Problem] = []
     if domain and not is_host_name(domain):
         problems.append(Problem("domain", repr(domain), NAME_RULE))
     entries: dict[str, HostsEntry] = {}
     for index, item in enumerate(items):
-        entry = _entry(item, domain, f"entries[{index}]", problems)
-        known = entries.setdefault(entry.key, entry)
-        if known != entry:
-            problems.append(
-                Problem(f"entries[{index}]", f"{entry.key!r} again, with other names or addresses", "one entry a host")
-            )
-    problems += _clashes(list(entries.values()))
+        entry = _parse_entry(item, domain, f"entries[{index}]", problems)
+        if entries.setdefault(entry.key, entry) != entry:
+            problems.append(Problem(f"entries[{index}]", f"a second entry for {entry.key!r}", "one entry per host"))
+    problems += _duplicates(list(entries.values()))
     if problems:
         raise InputError(problems)
     return tuple(entries.values())
 
 
-def with_hostname(entries: Sequence[HostsEntry], own: str, hostname: str) -> tuple[HostsEntry, ...]:
-    """The entries in which the host `own` is also known by the name that its own system has.
-
-    A name that another entry has is left alone.
-    """
-    names = [name for name in (hostname.lower(), hostname.lower().partition(".")[0]) if is_host_name(name)]
-    taken = {name for entry in entries if entry.key != own for name in entry.names}
+def with_system_name(entries: Sequence[HostsEntry], hostname: str, system_name: str) -> tuple[HostsEntry, ...]:
+    """Add the operating system's hostname to the entry `hostname`, unless another entry has that name."""
+    names = filter(is_host_name, (system_name.lower(), system_name.lower().partition(".")[0]))
+    taken = {name for entry in entries if entry.key != hostname for name in entry.names}
     extra = [name for name in names if name not in taken and name != "localhost"]
     return tuple(
-        entry._replace(names=_unique((*entry.names, *extra))) if entry.key == own else entry for entry in entries
+        entry._replace(names=_unique((*entry.names, *extra))) if entry.key == hostname else entry for entry in entries
     )
 
 
-def _entry(item: Mapping[str, Any], domain: Optional[str], place: str, problems: list[Problem]) -> HostsEntry:
+def _parse_entry(item: Mapping[str, Any], domain: Optional[str], place: str, problems: list[Problem]) -> HostsEntry:
     name = str(item["name"])
     endpoint = item.get("type") == "endpoint"
     aliases = tuple(str(alias) for alias in item.get("aliases") or ())
-    for where, found in ((f"{place}.name", name), *((f"{place}.aliases", alias) for alias in aliases)):
-        if found == "localhost" or not is_host_name(found):
-            problems.append(Problem(where, repr(found), f"{NAME_RULE}, not ending in a number, not localhost"))
+    for field, value in ((f"{place}.name", name), *((f"{place}.aliases", alias) for alias in aliases)):
+        if value == "localhost" or not is_host_name(value):
+            problems.append(Problem(field, repr(value), f"{NAME_RULE}, not ending in a number, not localhost"))
     addresses = [str(address) for address in item.get("addresses") or ()]
     if not addresses:
         problems.append(Problem(f"{place}.addresses", f"no address for {name!r}", "at least one IPv4 or IPv6 address"))
-    parsed = [_address(address, f"{place}.addresses", problems) for address in addresses]
+    parsed = [_canonical_address(address, f"{place}.addresses", problems) for address in addresses]
     return HostsEntry(name, _names(name, domain, endpoint, aliases), _unique(parsed), endpoint)
 
 
@@ -79,23 +73,26 @@ def _names(name: str, domain: Optional[str], endpoint: bool, aliases: Sequence[s
     return _unique((canonical, short, *aliases))
 
 
-def _address(text: str, place: str, problems: list[Problem]) -> str:
+def _canonical_address(text: str, place: str, problems: list[Problem]) -> str:
     address = parse_address(text)
     if address is None or address.is_unspecified or address.is_multicast:
         problems.append(Problem(place, repr(text), "the IPv4 or IPv6 address of one host, without a zone"))
     return text if address is None else str(address)
 
 
-def _clashes(entries: Sequence[HostsEntry]) -> list[Problem]:
-    """Names that two entries claim, and addresses that two hosts claim."""
+def _duplicates(entries: Sequence[HostsEntry]) -> list[Problem]:
+    """Return a problem for each name that two entries share and each address that two hosts share."""
     names: dict[str, str] = {}
     addresses: dict[str, str] = {}
     claims = [(entry, "name", name, names) for entry in entries for name in entry.names]
     claims += [
-        (entry, "address", address, addresses) for entry in entries if not entry.shared for address in entry.addresses
+        (entry, "address", address, addresses)
+        for entry in entries
+        if not entry.is_endpoint
+        for address in entry.addresses
     ]
     return [
-        Problem(f"entries: {entry.key}", f"the {kind} {claim}, which {taken[claim]} has too", f"a {kind} of its own")
+        Problem(f"entries: {entry.key}", f"the {kind} {claim}, also used by {taken[claim]}", f"a unique {kind}")
         for entry, kind, claim, taken in claims
         if taken.setdefault(claim, entry.key) != entry.key
     ]

@@ -1,24 +1,25 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Fenced blocks of ours in files of other people.
+"""Insert and remove managed blocks in shared files.
 
-Text is what `bytes.decode("utf-8", "surrogateescape")` gives, so that odd bytes outside the block survive;
-lines end at a line feed only and keep their endings, so that a carriage return survives too.
+All other bytes are preserved: text is decoded with "surrogateescape", and lines keep their endings.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem
 
-OWNER = "quorum.kube"
+_BEGIN = "# BEGIN quorum.kube "
+_END = "# END quorum.kube "
 
 
 class Line(NamedTuple):
-    """A line with its ending, and its number in the file as it stands on disk."""
+    """A line with its ending, and its number in the file on disk."""
 
     number: int
     text: str
@@ -32,106 +33,85 @@ class Line(NamedTuple):
         return self.text[len(self.body) :]
 
 
-class Fenced(NamedTuple):
-    """A file taken apart: what is outside the block, where the block stood among it, and what it held."""
+class SplitFile(NamedTuple):
+    """The lines outside a block, the block's index among them (None if it is missing), and its content."""
 
-    outside: tuple[Line, ...]
-    at: Optional[int]
-    inside: tuple[Line, ...]
+    outside: list[Line]
+    position: Optional[int]
+    content: list[str]
 
 
 def printable(text: str) -> str:
-    """The text with odd bytes spelled out, because results of modules are UTF-8."""
+    """Escape invalid bytes, because module results must be UTF-8."""
     return text.encode("utf-8", "surrogateescape").decode("utf-8", "backslashreplace")
 
 
-def begin(what: str) -> str:
-    return f"# BEGIN {OWNER} {what}"
+def split_lines(text: str) -> list[Line]:
+    """Split the text only at line feeds, unlike `str.splitlines`."""
+    return [Line(number, line) for number, line in enumerate(re.findall(r".*\n|.+", text), 1)]
 
 
-def end(what: str) -> str:
-    return f"# END {OWNER} {what}"
-
-
-def lines_of(text: str) -> list[Line]:
-    parts = text.split("\n")
-    texts = [part + "\n" for part in parts[:-1]] + ([parts[-1]] if parts[-1] else [])
-    return [Line(number, line) for number, line in enumerate(texts, 1)]
-
-
-def text_of(lines: Sequence[Line]) -> str:
+def join_lines(lines: Sequence[Line]) -> str:
+    """Return the text of the lines."""
     return "".join(line.text for line in lines)
 
 
-def remove_block(lines: Sequence[Line], what: str, place: str) -> Fenced:
-    """The file without the block `what`.
-
-    A fence without its counterpart is refused, for nobody knows what is ours then.
-    """
+def remove_block(text: str, marker: str, path: str) -> SplitFile:
+    """Separate a block from its file. Raise InputError if an unmatched BEGIN or END leaves its extent unknown."""
+    begin, end = _BEGIN + marker, _END + marker
     outside: list[Line] = []
-    inside: list[Line] = []
-    at: Optional[int] = None
+    content: list[str] = []
+    position: Optional[int] = None
     opened: Optional[Line] = None
     problems: list[Problem] = []
-    for line in lines:
+    for line in split_lines(text):
         body = line.body.rstrip()
-        if body == begin(what):
+        if body == begin:
             if opened is not None:
-                problems.append(_unclosed(opened, what, place))
+                problems.append(_unmatched(opened, end, path))
             opened = line
-            at = len(outside) if at is None else at
-        elif body == end(what):
+            position = len(outside) if position is None else position
+        elif body == end:
             if opened is None:
-                problems.append(
-                    Problem(
-                        f"{place}:{line.number}",
-                        repr(end(what)),
-                        f"a line {begin(what)!r} before it, or neither of the two",
-                    )
-                )
+                problems.append(_unmatched(line, begin, path))
             opened = None
             if not line.ending and outside:
                 outside[-1] = outside[-1]._replace(text=outside[-1].body)
         elif opened is not None:
-            inside.append(line)
+            content.append(line.body)
         else:
             outside.append(line)
     if opened is not None:
-        problems.append(_unclosed(opened, what, place))
+        problems.append(_unmatched(opened, end, path))
     if problems:
         raise InputError(problems)
-    return Fenced(tuple(outside), at, tuple(inside))
+    return SplitFile(outside, position, content)
 
 
-def insert_block(outside: Sequence[Line], what: str, content: Sequence[str], at: Optional[int]) -> list[Line]:
-    """The file with one block `what` at index `at` (None: at its end), in the line ending that the file itself has.
-
-    A file whose last line is unfinished gets a block whose last line is unfinished: `take` gives the very bytes back.
-    """
-    before = list(outside if at is None else outside[:at])
-    after = [] if at is None else list(outside[at:])
+def insert_block(outside: Sequence[Line], marker: str, content: Sequence[str], position: Optional[int]) -> str:
+    """Return the text with a block at `position` (None: at the end), using the file's line ending."""
+    before, after = outside[:position], () if position is None else outside[position:]
     ending = next((line.ending for line in outside if line.ending), "\n")
-    block = [Line(0, body + ending) for body in (begin(what), *content, end(what))]
-    if before and not before[-1].ending:
-        before[-1] = before[-1]._replace(text=before[-1].text + ending)
-        block[-1] = Line(0, end(what))
-    return [*before, *block, *after]
+    block = ending.join((_BEGIN + marker, *content, _END + marker))
+    # A missing final newline stays missing, so that `remove_block` can restore the exact bytes.
+    block = ending + block if before and not before[-1].ending else block + ending
+    return join_lines(before) + block + join_lines(after)
 
 
-def owned(lines: Sequence[Line]) -> frozenset[int]:
-    """The indexes of lines that stand in any block of this collection, fences included."""
-    found: list[int] = []
-    name: Optional[str] = None
+def managed_indexes(lines: Sequence[Line]) -> set[int]:
+    """Return the indexes of the lines in any block of this collection, including BEGIN and END."""
+    indexes = set()
+    marker: Optional[str] = None
     for index, line in enumerate(lines):
         body = line.body.rstrip()
-        if name is None and body.startswith(begin("")):
-            name = body[len(begin("")) :]
-        if name is not None:
-            found.append(index)
-            if body == end(name):
-                name = None
-    return frozenset(found)
+        if marker is None and body.startswith(_BEGIN):
+            marker = body.removeprefix(_BEGIN)
+        if marker is not None:
+            indexes.add(index)
+            if body == _END + marker:
+                marker = None
+    return indexes
 
 
-def _unclosed(line: Line, what: str, place: str) -> Problem:
-    return Problem(f"{place}:{line.number}", repr(begin(what)), f"a line {end(what)!r} after it, or neither of the two")
+def _unmatched(line: Line, counterpart: str, path: str) -> Problem:
+    return Problem(f"{path}:{line.number}", repr(line.body), f"a matching line {counterpart!r}, or neither line")

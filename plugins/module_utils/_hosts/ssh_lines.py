@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lines that OpenSSH reads: keys, known hosts, authorized keys, settings."""
+"""Parse and format public keys, known_hosts, authorized_keys and ssh_config."""
 
 from __future__ import annotations
 
@@ -24,64 +24,67 @@ _OPTION = re.compile(r'[a-z][a-z0-9-]*(="(?:[^"\\\n]|\\")*")?\Z')
 class PublicKey(NamedTuple):
     """A public key without its comment."""
 
-    kind: str
+    algorithm: str
     blob: str
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.blob}"
+        return f"{self.algorithm} {self.blob}"
 
 
 class Identity(NamedTuple):
-    """What a host said of itself in this run: its own public keys, the keys of its sshd, and sshd's port."""
+    """The user keys, host keys and sshd port that a host returned in this run."""
 
     keys: tuple[PublicKey, ...]
     host_keys: tuple[PublicKey, ...]
     port: Optional[int]
 
 
+NOT_CONTACTED = Identity((), (), None)
+
+
 def parse_key(line: str) -> Optional[PublicKey]:
-    """The key in a line of a public key file, an authorized_keys or a known_hosts file; None when there is none."""
+    """Return the key in a line of a .pub, authorized_keys or known_hosts file, or None."""
     match = _KEY.search(line.strip())
     if match is None:
         return None
-    kind, blob, _comment = match.groups()
+    algorithm, blob, _comment = match.groups()
     try:
-        inner = base64.b64decode(blob, validate=True)
+        decoded = base64.b64decode(blob, validate=True)
     except binascii.Error:
         return None
-    return PublicKey(kind, blob) if inner[4 : 4 + len(kind)] == kind.encode() else None
+    return PublicKey(algorithm, blob) if decoded[4 : 4 + len(algorithm)] == algorithm.encode() else None
 
 
 def key_owner(line: str) -> Optional[str]:
-    """The host that a line of ours in authorized_keys belongs to, by its comment."""
+    """Return the host in the comment of a managed key, or None for other lines."""
     match = _COMMENT.search(line.strip())
     return match.group(1) if match else None
 
 
+def _parse_keys(lines: Iterable[str], place: str, problems: list[Problem]) -> tuple[PublicKey, ...]:
+    """Return the valid keys, and append a problem for each other line."""
+    keys = [(line, parse_key(line)) for line in lines]
+    problems += [Problem(place, repr(line), "a public key") for line, key in keys if key is None]
+    return tuple(key for _line, key in keys if key)
+
+
 def parse_identities(items: Iterable[Mapping[str, Any]]) -> dict[str, Identity]:
-    """What the hosts of this run said; a line that is no public key is refused."""
+    """Return the identities by hostname. Raise InputError for invalid keys."""
     problems: list[Problem] = []
     identities: dict[str, Identity] = {}
     for item in items:
-        parsed = []
-        for field in ("public_keys", "host_keys"):
-            keys = [(line, parse_key(line)) for line in item.get(field) or ()]
-            problems += [
-                Problem(f"identities: {item['name']}.{field}", repr(line), "a public key")
-                for line, key in keys
-                if key is None
-            ]
-            parsed.append(tuple(key for _line, key in keys if key is not None))
-        identities[str(item["name"])] = Identity(parsed[0], parsed[1], item.get("port"))
+        keys = _parse_keys(item.get("public_keys") or (), f"identities: {item['name']}.public_keys", problems)
+        host_keys = _parse_keys(item.get("host_keys") or (), f"identities: {item['name']}.host_keys", problems)
+        identities[item["name"]] = Identity(keys, host_keys, item.get("port"))
     if problems:
         raise InputError(problems)
     return identities
 
 
 def check_options(options: Sequence[str]) -> None:
-    """Refuses what would not be an option of a line in authorized_keys (sshd(8), AUTHORIZED_KEYS FILE FORMAT)."""
+    """Raise InputError for malformed key options (sshd(8), AUTHORIZED_KEYS FILE FORMAT)."""
     problems = [
-        Problem("authorized_options", repr(option), 'a name as in sshd(8), with ="value" where it takes one')
+        Problem("authorized_options", repr(option), 'a name as in sshd(8), with ="value" if it takes one')
         for option in options
         if not _OPTION.match(option)
     ]
@@ -89,93 +92,96 @@ def check_options(options: Sequence[str]) -> None:
         raise InputError(problems)
 
 
-def remembered(
-    peers: Sequence[Peer], identities: Mapping[str, Identity], present: Sequence[str]
+def with_stored_host_keys(
+    peers: Sequence[Peer], identities: Mapping[str, Identity], block: Sequence[str]
 ) -> dict[str, Identity]:
-    """The identities, and for each peer that this run has not heard of what the block holds: host keys and port."""
+    """Add the host keys and port from the known_hosts `block` for each peer that was not contacted."""
     result = dict(identities)
+    records = [_parse_known_host(line) for line in block]
     for peer in peers:
-        kept = [_parse_known(line) for line in present]
-        found = [(port, key) for name, port, key in kept if name == peer.name and key is not None]
-        if found and not (peer.name in result and result[peer.name].host_keys):
-            result[peer.name] = Identity((), tuple(key for _port, key in found), found[0][0])
+        if not identities.get(peer.name, NOT_CONTACTED).host_keys:
+            stored = [(port, key) for name, port, key in records if name == peer.name and key]
+            if stored:
+                result[peer.name] = Identity((), tuple(key for _port, key in stored), stored[0][0])
     return result
 
 
 def known_hosts(peers: Sequence[Peer], identities: Mapping[str, Identity]) -> list[str]:
-    """A line for each key of each peer, under every name and address of it."""
+    """Return a line for each host key of each peer, with all its names and addresses."""
     lines: list[str] = []
     for peer in peers:
-        known = identities.get(peer.name, Identity((), (), None))
-        names = [_known_name(name, peer.port or known.port) for name in (*peer.names, *peer.addresses)]
-        lines += [f"{','.join(names)} {key}" for key in sorted(known.host_keys)]
+        identity = identities.get(peer.name, NOT_CONTACTED)
+        names = [_host_pattern(name, peer.port or identity.port) for name in (*peer.names, *peer.addresses)]
+        lines += [f"{','.join(names)} {key}" for key in sorted(identity.host_keys)]
     return lines
 
 
 def authorized_keys(
-    trust: Trust,
-    identities: Mapping[str, Identity],
-    present: Sequence[str],
-    options: Sequence[str],
-    from_addresses: bool,
+    trust: Trust, identities: Mapping[str, Identity], block: Sequence[str], options: Sequence[str], from_addresses: bool
 ) -> list[str]:
-    """A line for each key of each host that may log in; a host that this run has not heard of keeps its keys."""
+    """Return a line for each key of each source. A host that was not contacted keeps its keys in `block`."""
     lines: list[str] = []
     for peer in trust.sources:
-        known = identities.get(peer.name)
-        keys = list(known.keys) if known else []
-        keys = keys or [
-            key for line in present if key_owner(line) == peer.name and (key := parse_key(line)) is not None
-        ]
-        where = ['from="' + ",".join(peer.addresses) + '"'] if from_addresses else []
-        prefix = ",".join([*options, *where])
+        stored = (parse_key(line) for line in block if key_owner(line) == peer.name)
+        keys = identities.get(peer.name, NOT_CONTACTED).keys or filter(None, stored)
+        origin = ['from="' + ",".join(peer.addresses) + '"'] if from_addresses else []
+        prefix = ",".join([*options, *origin])
         lines += [" ".join(filter(None, (prefix, str(key), trust.comment(peer.name)))) for key in keys]
     return lines
 
 
-def dropped_keys(trust: Trust, identities: Mapping[str, Identity], present: Sequence[str]) -> list[PublicKey]:
-    """Keys in our block that no host has any more: those of hosts that are gone, and those that were rotated out."""
+def obsolete_keys(trust: Trust, identities: Mapping[str, Identity], block: Sequence[str]) -> list[PublicKey]:
+    """Return the keys in the authorized_keys `block` that were rotated out or belong to removed hosts."""
     names = {peer.name for peer in trust.hosts}
-    dropped: list[PublicKey] = []
-    for line in present:
+    obsolete: list[PublicKey] = []
+    for line in block:
         owner, key = key_owner(line), parse_key(line)
         if owner is None or key is None:
             continue
-        known = identities.get(owner)
-        rotated = known is not None and bool(known.keys) and key not in known.keys
-        if owner not in names or rotated:
-            dropped.append(key)
-    return dropped
+        current = identities.get(owner, NOT_CONTACTED).keys
+        if owner not in names or (current and key not in current):
+            obsolete.append(key)
+    return obsolete
+
+
+def revoked_keys(
+    identities: Mapping[str, Identity], block: Sequence[str], obsolete: Sequence[PublicKey], extra: Sequence[str]
+) -> list[str]:
+    """Return the RevokedKeys lines, without any key in use. Raise InputError if an `extra` key is invalid or in use."""
+    in_use = {key for identity in identities.values() for key in identity.keys}
+    problems: list[Problem] = []
+    extra_keys = _parse_keys(extra, "keys", problems)
+    problems += [Problem("keys", str(key), "a key that no host uses") for key in extra_keys if key in in_use]
+    if problems:
+        raise InputError(problems)
+    return sorted(map(str, {*filter(None, map(parse_key, block)), *obsolete, *extra_keys} - in_use))
 
 
 def client_config(trust: Trust, user: str, key_file: str, identities: Mapping[str, Identity]) -> list[str]:
-    """The client's configuration for `user`: each target's name leads to its address, and our key is shown there."""
+    """Return the ssh_config lines that give `user` the address, port and key for each target."""
     lines: list[str] = []
     for peer in trust.targets:
-        known = identities.get(peer.name)
-        port = peer.port or (known.port if known else None) or SSH_PORT
+        port = peer.port or identities.get(peer.name, NOT_CONTACTED).port or SSH_PORT
         lines += [f"Match localuser {user} originalhost {','.join(peer.names)}", f"    HostName {peer.addresses[0]}"]
         if port != SSH_PORT:
-            lines += [
-                f"Match localuser {user} originalhost {','.join((*peer.names, *peer.addresses))}",
-                f"    Port {port}",
-            ]
+            lines.append(f"Match localuser {user} originalhost {','.join((*peer.names, *peer.addresses))}")
+            lines.append(f"    Port {port}")
     if lines:
-        everyone = [name for peer in trust.targets for name in (*peer.names, *peer.addresses)]
+        patterns = [name for peer in trust.targets for name in (*peer.names, *peer.addresses)]
         lines += [
-            f"Match localuser {user} user {user} originalhost {','.join(everyone)}",
+            f"Match localuser {user} user {user} originalhost {','.join(patterns)}",
             f"    IdentityFile {key_file}",
             "    StrictHostKeyChecking yes",
         ]
     return lines
 
 
-def _known_name(name: str, port: Optional[int]) -> str:
+def _host_pattern(name: str, port: Optional[int]) -> str:
     return f"[{name}]:{port}" if port and port != SSH_PORT else name
 
 
-def _parse_known(line: str) -> tuple[str, Optional[int], Optional[PublicKey]]:
-    """The first name of a line of ours, its port when it has one, and its key."""
+def _parse_known_host(line: str) -> tuple[str, Optional[int], Optional[PublicKey]]:
+    """Return the first name, the port and the key of a managed known_hosts line."""
     first = line.split(" ", 1)[0].split(",", 1)[0]
     match = re.match(r"\[(.+)\]:(\d+)\Z", first)
     return (match.group(1), int(match.group(2)), parse_key(line)) if match else (first, None, parse_key(line))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What sshd says of its own settings (`sshd -T`)."""
+"""Interpret the effective configuration of sshd, as `sshd -T` prints it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Settings = Mapping[str, Sequence[str]]
 
 
 def parse_settings(output: str) -> dict[str, list[str]]:
-    """Each setting, in lower case, with its values in their order."""
+    """Return the values of each setting by its lowercase name."""
     settings: dict[str, list[str]] = {}
     for line in output.splitlines():
         name, _space, value = line.strip().partition(" ")
@@ -24,30 +24,25 @@ def parse_settings(output: str) -> dict[str, list[str]]:
 
 
 def login_problems(settings: Settings, user: str) -> list[Problem]:
-    """What in sshd's settings refuses `user` a login with a key."""
+    """Return the settings that prevent `user` from logging in with a key."""
     problems: list[Problem] = []
     if _first(settings, "pubkeyauthentication") == "no":
         problems.append(Problem("sshd: PubkeyAuthentication", "no", "yes; logins between the hosts use keys"))
     root = _first(settings, "permitrootlogin")
     if user == "root" and root in ("no", "forced-commands-only"):
-        problems.append(
-            Problem(
-                "sshd: PermitRootLogin",
-                f"{root}; root cannot log in to this host",
-                "prohibit-password or yes, or another user as ssh_trust_user",
-            )
-        )
+        expected = "prohibit-password or yes, or another ssh_trust_user"
+        problems.append(Problem("sshd: PermitRootLogin", f"{root}; root cannot log in to this host", expected))
     allowed = _patterns(settings, "allowusers")
     if allowed and not _matches(user, allowed):
-        problems.append(Problem("sshd: AllowUsers", " ".join(allowed), f"{user} among them"))
+        problems.append(Problem("sshd: AllowUsers", " ".join(allowed), f"a list that includes {user}"))
     denied = [pattern for pattern in _patterns(settings, "denyusers") if "@" not in pattern]
     if _matches(user, denied):
-        problems.append(Problem("sshd: DenyUsers", " ".join(denied), f"{user} not among them"))
+        problems.append(Problem("sshd: DenyUsers", " ".join(denied), f"a list without {user}"))
     return problems
 
 
 def authorized_keys_path(settings: Settings, user: str, home: str) -> Optional[str]:
-    """The user's first own file of authorized keys; None when all of them are outside the home folder."""
+    """Return the first AuthorizedKeysFile in the home directory, or None."""
     for pattern in " ".join(settings.get("authorizedkeysfile", [".ssh/authorized_keys"])).split():
         path = pattern.replace("%%", "\0").replace("%h", home).replace("%u", user).replace("\0", "%")
         path = path if path.startswith("/") else f"{home}/{path}"
@@ -57,13 +52,13 @@ def authorized_keys_path(settings: Settings, user: str, home: str) -> Optional[s
 
 
 def port(settings: Settings) -> Optional[int]:
-    """The first port that sshd listens on."""
+    """Return the first port that sshd listens on."""
     value = _first(settings, "port")
     return int(value) if value and value.isdigit() else None
 
 
 def revoked_keys_path(settings: Settings) -> Optional[str]:
-    """The file of revoked keys that sshd reads; None when it reads none."""
+    """Return the RevokedKeys file, or None."""
     value = _first(settings, "revokedkeys")
     return None if value in (None, "none", "") else value
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who logs in to whom."""
+"""Decide which hosts log in to each other."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from typing import Any, NamedTuple, Optional
 from .._kube.api.errors import InputError, Problem
 from .names import NAME_RULE, is_host_name, parse_address
 
-_WORD = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*\Z")
+_CLUSTER_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*\Z")
 
 
 class Peer(NamedTuple):
-    """A host as the others see it; `port` is None when its own sshd says which."""
+    """A host of the mesh. If `port` is None, the port in its sshd configuration applies."""
 
     name: str
     aliases: tuple[str, ...]
@@ -30,64 +30,60 @@ class Peer(NamedTuple):
 
 
 class Trust(NamedTuple):
-    """The hosts in their order, the host that asks, who may log in to it, and whom it logs in to."""
+    """The mesh as seen from `hostname`: `sources` log in to this host, and it logs in to `targets`."""
 
     cluster: str
     hosts: tuple[Peer, ...]
-    own: str
+    hostname: str
     sources: tuple[Peer, ...]
     targets: tuple[Peer, ...]
 
     def comment(self, name: str) -> str:
-        """What a key of ours is called, so that its lines can be told from those of others."""
+        """Return the comment that marks the key of a host as managed."""
         return f"quorum.kube/{self.cluster}/{name}"
 
 
 def parse_trust(
-    cluster: str, hosts: Sequence[Mapping[str, Any]], mesh: str, pairs: Sequence[Mapping[str, Any]], own: str
+    cluster: str, hosts: Sequence[Mapping[str, Any]], mesh: str, pairs: Sequence[Mapping[str, Any]], hostname: str
 ) -> Trust:
-    """The logins of a mesh; everything that is wrong with it is refused at once."""
+    """Return the mesh as seen from `hostname`. Raise InputError with all problems."""
     problems: list[Problem] = []
-    if not _WORD.match(cluster):
-        problems.append(Problem("cluster", repr(cluster), "letters, digits, '.', '_' and '-', beginning with no sign"))
-    peers = tuple(_peer(item, f"hosts[{index}]", problems) for index, item in enumerate(hosts))
-    names = [peer.name for peer in peers]
-    known = set(names)
-    problems += [
-        Problem("hosts", f"{name!r} more than once", "each host once")
-        for name, count in Counter(names).items()
-        if count > 1
-    ]
-    if own not in known:
-        problems.append(Problem("own", repr(own), "a name in hosts"))
+    if not _CLUSTER_NAME.match(cluster):
+        problems.append(Problem("cluster", repr(cluster), "a letter or digit, then letters, digits, '.', '_' or '-'"))
+    peers = tuple(_parse_peer(item, f"hosts[{index}]", problems) for index, item in enumerate(hosts))
+    counts = Counter(peer.name for peer in peers)
+    duplicates = [name for name, count in counts.items() if count > 1]
+    problems += [Problem("hosts", f"{name!r} more than once", "each host once") for name in duplicates]
+    if hostname not in counts:
+        problems.append(Problem("hostname", repr(hostname), "a name in hosts"))
     if mesh == "pairs":
         problems += [
             Problem(f"pairs[{index}].{end}", repr(pair[end]), "a name in hosts")
             for index, pair in enumerate(pairs)
             for end in ("source", "target")
-            if pair[end] not in known
+            if pair[end] not in counts
         ]
     if problems:
         raise InputError(problems)
-    chosen = {(str(pair["source"]), str(pair["target"])) for pair in pairs}
+    allowed = {(str(pair["source"]), str(pair["target"])) for pair in pairs}
 
     def logs_in(source: str, target: str) -> bool:
         if mesh == "pairs":
-            return (source, target) in chosen
-        return mesh == "full" or source == names[0]
+            return (source, target) in allowed
+        return mesh == "full" or source == peers[0].name
 
-    others = [peer for peer in peers if peer.name != own]
-    sources = tuple(peer for peer in others if logs_in(peer.name, own))
-    targets = tuple(peer for peer in others if logs_in(own, peer.name))
-    return Trust(cluster, peers, own, sources, targets)
+    others = [peer for peer in peers if peer.name != hostname]
+    sources = tuple(peer for peer in others if logs_in(peer.name, hostname))
+    targets = tuple(peer for peer in others if logs_in(hostname, peer.name))
+    return Trust(cluster, peers, hostname, sources, targets)
 
 
-def _peer(item: Mapping[str, Any], place: str, problems: list[Problem]) -> Peer:
+def _parse_peer(item: Mapping[str, Any], place: str, problems: list[Problem]) -> Peer:
     name = str(item["name"])
     aliases = tuple(str(alias) for alias in item.get("aliases") or ())
-    for where, found in ((f"{place}.name", name), *((f"{place}.aliases", alias) for alias in aliases)):
-        if not is_host_name(found):
-            problems.append(Problem(where, repr(found), f"{NAME_RULE}, not ending in a number"))
+    for field, value in ((f"{place}.name", name), *((f"{place}.aliases", alias) for alias in aliases)):
+        if not is_host_name(value):
+            problems.append(Problem(field, repr(value), f"{NAME_RULE}, not ending in a number"))
     addresses: list[str] = []
     for text in item.get("addresses") or ():
         address = parse_address(str(text))

@@ -1,71 +1,69 @@
 ---
 argument_specs:
   main:
-    short_description: Keep the block in the hosts file
-    description:
-      - Writes one block with every host of the cluster and its endpoint, and refuses what contradicts it outside the block.
+    short_description: Add the cluster's hosts to /etc/hosts
+    description: Writes a managed block with all hosts and the API endpoint, and checks other lines for conflicts.
     author: The quorum.kube authors
     options: &options
       hosts_entries:
-        description: Who is in the block of every host, complete even when the run is limited.
+        description: Entries of the block, including hosts outside C(--limit).
         type: list
         elements: dict
         default: []
         options:
           name:
-            description: The host's name, short or with its domain.
+            description: Short or fully qualified name in lowercase.
             type: str
             required: true
           addresses:
-            description: The host's addresses, IPv4 or IPv6.
+            description: IPv4 or IPv6 addresses.
             type: list
             elements: str
             required: true
           aliases:
-            description: Further names.
+            description: Additional names.
             type: list
             elements: str
           type:
-            description: Whether it is a host, or a name for something else.
+            description: Type of the entry. An V(endpoint) gets no domain and may share the address of a host.
             type: str
             choices: [endpoint, host]
       hosts_domain:
-        description: The domain of the hosts. Empty when names are as given.
+        description: Domain to append to short hostnames.
         type: str
         default: ""
       hosts_hostname:
-        description: Which entry this host is.
+        description: Name of the current host in O(hosts_entries).
         type: str
         default: "{{ inventory_hostname }}"
       hosts_conflicts:
-        description: What becomes of lines outside the block with a name of the block at another address.
+        description: How to handle other lines that map a managed name to a different address.
         type: str
         choices: [comment, fail]
         default: fail
       hosts_path:
-        description: The file.
+        description: Path of the hosts file.
         type: path
         default: /etc/hosts
       hosts_cloud_init_managed:
-        description: Whether cloud-init is kept from rendering the file anew at each boot.
+        description: Whether to keep cloud-init from overwriting the block at each boot.
         type: bool
         default: true
       hosts_excluded_hosts:
-        description: Hosts of the cluster that the run leaves out.
+        description: Hosts of the cluster that are outside C(--limit).
         type: list
         elements: str
         default: []
       hosts_update_excluded_hosts:
-        description: Whether the hosts that the run leaves out are written as well, by delegation.
+        description: Whether to update the excluded hosts too, by delegation.
         type: bool
         default: false
       hosts_update_command:
-        description: The command that updates the hosts that the run leaves out.
+        description: Command to suggest for updating the hosts files of the excluded hosts.
         type: str
         default: ansible-playbook quorum.kube.hosts
   uninstall:
-    short_description: Take the block away
-    description:
-      - Removes the block and what came with it, and puts back the lines that names were taken off.
+    short_description: Remove the cluster's hosts from /etc/hosts
+    description: Removes the managed block, and restores the changed lines and the cloud-init configuration.
     author: The quorum.kube authors
     options: *options

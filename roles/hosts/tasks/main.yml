@@ -1,15 +1,15 @@
 ---
-- name: Write the names of all hosts
+- name: Write the hosts file
   quorum.kube.hosts_file:
     path: "{{ hosts_path }}"
     entries: "{{ hosts_entries }}"
     domain: "{{ hosts_domain }}"
-    own: "{{ hosts_hostname }}"
+    hostname: "{{ hosts_hostname }}"
     conflicts: "{{ hosts_conflicts }}"
     cloud_init: "{{ hosts_cloud_init_managed }}"
   tags: [hosts, hosts_file]
 
-- name: See to the hosts that this run leaves out
+- name: Update or report the excluded hosts
   ansible.builtin.include_tasks:
     file: excluded_hosts.yml
     apply:

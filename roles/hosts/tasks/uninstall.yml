@@ -1,5 +1,5 @@
 ---
-- name: Take the names of all hosts away
+- name: Remove the managed block from the hosts file
   quorum.kube.hosts_file:
     path: "{{ hosts_path }}"
     cloud_init: "{{ hosts_cloud_init_managed }}"

@@ -1,59 +1,59 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# The cluster's name, in the comment of every key and in the name of the key file.
+# Cluster name for key comments and the default key file.
 ssh_trust_cluster_name: kubernetes
 
-# Every host of the mesh, complete even when the run is limited. Keys: name, aliases, addresses, port.
+# All hosts of the mesh, including those outside --limit. Keys: name, aliases, addresses, port.
 ssh_trust_hosts: []
 
-# Which of the hosts this one is.
+# Name of the current host in ssh_trust_hosts.
 ssh_trust_hostname: "{{ inventory_hostname }}"
 
-# Who logs in to whom. Choices: from_first, full, pairs.
+# Whether the first host, every host, or only the listed pairs can log in. Choices: from_first, full, pairs.
 ssh_trust_mesh: full
 
-# The logins of the mesh pairs. Keys: source, target.
+# Allowed logins with ssh_trust_mesh=pairs. Keys: source, target.
 ssh_trust_pairs: []
 
-# Whose login it is, on every host.
+# User on both ends of a login.
 ssh_trust_user: root
 
-# The private key, below the user's home folder. Empty is .ssh/quorum_<cluster>.
+# Path of the private key, relative to the home directory. Empty means .ssh/quorum_<cluster>.
 ssh_trust_key_file: ""
 
-# The kind of new keys. Choices: ed25519, rsa.
+# Type of new keys. Rotate the keys to change existing ones. Choices: ed25519, rsa.
 ssh_trust_key_type: ed25519
 
-# The length of a new RSA key, 3072 or more.
+# Length of new RSA keys, at least 3072.
 ssh_trust_key_bits: 4096
 
-# Options on each line of ours in the authorized keys.
+# Options of each managed key in authorized_keys, such as restrict.
 ssh_trust_authorized_options: []
 
-# Whether a key is good from its host's addresses only.
+# Whether a key works only from the addresses of its host.
 ssh_trust_authorized_from_addresses: false
 
-# Whether sshd refuses the keys of hosts that are gone and keys that were rotated out.
+# Whether to add the keys of removed hosts and replaced keys to the RevokedKeys file of sshd.
 ssh_trust_revocation: false
 
-# Public keys that are revoked as well.
+# Additional public keys to revoke. Requires ssh_trust_revocation=true.
 ssh_trust_revoked_keys: []
 
-# The file of revoked keys.
+# Path of the RevokedKeys file. If sshd already uses one in text format, set its path.
 ssh_trust_revoked_keys_path: /etc/ssh/quorum_kube_revoked_keys
 
-# Makes new keys and drops the old ones once the new ones work.
+# Whether to generate new keys. Each old key is removed after its replacement works.
 ssh_trust_rotate: false
 
-# Whether every login is tried at the end.
+# Whether to test all logins at the end.
 ssh_trust_verify: true
 
-# Seconds until a host that does not answer is given up.
+# Connection timeout of a login test in seconds.
 ssh_trust_verify_timeout_seconds: 5
 
-# Hosts of the mesh that the run leaves out.
+# Hosts of the mesh that are outside --limit.
 ssh_trust_excluded_hosts: []
 
-# The command that updates the hosts that the run leaves out.
+# Command to suggest for updating the keys on the excluded hosts.
 ssh_trust_update_command: "ansible-playbook quorum.kube.ssh_trust"

@@ -1,123 +1,121 @@
 ---
 argument_specs:
   main:
-    short_description: Let the hosts log in to each other
-    description:
-      - Makes a key for each host, has the others authorize it, writes host keys and client settings, and tries every login.
+    short_description: Set up SSH logins between hosts
+    description: Generates a key pair on each host, distributes public keys and host keys, and tests the logins.
     author: The quorum.kube authors
     options: &options
       ssh_trust_cluster_name:
-        description: The cluster's name, in the comment of every key and in the name of the key file.
+        description: Cluster name for key comments and the default key file.
         type: str
         default: kubernetes
       ssh_trust_hosts:
-        description: Every host of the mesh, complete even when the run is limited.
+        description: All hosts of the mesh, including those outside C(--limit).
         type: list
         elements: dict
         default: []
         options:
           name:
-            description: The name by which the others call it.
+            description: Inventory name of the host.
             type: str
             required: true
           aliases:
-            description: Further names.
+            description: Additional names, such as the fully qualified one.
             type: list
             elements: str
           addresses:
-            description: Its addresses.
+            description: IP addresses. Logins by name use the first.
             type: list
             elements: str
             required: true
           port:
-            description: The port of its sshd, where it is not the one that sshd names.
+            description: SSH port. Defaults to the port in the host's sshd configuration.
             type: int
       ssh_trust_hostname:
-        description: Which of the hosts this one is.
+        description: Name of the current host in O(ssh_trust_hosts).
         type: str
         default: "{{ inventory_hostname }}"
       ssh_trust_mesh:
-        description: Who logs in to whom.
+        description: Whether the first host, every host, or only the listed pairs can log in.
         type: str
         choices: [from_first, full, pairs]
         default: full
       ssh_trust_pairs:
-        description: The logins of the mesh V(pairs).
+        description: Allowed logins with O(ssh_trust_mesh=pairs).
         type: list
         elements: dict
         default: []
         options:
           source:
-            description: The host that logs in.
+            description: Host that logs in.
             type: str
             required: true
           target:
-            description: The host that is logged in to.
+            description: Host that accepts the login.
             type: str
             required: true
       ssh_trust_user:
-        description: Whose login it is, on every host.
+        description: User on both ends of a login.
         type: str
         default: root
       ssh_trust_key_file:
-        description: The private key, below the user's home folder. Empty is C(.ssh/quorum_<cluster>).
+        description: Path of the private key, relative to the home directory. Empty means C(.ssh/quorum_<cluster>).
         type: str
         default: ""
       ssh_trust_key_type:
-        description: The kind of new keys.
+        description: Type of new keys. Rotate the keys to change existing ones.
         type: str
         choices: [ed25519, rsa]
         default: ed25519
       ssh_trust_key_bits:
-        description: The length of a new RSA key, 3072 or more.
+        description: Length of new RSA keys, at least 3072.
         type: int
         default: 4096
       ssh_trust_authorized_options:
-        description: Options on each line of ours in the authorized keys.
+        description: Options of each managed key in C(authorized_keys), such as V(restrict).
         type: list
         elements: str
         default: []
       ssh_trust_authorized_from_addresses:
-        description: Whether a key is good from its host's addresses only.
+        description: Whether a key works only from the addresses of its host.
         type: bool
         default: false
       ssh_trust_revocation:
-        description: Whether sshd refuses the keys of hosts that are gone and keys that were rotated out.
+        description: Whether to add the keys of removed hosts and replaced keys to the C(RevokedKeys) file of sshd.
         type: bool
         default: false
       ssh_trust_revoked_keys:
-        description: Public keys that are revoked as well.
+        description: Additional public keys to revoke. Requires O(ssh_trust_revocation=true).
         type: list
         elements: str
         default: []
       ssh_trust_revoked_keys_path:
-        description: The file of revoked keys.
+        description: Path of the C(RevokedKeys) file. If sshd already uses one in text format, set its path.
         type: path
         default: /etc/ssh/quorum_kube_revoked_keys
       ssh_trust_rotate:
-        description: Makes new keys and drops the old ones once the new ones work.
+        description: Whether to generate new keys. Each old key is removed after its replacement works.
         type: bool
         default: false
       ssh_trust_verify:
-        description: Whether every login is tried at the end.
+        description: Whether to test all logins at the end.
         type: bool
         default: true
       ssh_trust_verify_timeout_seconds:
-        description: Seconds until a host that does not answer is given up.
+        description: Connection timeout of a login test in seconds.
         type: int
         default: 5
       ssh_trust_excluded_hosts:
-        description: Hosts of the mesh that the run leaves out.
+        description: Hosts of the mesh that are outside C(--limit).
         type: list
         elements: str
         default: []
       ssh_trust_update_command:
-        description: The command that updates the hosts that the run leaves out.
+        description: Command to suggest for updating the keys on the excluded hosts.
         type: str
         default: ansible-playbook quorum.kube.ssh_trust
   uninstall:
-    short_description: Take the trust away
-    description:
-      - Removes the host's key pairs, its lines in the authorized keys and the known hosts, the client's settings and the revocation.
+    short_description: Remove SSH logins between hosts
+    description: Removes the managed key pairs, authorized keys, known hosts, client settings and revoked keys.
     author: The quorum.kube authors
     options: *options

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The quorum.kube authors
-  description: The hosts of the cluster log in to each other with keys of their own, and know each other's host keys
+  description: Set up SSH logins between hosts
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,9 +1,9 @@
 ---
-- name: Let the hosts log in to each other
+- name: Set up SSH trust
   module_defaults:
     group/quorum.kube.ssh_trust:
       cluster: "{{ ssh_trust_cluster_name }}"
-      own: "{{ ssh_trust_hostname }}"
+      hostname: "{{ ssh_trust_hostname }}"
       hosts: "{{ ssh_trust_hosts }}"
       mesh: "{{ ssh_trust_mesh }}"
       pairs: "{{ ssh_trust_pairs }}"
@@ -11,30 +11,30 @@
       key_file: "{{ ssh_trust_key_file }}"
   tags: ssh_trust
   block:
-    - name: Make the key of the host
+    - name: Generate the SSH key pair
       quorum.kube.ssh_trust_key:
         type: "{{ ssh_trust_key_type }}"
         bits: "{{ ssh_trust_key_bits }}"
       register: __ssh_trust_key
 
-    - name: Rotate the keys
+    - name: Run the key rotation
       ansible.builtin.include_tasks:
         file: rotate.yml
         apply:
           tags: ssh_trust
       when: ssh_trust_rotate | bool
 
-    - name: Authorize the keys
+    - name: Install the public keys
       ansible.builtin.import_tasks: authorize.yml
 
-    - name: Try the logins
+    - name: Verify the SSH logins
       ansible.builtin.import_tasks: verify.yml
       when: ssh_trust_verify | bool and not ansible_check_mode
 
-    - name: Name the hosts that this run leaves out
+    - name: Warn about excluded hosts
       ansible.builtin.debug:
         msg:
-          - "{{ ssh_trust_excluded_hosts | join(', ') }} were not looked at, because the run is limited to other hosts."
-          - "Their keys stay authorized where they are. Have them let new hosts in, and forget those that are gone, with: {{ ssh_trust_update_command }}"
+          - "{{ ssh_trust_excluded_hosts | join(', ') }} were not updated because of --limit."
+          - "Their keys stay authorized. If hosts were added or removed, run: {{ ssh_trust_update_command }}"
       run_once: true
       when: ssh_trust_excluded_hosts | length > 0

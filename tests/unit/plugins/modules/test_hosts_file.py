@@ -13,13 +13,13 @@ import pytest
 from ansible.module_utils.testing import patch_module_args
 from ansible_collections.quorum.kube.plugins.modules import hosts_file
 
-ENTRIES = [{"name": "m1", "addresses": ["10.0.0.1"]}]
+OPTIONS = {"entries": [{"name": "m1", "addresses": ["10.0.0.1"]}], "domain": "k8s.lan"}
 BLOCK = "# BEGIN quorum.kube hosts\n10.0.0.1 m1.k8s.lan m1\n# END quorum.kube hosts\n"
 
 
-def run(capsys: pytest.CaptureFixture[str], path: pathlib.Path, **options: Any) -> dict[str, Any]:
-    """What the module returns for the file at `path`."""
-    arguments = {"path": str(path), "entries": ENTRIES, "domain": "k8s.lan", "cloud_init": False, **options}
+def run(capsys: pytest.CaptureFixture[str], path: pathlib.Path) -> dict[str, Any]:
+    """Run the module through AnsibleModule, with its real atomic_move."""
+    arguments = {"path": str(path), "cloud_init": False, **OPTIONS}
     with patch_module_args(arguments), pytest.raises(SystemExit):
         hosts_file.main()
     result: dict[str, Any] = json.loads(capsys.readouterr().out)
@@ -28,8 +28,9 @@ def run(capsys: pytest.CaptureFixture[str], path: pathlib.Path, **options: Any) 
 
 
 @pytest.fixture
-def path(tmp_path: pathlib.Path) -> pathlib.Path:
-    file = tmp_path / "hosts"
+def path(host: Any) -> pathlib.Path:
+    file = host.file("/etc/hosts")
+    file.parent.mkdir()
     file.write_bytes(b"127.0.0.1 localhost\n# caf\xe9\n")
     file.chmod(0o640)
     return file
@@ -42,55 +43,78 @@ def test_the_block_is_written_once(capsys: pytest.CaptureFixture[str], path: pat
 
     diff = {"before_header": str(path), "after_header": str(path), "before": "127.0.0.1 localhost\n# caf\\xe9\n"}
     diff["after"] = diff["before"] + BLOCK
-    assert {"changed": True, "touched": [], "written": {str(path): "renamed"}, "diff": [diff]} == first
-    assert {"changed": False, "touched": [], "diff": []} == second
+    assert {"changed": True, "changed_lines": [], "written": {str(path): "renamed"}, "diff": [diff]} == first
+    assert {"changed": False, "changed_lines": [], "diff": []} == second
     assert b"127.0.0.1 localhost\n# caf\xe9\n" + BLOCK.encode() == path.read_bytes()
     after = path.stat()
     assert (written.st_ino, written.st_mtime_ns, 0o100640) == (after.st_ino, after.st_mtime_ns, after.st_mode)
     assert [path] == list(path.parent.iterdir())
 
 
-def test_check_mode_tells_and_writes_nothing(capsys: pytest.CaptureFixture[str], path: pathlib.Path) -> None:
+def test_check_mode_reports_and_writes_nothing(host: Any, path: pathlib.Path) -> None:
     before = path.read_bytes()
 
-    result = run(capsys, path, _ansible_check_mode=True)
+    result = host.run_module(hosts_file, **OPTIONS, check_mode=True)
 
     assert (True, 1, None) == (result["changed"], len(result["diff"]), result.get("written"))
     assert before == path.read_bytes()
 
 
-def test_a_link_is_followed(capsys: pytest.CaptureFixture[str], path: pathlib.Path, tmp_path: pathlib.Path) -> None:
-    link = tmp_path / "link"
+def test_a_link_is_followed(host: Any, path: pathlib.Path) -> None:
+    link = host.file("/link")
     link.symlink_to(path)
 
-    run(capsys, link)
+    host.run_module(hosts_file, **OPTIONS, path="/link")
 
     assert link.is_symlink()
     assert path.read_bytes().endswith(BLOCK.encode())
 
 
-def test_absent_gives_the_file_back(capsys: pytest.CaptureFixture[str], path: pathlib.Path) -> None:
+def test_absent_restores_the_file(host: Any, path: pathlib.Path) -> None:
     before = path.read_bytes()
-    run(capsys, path)
+    host.run_module(hosts_file, **OPTIONS)
 
-    assert run(capsys, path, state="absent")["changed"]
+    assert host.run_module(hosts_file, **OPTIONS, state="absent")["changed"]
     assert before == path.read_bytes()
-    assert not run(capsys, path, state="absent")["changed"]
+    assert not host.run_module(hosts_file, **OPTIONS, state="absent")["changed"]
 
 
-def test_a_refused_file_is_left_alone(capsys: pytest.CaptureFixture[str], path: pathlib.Path) -> None:
+def test_a_file_with_conflicts_is_unchanged(host: Any, path: pathlib.Path) -> None:
     path.write_text("10.0.0.9 m1\n10.0.0.8 m1.k8s.lan\n", encoding="utf-8")
 
-    result = run(capsys, path)
+    result = host.run_module(hosts_file, **OPTIONS)
 
-    assert [f"{path}:1", f"{path}:2"] == [problem["place"] for problem in result["problems"]]
+    assert ["/etc/hosts:1", "/etc/hosts:2"] == [problem["place"] for problem in result["problems"]]
     assert result["failed"]
     assert "10.0.0.9 m1\n10.0.0.8 m1.k8s.lan\n" == path.read_text(encoding="utf-8")
 
 
-def test_a_file_that_is_not_there_is_made(capsys: pytest.CaptureFixture[str], tmp_path: pathlib.Path) -> None:
-    path = tmp_path / "hosts"
+def test_a_missing_file_is_created(host: Any, path: pathlib.Path) -> None:
+    path.unlink()
 
-    run(capsys, path)
+    host.run_module(hosts_file, **OPTIONS)
 
     assert (BLOCK, 0o100644) == (path.read_text(encoding="utf-8"), path.stat().st_mode)
+
+
+@pytest.mark.parametrize(
+    ("config", "overrides_drop_in"),
+    [
+        ("/etc/cloud/cloud.cfg", False),
+        ("/etc/cloud/cloud.cfg.d/zz.cfg", True),
+        ("/var/lib/cloud/instance/cloud-config.txt", True),
+    ],
+)
+def test_h7_cloud_init_is_overridden_and_restored(host: Any, config: str, overrides_drop_in: bool) -> None:
+    template = "/etc/cloud/templates/hosts.debian.tmpl"
+    host.write(template, "127.0.0.1 localhost\n")
+    host.file("/etc/cloud/cloud.cfg.d").mkdir()
+    host.write(config, "manage_etc_hosts: true\n")
+    before = host.files("/etc/cloud")
+
+    host.run_module(hosts_file, **OPTIONS)
+    assert "manage_etc_hosts: false" in host.read(hosts_file.DROP_IN)
+    assert overrides_drop_in == (BLOCK in host.read(template))
+
+    host.run_module(hosts_file, state="absent")
+    assert before == host.files("/etc/cloud")

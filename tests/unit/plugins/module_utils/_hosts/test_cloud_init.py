@@ -1,17 +1,12 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What cloud-init is told to do with the hosts file."""
+"""The cloud-init setting manage_etc_hosts."""
 
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._hosts.cloud_init import (
-    DROP_IN_TEXT,
-    Setting,
-    Source,
-    settings,
-)
+from ansible_collections.quorum.kube.plugins.module_utils._hosts.cloud_init import DROP_IN_TEXT, Setting, find_settings
 
 MODES = {
     "manage_etc_hosts: true": "template",
@@ -26,24 +21,14 @@ MODES = {
 
 @pytest.mark.parametrize(("text", "mode"), MODES.items(), ids=MODES)
 def test_h7_modes(text: str, mode: str) -> None:
-    assert (Setting("f", 2, mode, False),) == settings([Source("f", f"# cloud-config\n{text}\n")])
+    assert [Setting("f", 2, mode)] == find_settings({"f": f"# cloud-config\n{text}\n"})
 
 
 def test_h7_nothing_is_found_in_comments_and_below_other_keys() -> None:
-    assert () == settings([Source("f", "# manage_etc_hosts: true\nx:\n  manage_etc_hosts: true\n")])
+    assert [] == find_settings({"f": "# manage_etc_hosts: true\nx:\n  manage_etc_hosts: true\n"})
 
 
-def test_h7_every_place_is_told_in_the_order_in_which_cloud_init_reads() -> None:
-    found = settings(
-        [
-            Source("a", "manage_etc_hosts: true\n"),
-            Source("b", DROP_IN_TEXT),
-            Source("c", "manage_etc_hosts: localhost", True),
-        ]
-    )
+def test_h7_settings_are_returned_in_file_order() -> None:
+    files = {"a": "manage_etc_hosts: true\n", "b": DROP_IN_TEXT, "c": "manage_etc_hosts: localhost"}
 
-    assert (
-        Setting("a", 1, "template", False),
-        Setting("b", 2, "off", False),
-        Setting("c", 1, "localhost", True),
-    ) == found
+    assert [Setting("a", 1, "template"), Setting("b", 2, "off"), Setting("c", 1, "localhost")] == find_settings(files)

@@ -1,14 +1,14 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Entries of the hosts file: which are right, and how they are written."""
+"""Validation and format of hosts file entries."""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._hosts.entries import parse_entries, with_hostname
+from ansible_collections.quorum.kube.plugins.module_utils._hosts.entries import parse_entries, with_system_name
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 
@@ -29,12 +29,12 @@ LINES = {
         "k8s.lan",
         ["10.0.0.1 m1.k8s.lan m1"],
     ),
-    "a name of another domain stays whole": (
+    "a name of another domain is unchanged": (
         [{"name": "m1.corp.example", "addresses": ["10.0.0.1"]}],
         "k8s.lan",
         ["10.0.0.1 m1.corp.example"],
     ),
-    "one line a family, addresses in canonical form": (
+    "one line per family, addresses in canonical form": (
         [{"name": "m1", "addresses": ["10.0.0.1", "FD00:0::1"]}],
         "k8s.lan",
         ["10.0.0.1 m1.k8s.lan m1", "fd00::1 m1.k8s.lan m1"],
@@ -59,9 +59,9 @@ def test_lines(items: list[dict[str, Any]], domain: str | None, expected: list[s
     assert expected == rows(items, domain)
 
 
-WRONG = {
+INVALID = {
     "underscore": ([{"name": "vm_10_205", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
-    "upper case": ([{"name": "Master", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
+    "upper case": ([{"name": "Node", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
     "number": ([{"name": "101", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
     "leading hyphen": ([{"name": "-m1", "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
     "label of 64": ([{"name": "a" * 64, "addresses": ["10.0.0.1"]}], ["entries[0].name"]),
@@ -74,7 +74,7 @@ WRONG = {
         [{"name": "m1", "addresses": ["0.0.0.0", "224.0.0.1", "fe80::1%eth0"]}],
         ["entries[0].addresses"] * 3,
     ),
-    "all mistakes at once": (
+    "all problems at once": (
         [{"name": "A", "addresses": []}, {"name": "B", "addresses": ["x"]}],
         ["entries[0].name", "entries[0].addresses", "entries[1].name", "entries[1].addresses"],
     ),
@@ -84,8 +84,8 @@ WRONG = {
 }
 
 
-@pytest.mark.parametrize(("items", "places"), WRONG.values(), ids=WRONG)
-def test_wrong_entries_are_refused_all_at_once(items: list[dict[str, Any]], places: list[str]) -> None:
+@pytest.mark.parametrize(("items", "places"), INVALID.values(), ids=INVALID)
+def test_invalid_entries_are_reported_at_once(items: list[dict[str, Any]], places: list[str]) -> None:
     with pytest.raises(InputError) as caught:
         parse_entries(items, None)
 
@@ -96,15 +96,15 @@ HOSTNAMES = {
     "the same name adds nothing": ("m1", ("m1",)),
     "another name is one of its names": ("ip-10-0-0-1.internal", ("m1", "ip-10-0-0-1.internal", "ip-10-0-0-1")),
     "a name of another entry is left alone": ("m2", ("m1",)),
-    "localhost is no name of a host": ("localhost", ("m1",)),
-    "what is no name is left out": ("(none)", ("m1",)),
+    "localhost is ignored": ("localhost", ("m1",)),
+    "an invalid name is ignored": ("(none)", ("m1",)),
 }
 
 
 @pytest.mark.parametrize(("hostname", "names"), HOSTNAMES.values(), ids=HOSTNAMES)
-def test_h9_the_system_s_own_hostname(hostname: str, names: tuple[str, ...]) -> None:
+def test_h9_system_hostname(hostname: str, names: tuple[str, ...]) -> None:
     entries = parse_entries([M1, {"name": "m2", "addresses": ["10.0.0.2"]}], None)
 
-    result = with_hostname(entries, "m1", hostname)
+    result = with_system_name(entries, "m1", hostname)
 
     assert (names, ("m2",)) == (result[0].names, result[1].names)

@@ -1,21 +1,21 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Blocks in other people's files."""
+"""Managed blocks in shared files."""
 
 from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.managed_block import (
     insert_block,
-    lines_of,
-    owned,
+    join_lines,
+    managed_indexes,
     remove_block,
-    text_of,
+    split_lines,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
-PUT = {
+INSERTIONS = {
     "an empty file gets the block alone": ("", "# BEGIN quorum.kube x\none\n# END quorum.kube x\n"),
     "a block goes to the end": ("a\n", "a\n# BEGIN quorum.kube x\none\n# END quorum.kube x\n"),
     "a last line without an ending gets a block without an ending": (
@@ -30,17 +30,17 @@ PUT = {
         "a\x0b\x85b\n",
         "a\x0b\x85b\n# BEGIN quorum.kube x\none\n# END quorum.kube x\n",
     ),
-    "odd bytes stay": ("caf\udce9\n", "caf\udce9\n# BEGIN quorum.kube x\none\n# END quorum.kube x\n"),
+    "invalid bytes stay": ("caf\udce9\n", "caf\udce9\n# BEGIN quorum.kube x\none\n# END quorum.kube x\n"),
 }
 
 
-@pytest.mark.parametrize(("before", "after"), PUT.values(), ids=PUT)
-def test_put_and_take_are_each_other_s_inverse(before: str, after: str) -> None:
-    assert after == text_of(insert_block(lines_of(before), "x", ["one"], None))
+@pytest.mark.parametrize(("before", "after"), INSERTIONS.values(), ids=INSERTIONS)
+def test_remove_undoes_insert(before: str, after: str) -> None:
+    assert after == insert_block(split_lines(before), "x", ["one"], None)
 
-    fenced = remove_block(lines_of(after), "x", "f")
-    assert before == text_of(fenced.outside)
-    assert after == text_of(insert_block(fenced.outside, "x", ["one"], fenced.at))
+    file = remove_block(after, "x", "f")
+    assert before == join_lines(file.outside)
+    assert after == insert_block(file.outside, "x", ["one"], file.position)
 
 
 BROKEN = {
@@ -52,9 +52,9 @@ BROKEN = {
 
 
 @pytest.mark.parametrize(("text", "places"), BROKEN.values(), ids=BROKEN)
-def test_half_a_fence_is_refused_with_its_line(text: str, places: list[str]) -> None:
+def test_an_unmatched_marker_is_reported_with_its_line(text: str, places: list[str]) -> None:
     with pytest.raises(InputError) as caught:
-        remove_block(lines_of(text), "x", "f")
+        remove_block(text, "x", "f")
 
     assert places == [problem.place for problem in caught.value.problems]
 
@@ -62,12 +62,12 @@ def test_half_a_fence_is_refused_with_its_line(text: str, places: list[str]) -> 
 def test_a_block_of_another_name_is_outside() -> None:
     text = "# BEGIN quorum.kube y\nb\n# END quorum.kube y\nc\n"
 
-    assert text == text_of(remove_block(lines_of(text), "x", "f").outside)
-    assert frozenset({0, 1, 2}) == owned(lines_of(text))
+    assert text == join_lines(remove_block(text, "x", "f").outside)
+    assert frozenset({0, 1, 2}) == managed_indexes(split_lines(text))
 
 
-def test_two_blocks_become_one_where_the_first_stood() -> None:
+def test_two_blocks_become_one_at_the_first_position() -> None:
     block = "# BEGIN quorum.kube x\none\n# END quorum.kube x\n"
-    fenced = remove_block(lines_of(f"a\n{block}b\n{block}"), "x", "f")
+    file = remove_block(f"a\n{block}b\n{block}", "x", "f")
 
-    assert ("a\nb\n", 1) == (text_of(fenced.outside), fenced.at)
+    assert ("a\nb\n", 1) == (join_lines(file.outside), file.position)

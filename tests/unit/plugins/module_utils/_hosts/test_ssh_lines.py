@@ -14,12 +14,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._hosts.ssh_lines impor
     authorized_keys,
     check_options,
     client_config,
-    dropped_keys,
     key_owner,
     known_hosts,
+    obsolete_keys,
     parse_identities,
     parse_key,
-    remembered,
+    revoked_keys,
+    with_stored_host_keys,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.trust import parse_trust
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
@@ -44,7 +45,7 @@ PARSED = {
     "an authorized key with options": (f'from="10.0.0.1,b",command="echo ssh-rsa AAAA" {key("a")} a comment', key("a")),
     "a known host": (f"[m1]:22,m1 {key('a')}", key("a")),
     "no key": ("hello", None),
-    "a key of another kind than it says": (f"ssh-rsa {key('a').blob}", None),
+    "a mismatched algorithm": (f"ssh-rsa {key('a').blob}", None),
     "no base64": ("ssh-ed25519 AAA x", None),
 }
 
@@ -76,22 +77,22 @@ def test_s1_known_hosts_under_every_name_and_address() -> None:
     assert expected == known_hosts(TRUST.targets, {"m2": M2, "n1": N1})
 
 
-def test_a_host_that_was_not_heard_of_keeps_its_keys_under_its_names_of_today() -> None:
-    present = [
+def test_a_host_that_was_not_contacted_keeps_its_keys_under_its_current_names() -> None:
+    block = [
         f"m2,10.0.0.2 {key('old')}",
         f"[n1]:2222,[10.0.0.99]:2222 {key('n1-host')}",
         f"m3,10.0.0.4 {key('m3-host')}",
     ]
 
-    recalled = remembered(TRUST.targets, {"m2": M2}, present)
+    identities = with_stored_host_keys(TRUST.targets, {"m2": M2}, block)
 
-    assert {"m2": M2, "n1": Identity((), (key("n1-host"),), 2222)} == recalled
-    assert f"[n1]:2222,[10.0.0.3]:2222 {key('n1-host')}" == known_hosts(TRUST.targets, recalled)[-1]
-    assert "    Port 2222" in client_config(TRUST, "root", "~/k", recalled)
+    assert {"m2": M2, "n1": Identity((), (key("n1-host"),), 2222)} == identities
+    assert f"[n1]:2222,[10.0.0.3]:2222 {key('n1-host')}" == known_hosts(TRUST.targets, identities)[-1]
+    assert "    Port 2222" in client_config(TRUST, "root", "~/k", identities)
 
 
 AUTHORIZED = {
-    "the hosts that were heard of": (
+    "the hosts that were contacted": (
         {"m2": M2, "n1": N1},
         [],
         [f"{key('m2')} quorum.kube/guide/m2", f"{key('n1')} quorum.kube/guide/n1"],
@@ -101,12 +102,12 @@ AUTHORIZED = {
         [],
         [f"{key('m2')} quorum.kube/guide/m2", f"{key('new')} quorum.kube/guide/m2"],
     ),
-    "a host that was not heard of keeps its key": (
+    "a host that was not contacted keeps its key": (
         {"m2": M2},
         [f"restrict {key('old')} quorum.kube/guide/n1"],
         [f"{key('m2')} quorum.kube/guide/m2", f"{key('old')} quorum.kube/guide/n1"],
     ),
-    "S6 a host that is gone loses its line": ({}, [f"{key('x')} quorum.kube/guide/n2"], []),
+    "S6 a removed host loses its line": ({}, [f"{key('x')} quorum.kube/guide/n2"], []),
     "the host itself is not authorized": (
         {"m1": Identity((key("m1"),), (), 22)},
         [f"{key('m1')} quorum.kube/guide/m1"],
@@ -115,9 +116,9 @@ AUTHORIZED = {
 }
 
 
-@pytest.mark.parametrize(("identities", "present", "expected"), AUTHORIZED.values(), ids=AUTHORIZED)
-def test_authorized_keys(identities: dict[str, Identity], present: list[str], expected: list[str]) -> None:
-    assert expected == authorized_keys(TRUST, identities, present, [], False)
+@pytest.mark.parametrize(("identities", "block", "expected"), AUTHORIZED.values(), ids=AUTHORIZED)
+def test_authorized_keys(identities: dict[str, Identity], block: list[str], expected: list[str]) -> None:
+    assert expected == authorized_keys(TRUST, identities, block, [], False)
 
 
 def test_options_and_addresses_on_the_lines() -> None:
@@ -126,7 +127,7 @@ def test_options_and_addresses_on_the_lines() -> None:
     assert expected == authorized_keys(TRUST, {"m2": M2}, [], ["restrict", "pty"], True)
 
 
-def test_options_that_are_none_are_refused_all_at_once() -> None:
+def test_invalid_options_are_reported_at_once() -> None:
     check_options(["restrict", 'from="10.0.0.0/8"', 'command="a \\"b\\""'])
 
     with pytest.raises(InputError) as caught:
@@ -135,21 +136,34 @@ def test_options_that_are_none_are_refused_all_at_once() -> None:
     assert 5 == len(caught.value.problems)
 
 
-DROPPED = {
-    "S6 the key of a host that is gone": ({}, f"{key('x')} quorum.kube/guide/n2", [key("x")]),
+OBSOLETE = {
+    "S6 the key of a removed host": ({}, f"{key('x')} quorum.kube/guide/n2", [key("x")]),
     "S6 a key that was rotated out": ({"m2": M2}, f"{key('old')} quorum.kube/guide/m2", [key("old")]),
     "not the key that the host has": ({"m2": M2}, f"{key('m2')} quorum.kube/guide/m2", []),
-    "not the key of a host that was not heard of": ({}, f"{key('m2')} quorum.kube/guide/m2", []),
-    "not a line of others": ({}, f"{key('x')} admin@example.com", []),
+    "not the key of a host that was not contacted": ({}, f"{key('m2')} quorum.kube/guide/m2", []),
+    "not an unmanaged line": ({}, f"{key('x')} admin@example.com", []),
 }
 
 
-@pytest.mark.parametrize(("identities", "line", "expected"), DROPPED.values(), ids=DROPPED)
-def test_dropped_keys(identities: dict[str, Identity], line: str, expected: list[PublicKey]) -> None:
-    assert expected == dropped_keys(TRUST, identities, [line])
+@pytest.mark.parametrize(("identities", "line", "expected"), OBSOLETE.values(), ids=OBSOLETE)
+def test_obsolete_keys(identities: dict[str, Identity], line: str, expected: list[PublicKey]) -> None:
+    assert expected == obsolete_keys(TRUST, identities, [line])
 
 
-def test_the_client_s_settings() -> None:
+def test_revoked_keys_accumulate_except_those_in_use() -> None:
+    lines = revoked_keys({"m2": M2}, [str(key("a")), str(key("m2"))], [key("b")], [f"{key('c')} stolen"])
+
+    assert [str(key(name)) for name in "abc"] == lines
+
+
+def test_invalid_keys_and_keys_in_use_cannot_be_revoked() -> None:
+    with pytest.raises(InputError) as caught:
+        revoked_keys({"m2": M2}, [], [], ["x", str(key("m2"))])
+
+    assert ["'x'", str(key("m2"))] == [problem.found for problem in caught.value.problems]
+
+
+def test_client_config() -> None:
     expected = [
         "Match localuser root originalhost m2,m2.lan",
         "    HostName 10.0.0.2",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What sshd says of its settings."""
+"""The output of sshd -T."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from ansible_collections.quorum.kube.plugins.module_utils._hosts.sshd import (
 
 LOGINS = {
     "the default lets root in with a key": ("permitrootlogin prohibit-password\npubkeyauthentication yes", "root", []),
-    "S9 root is refused": ("permitrootlogin no", "root", ["sshd: PermitRootLogin"]),
-    "S9 root is refused but not needed": ("permitrootlogin no", "deploy", []),
+    "S9 root is rejected": ("permitrootlogin no", "root", ["sshd: PermitRootLogin"]),
+    "S9 root is rejected but not needed": ("permitrootlogin no", "deploy", []),
     "forced commands are no logins": ("permitrootlogin forced-commands-only", "root", ["sshd: PermitRootLogin"]),
-    "keys are refused": ("pubkeyauthentication no", "deploy", ["sshd: PubkeyAuthentication"]),
+    "keys are rejected": ("pubkeyauthentication no", "deploy", ["sshd: PubkeyAuthentication"]),
     "others are allowed": ("allowusers admin\nallowusers ops*", "deploy", ["sshd: AllowUsers"]),
     "a pattern allows": ("allowusers admin\nallowusers dep*@10.0.0.*", "deploy", []),
     "the user is denied": ("denyusers deploy", "deploy", ["sshd: DenyUsers"]),
     "the user is denied from some hosts only": ("denyusers deploy@10.9.0.1", "deploy", []),
-    "everything is told at once": (
+    "all problems at once": (
         "permitrootlogin no\npubkeyauthentication no",
         "root",
         ["sshd: PubkeyAuthentication", "sshd: PermitRootLogin"],
@@ -40,8 +40,8 @@ def test_login_problems(output: str, user: str, places: list[str]) -> None:
 PATHS = {
     "the default": ("authorizedkeysfile .ssh/authorized_keys .ssh/authorized_keys2", "/home/d/.ssh/authorized_keys"),
     "tokens": ("authorizedkeysfile /etc/ssh/keys/%u %h/.keys/%%u", "/home/d/.keys/%u"),
-    "outside the home folder": ("authorizedkeysfile /etc/ssh/keys/%u", None),
-    "nothing said": ("", "/home/d/.ssh/authorized_keys"),
+    "outside the home directory": ("authorizedkeysfile /etc/ssh/keys/%u", None),
+    "not set": ("", "/home/d/.ssh/authorized_keys"),
 }
 
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Who logs in to whom."""
+"""Sources and targets of a mesh."""
 
 from __future__ import annotations
 
@@ -26,9 +26,9 @@ MESHES = {
 }
 
 
-@pytest.mark.parametrize(("mesh", "own", "sources", "targets"), MESHES.values(), ids=MESHES)
-def test_meshes(mesh: str, own: str, sources: list[str], targets: list[str]) -> None:
-    trust = parse_trust("guide", HOSTS, mesh, PAIRS, own)
+@pytest.mark.parametrize(("mesh", "hostname", "sources", "targets"), MESHES.values(), ids=MESHES)
+def test_meshes(mesh: str, hostname: str, sources: list[str], targets: list[str]) -> None:
+    trust = parse_trust("guide", HOSTS, mesh, PAIRS, hostname)
 
     assert (sources, targets) == ([peer.name for peer in trust.sources], [peer.name for peer in trust.targets])
 
@@ -42,27 +42,27 @@ def test_a_host_in_full() -> None:
     assert "quorum.kube/c/m1" == expected.comment("m1")
 
 
-WRONG: dict[str, tuple[dict[str, Any], list[str]]] = {
+INVALID: dict[str, tuple[dict[str, Any], list[str]]] = {
     "no cluster": ({"cluster": ""}, ["cluster"]),
     "a cluster that would break a line": ({"cluster": "a b"}, ["cluster"]),
-    "a host that is not in the list": ({"own": "x"}, ["own"]),
+    "a host that is not in the list": ({"hostname": "x"}, ["hostname"]),
     "a host twice": ({"hosts": [*HOSTS, HOSTS[0]]}, ["hosts"]),
-    "pairs of strangers": (
+    "pairs of unknown hosts": (
         {"mesh": "pairs", "pairs": [{"source": "x", "target": "y"}]},
         ["pairs[0].source", "pairs[0].target"],
     ),
-    "all mistakes at once": (
+    "all problems at once": (
         {"hosts": [{"name": "M_1", "addresses": ["x"], "port": 0}, {"name": "m2", "aliases": ["*"], "addresses": []}]},
-        ["hosts[0].name", "hosts[0].addresses", "hosts[0].port", "hosts[1].aliases", "hosts[1].addresses", "own"],
+        ["hosts[0].name", "hosts[0].addresses", "hosts[0].port", "hosts[1].aliases", "hosts[1].addresses", "hostname"],
     ),
 }
 
 
-@pytest.mark.parametrize(("change", "places"), WRONG.values(), ids=WRONG)
-def test_a_wrong_mesh_is_refused_all_at_once(change: dict[str, Any], places: list[str]) -> None:
-    given = {"cluster": "c", "hosts": HOSTS, "mesh": "full", "pairs": [], "own": "m1", **change}
+@pytest.mark.parametrize(("change", "places"), INVALID.values(), ids=INVALID)
+def test_problems_are_reported_at_once(change: dict[str, Any], places: list[str]) -> None:
+    options = {"cluster": "c", "hosts": HOSTS, "mesh": "full", "pairs": [], "hostname": "m1", **change}
 
     with pytest.raises(InputError) as caught:
-        parse_trust(**given)
+        parse_trust(**options)
 
     assert places == [problem.place for problem in caught.value.problems]
