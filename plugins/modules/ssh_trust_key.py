@@ -128,7 +128,8 @@ def promote(host: Host, path: str) -> bool:
 
 def remove_pairs(host: Host, options: TrustOptions) -> bool:
     """Remove the pairs whose comment marks them as managed, for any cluster. Return whether there were any."""
-    candidates = [options.key_path, *host.glob(os.path.join(options.user.pw_dir, ".ssh", "quorum_*"))]
+    default_paths = host.glob(os.path.join(options.user.pw_dir, ".ssh", "quorum_*"))
+    candidates = [options.key_path, options.key_path + NEXT_SUFFIX, *default_paths]
     managed = [path for path in candidates if key_owner(read_exact(host, f"{path}.pub") or "")]
     if not host.check_mode:
         for path in managed:
