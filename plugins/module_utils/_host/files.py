@@ -10,6 +10,7 @@ import pwd
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from stat import S_IMODE, S_ISLNK
 from typing import Optional
 
 from .._hosts.managed_block import printable
@@ -32,11 +33,14 @@ def file_diff(path: str, before: str, after: str) -> dict[str, str]:
 
 def set_permissions(host: Host, path: str, mode: int, uid: int = -1, gid: int = -1) -> bool:
     """Set the mode and, unless -1, the owner and group. Return whether they differed. Respect check mode."""
-    stat = os.stat(host.path(path))
-    changed = stat.st_mode & 0o7777 != mode or uid not in (-1, stat.st_uid) or gid not in (-1, stat.st_gid)
+    stat = os.lstat(host.path(path))
+    is_link = S_ISLNK(stat.st_mode)  # A symlink has no mode, and its target is not a managed file.
+    wrong_owner = uid not in (-1, stat.st_uid) or gid not in (-1, stat.st_gid)
+    changed = (not is_link and S_IMODE(stat.st_mode) != mode) or wrong_owner
     if changed and not host.check_mode:
         os.chown(host.path(path), uid, gid, follow_symlinks=False)
-        os.chmod(host.path(path), mode)
+        if not is_link:
+            os.chmod(host.path(path), mode)
     return changed
 
 

@@ -113,3 +113,11 @@ def test_the_diff_hides_a_private_file(run):
     for text in ("password one\n", "password two\n"):
         result = run(file(content=text, mode="0600"))
         assert result["changed"] and "password" not in json.dumps(result)
+
+
+def test_the_target_of_a_symlink_keeps_its_mode(host, run):
+    host.write("/etc/other", TEXT, 0o600)
+    host.file(PATH).symlink_to("other")
+
+    assert not run(file())["changed"]
+    assert 0o100600 == host.file("/etc/other").stat().st_mode
