@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ..api.findings import Finding, sort_findings
 from .framework.context import CheckContext
-from .framework.objects import Workload
+from .framework.objects import PATCH, Workload
 from .framework.rule import OBJECT, RELEASE, Diagnostic, Rule
 from .rules import (
     absent_label_key,
@@ -165,7 +165,8 @@ def run_rules(context: CheckContext, scopes: Container[str] = (OBJECT, RELEASE))
     warnings: dict[int, list[tuple[Rule, Diagnostic]]] = {}
     for rule in RULES:
         for diagnostic in rule.check(context) if rule.scope in scopes else ():
-            findings.append(to_finding(rule, diagnostic))
+            if rule.group or PATCH not in diagnostic.target.document.value:  # Of a patch, only traps are findings.
+                findings.append(to_finding(rule, diagnostic))
             if rule.scope == OBJECT and not diagnostic.finding_only:
                 warnings.setdefault(id(diagnostic.target.document), []).append((rule, diagnostic))
     return LintResult(sort_findings(findings), warnings)

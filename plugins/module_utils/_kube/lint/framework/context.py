@@ -106,6 +106,10 @@ class CheckContext:
         """Return the decoded workloads whose pod spec has one of the fields."""
         return [workload for workload in self.decoded_workloads if not workload.spec.keys().isdisjoint(fields)]
 
+    def workloads_and_patches_with(self, *fields: str) -> list[Workload]:
+        """Return `workloads_with`, and the decoded patches that set any of the fields."""
+        return self.workloads_with(*fields) + [each for each in self.decoded_with(*fields) if PATCH in each.owner.value]
+
     def names(self, kind: str, namespace: str) -> Sequence[str]:
         """Return the sorted names of the manifests' objects of a kind in a namespace."""
         if kind not in self._names:

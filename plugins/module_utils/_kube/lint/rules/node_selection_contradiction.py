@@ -14,7 +14,7 @@ from ..support.contradictions import conflicting_keys, is_satisfiable
 
 
 def check(context: CheckContext) -> Diagnostics:
-    for workload in context.workloads_with("affinity"):
+    for workload in context.workloads_and_patches_with("affinity"):
         selector = mapping(workload.spec.get("nodeSelector"))
         conflicts = {term.field: _conflicts(selector, term.value) for term in workload.node_terms() if term.required}
         certainty, effect = (IMPOSSIBLE, "no node fits") if all(conflicts.values()) else (DEAD, "it never matches")

@@ -14,7 +14,7 @@ from ..support.deprecated_labels import DEPRECATED_LABELS
 
 
 def check(context: CheckContext) -> Diagnostics:
-    for workload in context.workloads_with("affinity", "nodeSelector", "topologySpreadConstraints"):
+    for workload in context.workloads_and_patches_with("affinity", "nodeSelector", "topologySpreadConstraints"):
         yield from _check_workload(workload)
     for node in context.of_kind("Node"):
         for path, taint in indexed(node.spec, "taints", "spec"):

@@ -31,7 +31,7 @@ def affinity_selectors(
 
 def mismatched_spread_selectors(context: CheckContext) -> Iterator[tuple[Workload, str, Object, Selector]]:
     """Yield the workload, field, value and merged selector of each spread constraint that misses its own pod."""
-    for workload in context.workloads_with("topologySpreadConstraints"):
+    for workload in context.workloads_and_patches_with("topologySpreadConstraints"):
         constraints = mappings(workload.spec["topologySpreadConstraints"])
         for index, (constraint, parsed) in enumerate(zip(constraints, workload.pod_info.spread)):
             if parsed.selector and not selects(parsed.selector, workload.labels):

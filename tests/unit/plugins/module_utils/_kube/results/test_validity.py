@@ -87,3 +87,17 @@ def test_labels_without_an_object() -> None:
         .validate_labels(Document({"kind": "Labels", "labels": {"example.com/rack": "r1"}}, "labels", 1, None))
         .as_dict()["errors"]
     )
+
+
+def test_a_patch_gets_the_warnings_of_an_object() -> None:
+    key = "beta.kubernetes.io/os"
+    terms = {"nodeSelectorTerms": [{"matchExpressions": [{"key": key, "operator": "DoesNotExist"}]}]}
+    spec = {
+        "nodeSelector": {key: "linux"},
+        "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}},
+        "topologySpreadConstraints": [{"topologyKey": "zone", "labelSelector": {"matchLabels": {"app": "other"}}}],
+    }
+
+    warnings = check({"apiVersion": "v1", "kind": "Pod", "$patch": "merge", "spec": spec})["warnings"]
+
+    assert {"contradiction", "deprecated-label", "spread-misses-itself"} <= {each["type"] for each in warnings}
