@@ -29,6 +29,8 @@ class SpreadOver(NamedTuple):
         return cls(key, preferred.value)
 
     def violations(self, workload: WorkloadReport) -> Iterator[Violation]:
+        if workload.qos is None:  # Validation reports its type errors.
+            return
         template = workload.template
         labels = {str(key): str(value) for key, value in mapping(template.metadata.get("labels")).items()}
         terms = (term for term in self._terms(template.spec) if term.get("topologyKey") == self.key)

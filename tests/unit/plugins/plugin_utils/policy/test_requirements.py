@@ -65,6 +65,10 @@ MET: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     "scaled to zero": ({"min_replicas": 2}, workload(replicas=0)),
     "spread over hosts": ({"spread_over": HOST}, workload(replicas=2, topologySpreadConstraints=spread())),
     "one replica need not be spread": ({"spread_over": HOST}, workload()),
+    "a mistyped selector is left to validation": (
+        {"spread_over": HOST},
+        workload(replicas=2, topologySpreadConstraints=[{**spread()[0], "labelSelector": {"matchLabels": ["a"]}}]),
+    ),
     "a preference where it counts": (
         {"spread_over": {"key": HOST, "preferred": True}},
         workload(replicas=2, topologySpreadConstraints=spread("ScheduleAnyway")),
