@@ -1,37 +1,40 @@
 ---
-# The cluster behind the endpoint, made by kubeadm (kube_bootstrap: kubeadm). The first control plane makes it, the others join one at a time,
-# the workers all at once. A host that is down stops nobody else; a run that was killed is made good by the next one.
-- name: Make every host a member of the cluster
+# With kube_bootstrap: kubeadm, the first control plane node initializes the cluster. The others join one at a time,
+# the worker nodes in parallel. An unreachable host does not stop the rest, and you can repeat an interrupted run.
+- name: Set up the Kubernetes cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
   vars:
-    __own: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
-    __masters: "{{ __topology.hosts | selectattr('name', 'in', __topology.control_plane) }}"
+    __host: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
+    __control_plane: "{{ __topology.hosts | selectattr('name', 'in', __topology.control_plane) }}"
     __node_names: "{{ __topology.hosts | items2dict('name', 'node_name') }}"
-    __excluded_hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) | difference(ansible_play_hosts_all) }}"
+    __excluded_hosts: >-
+      {{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) | difference(ansible_play_hosts_all) }}
 
     kubeadm_version: "{{ __topology.version }}"
     kubeadm_source: "{{ __topology.source }}"
     kubeadm_source_dir: "{{ __topology.source_dir }}"
     kubeadm_source_remote: "{{ __topology.source_remote }}"
-    kubeadm_node_name: "{{ __own.node_name }}"
-    kubeadm_address: "{{ __own.address }}"
+    kubeadm_node_name: "{{ __host.node_name }}"
+    kubeadm_address: "{{ __host.address }}"
     kubeadm_control_plane: "{{ __topology.api_servers }}"
     kubeadm_schedulable: "{{ inventory_hostname in __topology.nodes }}"
     kubeadm_endpoint: "{{ __topology.name or __topology.address }}"
     kubeadm_endpoint_port: "{{ __topology.port }}"
     kubeadm_api_port: "{{ __topology.api_port }}"
-    kubeadm_endpoint_required: "{{ __topology.mode == 'keepalived' or __topology.external_lb_method in ['local_proxy', 'local_address'] }}"
+    kubeadm_endpoint_required: >-
+      {{ __topology.mode == 'keepalived' or __topology.external_lb_method in ['local_proxy', 'local_address'] }}
     kubeadm_cert_sans: >-
-      {{ [__topology.address] + __masters | map(attribute='name') + __masters | map(attribute='fqdn') + __masters | map(attribute='addresses') | flatten }}
+      {{ [__topology.address] + __control_plane | map(attribute='name') + __control_plane | map(attribute='fqdn')
+         + __control_plane | map(attribute='addresses') | flatten }}
     kubeadm_cluster_name: "{{ __topology.cluster_name }}"
     kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
     kubeadm_service_subnet: "{{ __topology.service_subnet }}"
     kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"
 
-    kubeadm_control_plane_host: "{{ kubeadm_state.serving | map(attribute='name') | select | first | default('') }}"
+    kubeadm_control_plane_host: "{{ kubeadm_state.api_servers | map(attribute='name') | select | first | default('') }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
     kubeadm_nodes: "{{ kubeadm_listed.stdout | default('{}', true) | from_json }}"
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
@@ -40,11 +43,11 @@
     kubeadm_network_manifests: "{{ __topology.network_manifests }}"
     kubeadm_excluded_hosts: "{{ __topology.hosts | selectattr('name', 'in', __excluded_hosts) }}"
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
-    - name: Make the host a member
+    - name: Set up the node
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
         apply:
@@ -52,21 +55,23 @@
       when: __topology.bootstrap == 'kubeadm'
       tags: always
 
-    - name: Say what is half done
+    - name: Warn about hosts with an incomplete init or join
       ansible.builtin.debug:
-        msg: "{{ __half | join(', ') }} began to become a member and was lost or failed on the way: the next run repairs what is half done there"
+        msg: "{{ __incomplete | join(', ') }} failed during kubeadm init or join; repeat the run to repair this"
       vars:
-        __lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | map('extract', hostvars) | selectattr('kubeadm_state.action', 'defined') }}"
-        __half: "{{ __lost | selectattr('kubeadm_state.action', 'in', ['init', 'join']) | map(attribute='inventory_hostname') }}"
+        __failed: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | map('extract', hostvars) }}"
+        __incomplete: >-
+          {{ __failed | selectattr('kubeadm_state.next_step', 'defined')
+             | selectattr('kubeadm_state.next_step', 'in', ['init', 'join']) | map(attribute='inventory_hostname') }}
       run_once: true
-      when: __half | length > 0
+      when: __incomplete | length > 0
       tags: [kubeadm, kubeadm_join]
 
-    # In check mode on blank hosts nobody serves.
-    - name: See to the cluster as a whole, where a control plane serves
+    # In check mode, clean hosts have no API server.
+    - name: Configure the running cluster
       when: __topology.bootstrap == 'kubeadm' and kubeadm_control_plane_host | length > 0
       block:
-        - name: Read the nodes
+        - name: Get the nodes
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: nodes
@@ -75,7 +80,7 @@
           run_once: true
           tags: [kubeadm, kubeadm_network]
 
-        - name: Keep the administrator's kubeconfig on the controller
+        - name: Save the admin kubeconfig on the controller
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: kubeconfig
@@ -84,7 +89,7 @@
           run_once: true
           tags: [kubeadm, kubeadm_kubeconfig]
 
-        - name: Let pods reach each other
+        - name: Set up the pod network
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: network

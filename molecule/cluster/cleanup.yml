@@ -1,15 +1,15 @@
 ---
-- name: Take everything back
+- name: Reset all hosts
   ansible.builtin.import_playbook: quorum.kube.reset
   vars:
     kube_reset_confirm: true
 
-- name: The hosts are as they were
+- name: Verify that the reset leaves no traces
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Compare with the list of before
+    - name: Check the host against its saved state
       ansible.builtin.script:
         cmd: steps/traces.sh compare
       changed_when: false

@@ -1,7 +1,7 @@
 ---
-# Each fault ends in one clear message with the last lines of the log that shows it, and not in a time-out of kubeadm's.
-# node-2 is taken out of the cluster for it, and left with a half done join, which the next run repairs (scale.yml).
-- name: What keeps a host from becoming a member is told
+# Each fault must end in one clear cause with its log lines, not in a timeout of kubeadm.
+# node-2 is left with an incomplete join, which scale.yml repairs.
+- name: Test the diagnosis of kubeadm failures
   hosts: node-2
   gather_facts: false
   become: true
@@ -9,118 +9,118 @@
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     api: kubeadm.k8s.io/v1beta4
     node: {name: node-2, criSocket: "unix:///run/containerd/containerd.sock"}
-    joining: {apiVersion: "{{ api }}", kind: JoinConfiguration, nodeRegistration: "{{ node }}", timeouts: {discovery: 4s}}
+    join_config: {apiVersion: "{{ api }}", kind: JoinConfiguration, nodeRegistration: "{{ node }}", timeouts: {discovery: 4s}}
     elsewhere: elsewhere.{{ site.name }}
     broken: /etc/systemd/system/kubelet.service.d/99-broken.conf
   module_defaults:
     quorum.kube.kubeadm:
       endpoint: "{{ site.address }}"
       endpoint_port: "{{ site.port }}"
-      ignored_errors: "{{ kubeadm_ignore_preflight_errors | default([]) }}"
-      documents: ["{{ joining | combine({'discovery': {'bootstrapToken': {'apiServerEndpoint': site.address ~ ':' ~ site.port}}}) }}"]
-      token: "{{ admission.token | default(omit) }}"
-      authority: "{{ admission.authority | default(omit) }}"
+      ignore_preflight_errors: "{{ kubeadm_ignore_preflight_errors | default([]) }}"
+      config: ["{{ join_config | combine({'discovery': {'bootstrapToken': {'apiServerEndpoint': site.address ~ ':' ~ site.port}}}) }}"]
+      token: "{{ credentials.token | default(omit) }}"
+      ca_cert_hash: "{{ credentials.ca_cert_hash | default(omit) }}"
   tasks:
-    - name: Take the host out of the cluster
+    - name: Reset the node
       quorum.kube.kubeadm:
-        action: take_back
+        command: reset
 
-    - name: Let the host join, as far as the cluster is concerned
+    - name: Create the join credentials
       quorum.kube.kubeadm_join_credentials:
         name: node-2
-        forget_node: true
+        delete_node: true
       delegate_to: master-1
       no_log: true
-      register: admission
+      register: credentials
 
-    - name: A wrong address of the endpoint
+    - name: Test a wrong endpoint address
       quorum.kube.kubeadm:
-        action: init
-        documents: [{apiVersion: "{{ api }}", kind: InitConfiguration, nodeRegistration: "{{ node }}"}]
+        command: init
+        config: [{apiVersion: "{{ api }}", kind: InitConfiguration, nodeRegistration: "{{ node }}"}]
         endpoint: "{{ site.address | regex_replace('[0-9]+$', '250') }}"
         endpoint_required: true
-      register: told
-      failed_when: told.msg is not search('^the endpoint. .*[.]250:.*expected a balancer that takes connections there')
+      register: result
+      failed_when: result.msg is not search('^API endpoint. .*[.]250:.*expected a load balancer that accepts connections')
 
-    - name: An image that is missing
+    - name: Test a missing image
       quorum.kube.kubeadm:
-        action: init
-        documents:
+        command: init
+        config:
           - {apiVersion: "{{ api }}", kind: InitConfiguration, nodeRegistration: "{{ node }}"}
           - {apiVersion: "{{ api }}", kind: ClusterConfiguration, kubernetesVersion: "v{{ site.version }}", imageRepository: quorum.invalid}
-      register: told
-      failed_when: told.cause is not search('^the image quorum.invalid/\S+ is not on the host and cannot be pulled') or told.log | length == 0
+      register: result
+      failed_when: result.cause is not search('^the image quorum.invalid/\S+ is not on the host and cannot be pulled') or result.log | length == 0
 
-    - name: Take back what was begun
+    - name: Reset the incomplete init
       quorum.kube.kubeadm:
-        action: take_back
+        command: reset
 
-    - name: Give the endpoint a name that the certificates do not hold
+    - name: Configure an endpoint name that is not a SAN
       ansible.builtin.lineinfile:
         path: /etc/hosts
         line: "{{ site.address }} {{ elsewhere }}"
 
-    - name: An endpoint without its name in the certificate
+    - name: Test an endpoint name that is not a SAN
       quorum.kube.kubeadm:
-        action: join
-        documents: ["{{ joining | combine({'discovery': {'bootstrapToken': {'apiServerEndpoint': elsewhere ~ ':' ~ site.port}}}) }}"]
+        command: join
+        config: ["{{ join_config | combine({'discovery': {'bootstrapToken': {'apiServerEndpoint': elsewhere ~ ':' ~ site.port}}}) }}"]
         endpoint: "{{ elsewhere }}"
-      register: told
-      failed_when: told.cause is not search("^the API servers' certificate does not hold " ~ elsewhere)
+      register: result
+      failed_when: result.cause is not search("^the API server certificate is not valid for " ~ elsewhere)
 
-    - name: Take the name away
+    - name: Remove the endpoint name
       ansible.builtin.lineinfile:
         path: /etc/hosts
         line: "{{ site.address }} {{ elsewhere }}"
         state: absent
 
-    - name: Break kubelet
+    - name: Configure an invalid kubelet flag
       ansible.builtin.copy:
         dest: "{{ broken }}"
         content: "[Service]\nEnvironment=KUBELET_EXTRA_ARGS=--no-such-flag\nRestartSec=1\n"
         mode: "0644"
 
-    - name: Let systemd read it
+    - name: Reload systemd
       ansible.builtin.systemd_service:
         daemon_reload: true
 
-    - name: A kubelet that ends as soon as it starts
+    - name: Test a kubelet that keeps crashing
       quorum.kube.kubeadm:
-        action: join
-      register: told
-      failed_when: told.cause is not search('^kubelet ends as soon as it is started .*unknown flag. --no-such-flag') or told.log_name != 'kubelet'
+        command: join
+      register: result
+      failed_when: result.cause is not search('^the kubelet keeps crashing .*unknown flag. --no-such-flag') or result.log_name != 'kubelet'
 
-    - name: Mend kubelet
+    - name: Remove the invalid kubelet flag
       ansible.builtin.file:
         path: "{{ broken }}"
         state: absent
 
-    - name: Let systemd forget it
+    - name: Reload systemd again
       ansible.builtin.systemd_service:
         daemon_reload: true
 
-    - name: Take the admission back
+    - name: Revoke the bootstrap token
       quorum.kube.kubeadm_join_credentials:
         name: node-2
         state: absent
       delegate_to: master-1
 
-    - name: A token that is no longer good
+    - name: Test a revoked token
       quorum.kube.kubeadm:
-        action: join
-      register: told
-      failed_when: told.cause is not search('^the cluster does not take the token of this join') or told.log | length == 0
+        command: join
+      register: result
+      failed_when: result.cause is not search('^the bootstrap token has expired or was revoked') or result.log | length == 0
 
-- name: A control plane whose certificate does not hold the endpoint is told before anything changes
+- name: Test that the role detects a missing SAN before any change
   hosts: master-1
   gather_facts: false
   become: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
   tasks:
-    - name: Name the endpoint otherwise
+    - name: Test another endpoint name
       block:
-        - name: Judge the host
+        - name: Check the host
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: preflight
@@ -131,37 +131,37 @@
             kubeadm_version: "{{ site.version }}"
             kubeadm_source: urls
 
-        - name: Fail because it was accepted
+        - name: Fail if the endpoint was accepted
           ansible.builtin.fail:
-            msg: an endpoint that the certificate does not hold was accepted
+            msg: an endpoint that the certificate does not cover was accepted
       rescue:
-        - name: It was refused with the name
+        - name: Verify that the message names the endpoint
           ansible.builtin.assert:
-            that: ansible_failed_result.msg is search('does not hold elsewhere')
+            that: ansible_failed_result.msg is search('is not valid for elsewhere')
 
-- name: A release with a wrong checksum changes nothing on the host
+- name: Test that a wrong checksum changes nothing
   hosts: node-2
   gather_facts: false
   become: true
   vars:
     releases: /var/tmp/releases
-    own: [/usr/local/bin/kubeadm, /usr/local/bin/containerd, /opt/cni/bin/bridge]
-    look: "sha256sum {{ own | join(' ') }} && ls -A /var/lib/quorum.kube"
+    binaries: [/usr/local/bin/kubeadm, /usr/local/bin/containerd, /opt/cni/bin/bridge]
+    list_files: "sha256sum {{ binaries | join(' ') }} && ls -A /var/lib/quorum.kube"
   tasks:
-    - name: Make releases of which the last one is not what its checksum says
+    - name: Create downloads with a wrong checksum for the last file
       ansible.builtin.script:
         cmd: steps/releases.sh {{ releases }}
         creates: "{{ releases }}"
 
-    - name: Remember what the host has
+    - name: Get the files before the installation
       ansible.builtin.command:
-        argv: [sh, -c, "{{ look }}"]
+        argv: [sh, -c, "{{ list_files }}"]
       changed_when: false
       register: before
 
-    - name: Install them
+    - name: Test the role kubeadm
       block:
-        - name: Install the programs of Kubernetes
+        - name: Install Kubernetes
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: install
@@ -169,18 +169,18 @@
             kubeadm_source: urls
             kubeadm_url: file://{{ releases }}
             kubeadm_version: 1.0.0
-            kubeadm_state: {programs: {kubeadm: "", kubelet: ""}, kernel: {machine: x86_64, debian: true}}
+            kubeadm_state: {binaries: {kubeadm: "", kubelet: ""}, architecture: x86_64, debian: true}
 
-        - name: Fail because they were accepted
+        - name: Fail if the download was accepted
           ansible.builtin.fail:
             msg: a wrong checksum was accepted
       rescue:
-        - name: They were refused
+        - name: Verify that the checksum caused the failure
           ansible.builtin.assert:
             that: ansible_failed_result | string is search('checksum')
             fail_msg: "{{ ansible_failed_result | string }}"
 
-    - name: Install containers' programs
+    - name: Test the role container_runtime
       block:
         - name: Install containerd, the CNI plugins and a package
           ansible.builtin.include_role:
@@ -194,22 +194,22 @@
             container_runtime_cni_version: 1.0.0
             __container_runtime_host: {binaries: {containerd: ""}, plugins: {bridge: ""}, oci_runtime: "", architecture: x86_64}
 
-        - name: Fail because they were accepted
+        - name: Fail if the download was accepted
           ansible.builtin.fail:
             msg: a wrong checksum was accepted
       rescue:
-        - name: They were refused
+        - name: Verify that the checksum caused the failure
           ansible.builtin.assert:
             that: ansible_failed_result | string is search('checksum')
             fail_msg: "{{ ansible_failed_result | string }}"
 
-    - name: Look again
+    - name: Get the files after the installation
       ansible.builtin.command:
-        argv: [sh, -c, "{{ look }}"]
+        argv: [sh, -c, "{{ list_files }}"]
       changed_when: false
       register: after
 
-    - name: The host has what it had
+    - name: Verify that the files are unchanged
       ansible.builtin.assert:
         that: before.stdout == after.stdout
         fail_msg: "before: {{ before.stdout }}; after: {{ after.stdout }}"

@@ -1,5 +1,5 @@
 ---
-- name: A master dies under load
+- name: Test the crash of a control plane node under load
   hosts: localhost
   gather_facts: false
   module_defaults:
@@ -7,54 +7,54 @@
       kubeconfig: "{{ kube_admin_kubeconfig }}"
   vars:
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
-    dead: "{{ balancers.results | selectattr('holds_vip') | map(attribute='item') | first }}"
+    dead: "{{ load_balancers.results | selectattr('holds_vip') | map(attribute='item') | first }}"
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     kubectl: "{{ lookup('pipe', lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/tests/assets/fetch kubectl') }}/kubectl"
-    watched: 25
+    watch_seconds: 25
   tasks:
-    - name: Find who holds the address
+    - name: Get the host that holds the VIP
       quorum.kube.load_balancer_info:
         address: "{{ site.address }}"
       delegate_to: "{{ item }}"
       become: true
-      register: balancers
+      register: load_balancers
       loop: "{{ groups['kube_control_plane'] }}"
 
-    - name: Connect to the API again and again, as three clients
+    - name: Start three clients that measure the downtime
       quorum.kube.endpoint_downtime:
         host: "{{ site.address }}"
         port: "{{ site.port }}"
         path: /version
         timeout: 0.4
         interval: 0.05
-        seconds: "{{ watched }}"
+        seconds: "{{ watch_seconds }}"
       async: 90
       poll: 0
       register: watches
       loop: [1, 2, 3]
 
-    - name: Ask for the nodes by kubectl, call after call
+    - name: Start a loop of kubectl calls
       ansible.builtin.command:
-        argv: [python3, "{{ playbook_dir }}/steps/client.py", "{{ watched }}", "{{ kubectl }}", "--kubeconfig={{ kube_admin_kubeconfig }}", get, nodes]
+        argv: [python3, "{{ playbook_dir }}/steps/client.py", "{{ watch_seconds }}", "{{ kubectl }}", "--kubeconfig={{ kube_admin_kubeconfig }}", get, nodes]
       changed_when: false
       async: 90
       poll: 0
       register: calls
 
-    - name: Kill its holder with everything that runs there
+    - name: Stop the active host abruptly
       ansible.builtin.command:
         argv: ["{{ lab }}", kill, "{{ dead }}"]
       changed_when: true
       register: killed
 
-    - name: The cluster answers and takes changes
+    - name: Verify that the cluster accepts writes
       kubernetes.core.k8s:
         definition:
           apiVersion: v1
           kind: ConfigMap
           metadata: {name: written-meanwhile, namespace: default}
 
-    - name: Read what the clients saw
+    - name: Wait for the clients
       ansible.builtin.async_status:
         jid: "{{ item.ansible_job_id }}"
       register: seen
@@ -65,45 +65,45 @@
       loop_control:
         label: "{{ item.item }}"
 
-    # Within 1 s on a quiet machine (QUORUM_GAP_LIMIT=1.0, or make bench NAME=failover); here other tests run beside it. /version is answered without etcd.
-    - name: New connections were answered again soon
+    # Within 1 s on a quiet machine (QUORUM_GAP_LIMIT=1.0, or make bench NAME=failover); here other tests run beside it. /version does not need etcd.
+    - name: Verify that the downtime was short
       ansible.builtin.assert:
-        that: gap <= limit | float
-        fail_msg: "{{ gap }} s without an answer, {{ seen.results | map(attribute='errors') | string }}"
+        that: downtime <= limit | float
+        fail_msg: "{{ downtime }} s of downtime, {{ seen.results | map(attribute='errors') | string }}"
         success_msg: >-
-          {{ dead }} died; {{ gap }} s without an answer, {{ seen.results | sum(attribute='failed_count') }} of
+          {{ dead }} died; {{ downtime }} s of downtime, {{ seen.results | sum(attribute='failed_count') }} of
           {{ seen.results | sum(attribute='connections') }} connections failed
       vars:
-        gap: "{{ seen.results | map(attribute='downtime') | max }}"
+        downtime: "{{ seen.results | map(attribute='downtime') | max }}"
         limit: "{{ lookup('env', 'QUORUM_GAP_LIMIT') or 5.0 }}"
 
-    - name: Read how kubectl fared
+    - name: Wait for the kubectl loop
       ansible.builtin.async_status:
         jid: "{{ calls.ansible_job_id }}"
-      register: answered
-      until: answered.finished
+      register: kubectl_job
+      until: kubectl_job.finished
       retries: 90
       delay: 1
 
-    # Whom the dead host had answered in part waits for it as long as the client itself wants to, kubectl 10 s for the end of a handshake.
-    - name: Every call of kubectl succeeded, but for one that was under way
+    # A call in flight waits for the client's timeout: 10 s for kubectl's TLS handshake.
+    - name: Verify that at most the call in flight failed
       ansible.builtin.assert:
         that:
-          - fared.failed | length <= 1
-          - fared.failed | selectattr('began', 'gt', killed.end) == []
-        fail_msg: "{{ dead }} was dead at {{ killed.end }}; {{ fared | string }}"
-        success_msg: "{{ dead }} was dead at {{ killed.end }}; {{ fared | string }}"
+          - summary.failed | length <= 1
+          - summary.failed | selectattr('began', 'gt', killed.end) == []
+        fail_msg: "{{ dead }} was dead at {{ killed.end }}; {{ summary | string }}"
+        success_msg: "{{ dead }} was dead at {{ killed.end }}; {{ summary | string }}"
       vars:
-        fared: "{{ answered.stdout | from_json }}"
+        summary: "{{ kubectl_job.stdout | from_json }}"
 
-    - name: Read the pods
+    - name: Get the pods
       kubernetes.core.k8s_info:
         kind: Pod
         namespace: default
         label_selectors: [app=web]
       register: pods
 
-    - name: The pods on the workers have not noticed
+    - name: Verify that the pods kept running
       ansible.builtin.assert:
         that:
           - states | map(attribute='ready') | unique == [true]
@@ -112,12 +112,12 @@
       vars:
         states: "{{ pods.resources | map(attribute='status.containerStatuses') | flatten }}"
 
-    - name: Start it again
+    - name: Start the host again
       ansible.builtin.command:
         argv: ["{{ lab }}", start, "{{ dead }}"]
       changed_when: true
 
-    - name: Wait until its API server is ready
+    - name: Wait for its API server
       ansible.builtin.uri:
         url: https://{{ hostvars[dead].ansible_host }}:6443/readyz
         validate_certs: false

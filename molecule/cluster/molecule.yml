@@ -1,5 +1,5 @@
 ---
-# From blank hosts to a cluster on our own endpoint and our own etcd, and what happens to it then. cluster_external takes a cluster back.
+# Creates a cluster with keepalived and an external etcd, then injects faults. cluster_external tests the reset.
 ansible:
   executor:
     args:

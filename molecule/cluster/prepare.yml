@@ -1,13 +1,13 @@
 ---
-- name: Have the programs and images of a cluster
+- name: Stage the binaries and images
   ansible.builtin.import_playbook: ../default/programs.yml
 
-- name: Remember how the hosts were
+- name: Save the original state of the hosts
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Write the list of what a cluster touches
+    - name: Save the files, packages, routes and links
       ansible.builtin.script:
         cmd: steps/traces.sh remember
       changed_when: true

@@ -1,17 +1,17 @@
 ---
-- name: A master leaves the cluster
+- name: Remove a control plane node
   hosts: master-1
   gather_facts: false
   become: true
   tasks:
-    - name: Take the member back
+    - name: Reset the node
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
         tasks_from: uninstall
       vars:
         kubeadm_source: "{{ kube_source }}"
 
-    - name: Forget the node
+    - name: Delete the Node object
       kubernetes.core.k8s:
         kind: Node
         name: "{{ inventory_hostname }}"
@@ -20,8 +20,8 @@
       delegate_to: localhost
       become: false
 
-# node-2 is what faults.yml has left: a worker whose join has failed.
-- name: It comes back, and the worker with it, in runs that are limited to them
+# faults.yml has left node-2 with an incomplete join.
+- name: Join both nodes again with --limit
   hosts: localhost
   connection: local
   gather_facts: false
@@ -30,21 +30,21 @@
     lab: "{{ project }}/molecule/lab/lab"
     arguments: [quorum.kube.kubeadm, --limit, "master-1,node-2", "-e@{{ project }}/molecule/cluster/variables.json"]
   tasks:
-    - name: Run the cluster's playbook on them, and let the master die in the middle of its join
+    - name: Run the playbook and kill master-1 during its join
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
         prefix: ["{{ playbook_dir }}/steps/dies_meanwhile.sh", "{{ lab }}", master-1]
 
-    - name: The run has said what is half done, and the worker has joined
+    - name: Verify the warning, and that the worker node has joined
       ansible.builtin.assert:
         that:
-          - ran.stdout is search('master-1 began to become a member and was lost')
+          - ran.stdout is search('master-1 failed during kubeadm init or join')
           - ran.stdout is search('master-1 .*unreachable=1')
           - ran.stdout is search('node-2 .*changed=[1-9].* unreachable=0 .*failed=0')
         fail_msg: "{{ ran.stdout }}"
         quiet: true
 
-    - name: Start the master again
+    - name: Start master-1
       ansible.builtin.command:
         argv: ["{{ lab }}", start, master-1]
       changed_when: true
@@ -52,7 +52,7 @@
     - name: Run the playbook again
       ansible.builtin.include_tasks: ../site/steps/run.yml
 
-    - name: The master has joined, and the others have got their routes and nothing else
+    - name: Verify that master-1 has joined
       ansible.builtin.assert:
         that:
           - ran.rc == 0

@@ -1,5 +1,5 @@
 ---
-- name: The cluster runs what it is given
+- name: Verify that the cluster runs workloads
   hosts: localhost
   connection: local
   gather_facts: false
@@ -12,12 +12,12 @@
   vars:
     pod: "{{ lookup('ansible.builtin.file', 'steps/greedy.yml') | from_yaml }}"
   tasks:
-    - name: Read the nodes
+    - name: Get the nodes
       kubernetes.core.k8s_info:
         kind: Node
       register: nodes
 
-    - name: Every host is a node, and every node is ready
+    - name: Verify that every host is a ready node
       ansible.builtin.assert:
         that:
           - nodes.resources | map(attribute='metadata.name') | sort == groups['kube_control_plane'] + groups['kube_node']
@@ -27,22 +27,22 @@
       vars:
         conditions: "{{ nodes.resources | map(attribute='status.conditions') | flatten | selectattr('type', 'equalto', 'Ready') }}"
 
-    - name: Run a Deployment behind a Service
+    - name: Create a Deployment and a Service
       kubernetes.core.k8s:
         src: steps/web.yml
         wait: true
         wait_timeout: 60
 
-    - name: Ask the gate about a pod that fits nowhere
+    - name: Get the prediction for an unschedulable pod
       quorum.kube.schedule_info:
         definition: "{{ pod }}"
       register: gate
 
-    - name: Give the pod to the cluster
+    - name: Create the pod
       kubernetes.core.k8s:
         definition: "{{ pod }}"
 
-    - name: Read what the scheduler says of it
+    - name: Wait for the result of the scheduler
       kubernetes.core.k8s_info:
         kind: Pod
         name: "{{ pod.metadata.name }}"
@@ -52,53 +52,53 @@
       retries: 20
       delay: 1
 
-    - name: The scheduler says the very sentence of the gate
+    - name: Verify that the gate predicted the exact message
       ansible.builtin.assert:
         that:
           - gate.results[0].schedulable == 'no'
           - pending.resources[0].status.phase == 'Pending'
-          - gate.results[0].message == said
-        fail_msg: "the gate: {{ gate.results[0].message }}; the scheduler: {{ said }}"
+          - gate.results[0].message == scheduler_message
+        fail_msg: "the gate: {{ gate.results[0].message }}; the scheduler: {{ scheduler_message }}"
         quiet: true
       vars:
-        said: "{{ pending.resources[0].status.conditions | selectattr('type', 'equalto', 'PodScheduled') | map(attribute='message') | first }}"
+        scheduler_message: "{{ pending.resources[0].status.conditions | selectattr('type', 'equalto', 'PodScheduled') | map(attribute='message') | first }}"
 
-    - name: Take the pod away
+    - name: Delete the pod
       kubernetes.core.k8s:
         definition: "{{ pod }}"
         state: absent
 
-- name: The Service answers on every host
+- name: Verify the Service on every host
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Ask the host itself for it
+    - name: Test the node port
       ansible.builtin.uri:
         url: http://{{ ansible_host }}:30080/
         return_content: true
-      register: answer
-      until: answer.content is search('^web-')
+      register: response
+      until: response.content is search('^web-')
       retries: 15
       delay: 1
 
-- name: Every kubelet asks the API server that is meant for it
+- name: Verify which API server each kubelet uses
   hosts: all
   gather_facts: false
   become: true
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
-    own: "{{ ansible_host }}:6443"
+    local_server: "{{ ansible_host }}:6443"
     endpoint: "{{ site.name }}:{{ site.port }}"
   tasks:
-    - name: Read where it asks
+    - name: Get the server URL of the kubelet
       ansible.builtin.command:
         argv: [kubectl, --kubeconfig=/etc/kubernetes/kubelet.conf, config, view, "--output=jsonpath={.clusters[0].cluster.server}"]
       changed_when: false
-      register: asked
+      register: server_url
 
-    - name: "L13: a master's kubelet asks the one on its own host, a worker's the endpoint"
+    - name: "L13: control plane nodes use the local server, workers the endpoint"
       ansible.builtin.assert:
-        that: asked.stdout == 'https://' ~ (own if inventory_hostname in site.control_plane else endpoint)
-        fail_msg: "{{ asked.stdout }}"
+        that: server_url.stdout == 'https://' ~ (local_server if inventory_hostname in site.control_plane else endpoint)
+        fail_msg: "{{ server_url.stdout }}"
         quiet: true

@@ -1,5 +1,5 @@
 ---
-# A pod for each way in which a kubelet comes to the values of control groups and to oom_score_adj. All containers sleep.
+# One pod for each way in which the kubelet computes cgroup values and oom_score_adj. All containers sleep.
 apiVersion: v1
 kind: List
 items:
@@ -56,7 +56,7 @@ items:
       terminationGracePeriodSeconds: 0
       initContainers:
         - {name: sidecar, image: *sleeper, restartPolicy: Always, resources: {requests: {cpu: 20m, memory: 32Mi}}}
-        # With this argument it tells its version and ends.
+        # With this argument it prints its version and exits.
         - {name: first, image: *sleeper, args: ["-v"], resources: {requests: {cpu: 200m, memory: 256Mi}, limits: {cpu: 300m}}}
       containers:
         - {name: sleeper, image: *sleeper, resources: {requests: {cpu: 30m, memory: 1Gi}}}

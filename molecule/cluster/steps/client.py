@@ -1,7 +1,6 @@
-"""client.py SECONDS COMMAND… runs a command again and again for so long, one process after the other.
+"""client.py SECONDS COMMAND… repeats a command for that time.
 
-Prints as JSON how often it ran, how many seconds the longest run took, and of those that failed when they began, how
-long they took and what they said.
+Prints JSON: the number of calls, the seconds of the longest, and the start, duration and stderr of each failure.
 """
 
 import datetime
@@ -20,7 +19,7 @@ def main():
         done = subprocess.run(command, check=False, capture_output=True, text=True)
         took.append(time.monotonic() - start)
         if done.returncode:
-            failed.append({"began": began, "took": round(took[-1], 1), "said": done.stderr.strip()})
+            failed.append({"began": began, "took": round(took[-1], 1), "stderr": done.stderr.strip()})
     print(json.dumps({"calls": len(took), "longest": round(max(took), 1), "failed": failed}))
 
 

@@ -1,7 +1,7 @@
-"""Prints what this host's kernel holds of every running container: oom_score_adj, its group's values and its pod's.
+"""Print oom_score_adj and the cgroup values of each running container and its pod.
 
-The groups are looked at where containerd sees them. What is unlimited in version 1 is -1, as it is written there. In
-version 2 a container's CPU weight is left out: the runtime puts it on a curve of its own choice.
+Reads the cgroups in containerd's mount namespace. In cgroup v1, unlimited is -1. In cgroup v2, a container's CPU
+weight is omitted, because each runtime converts it differently.
 """
 
 import json
@@ -15,13 +15,13 @@ CTR = ("ctr", "--namespace", "k8s.io")
 
 
 def main():
-    containerd = said("pidof", "containerd").split()[0]
+    containerd = output_of("pidof", "containerd").split()[0]
     root = pathlib.Path("/proc", containerd, "root/sys/fs/cgroup")
     version, files = ("v2", V2) if (root / "cgroup.controllers").exists() else ("v1", V1)
     containers = {}
-    for line in said(*CTR, "tasks", "list").splitlines()[1:]:
+    for line in output_of(*CTR, "tasks", "list").splitlines()[1:]:
         identity, process, state = line.split()
-        labels = json.loads(said(*CTR, "containers", "info", identity))["Labels"]
+        labels = json.loads(output_of(*CTR, "containers", "info", identity))["Labels"]
         if state != "RUNNING" or labels["io.cri-containerd.kind"] != "container":
             continue
         group, pod = groups(root, process, files, 0), groups(root, process, files, 1)
@@ -33,15 +33,15 @@ def main():
 
 
 def groups(root, process, files, above):
-    """The values of the process's group, or of one above it, from its own place below kubelet's."""
+    """Return the values of the process's cgroup, or of the one that is `above` levels higher."""
     lines = [line.split(":", 2) for line in pathlib.Path("/proc", process, "cgroup").read_text().splitlines()]
-    places = {controller: path for _number, controllers, path in lines for controller in controllers.split(",")}
+    paths = {controller: path for _number, controllers, path in lines for controller in controllers.split(",")}
     values = {}
     for controller, names in files.items():
-        parts = pathlib.PurePath(places[controller]).parts
+        parts = pathlib.PurePath(paths[controller]).parts
         start = next(index for index, part in enumerate(parts) if part.startswith("kubepods"))
-        folder = root.joinpath(controller, *parts[start : len(parts) - above])
-        values.update((name, number((folder / name).read_text().strip())) for name in names)
+        directory = root.joinpath(controller, *parts[start : len(parts) - above])
+        values.update((name, number((directory / name).read_text().strip())) for name in names)
     return values
 
 
@@ -55,7 +55,7 @@ def oom_score_adj(process):
     return int(pathlib.Path("/proc", process, "oom_score_adj").read_text())
 
 
-def said(*command):
+def output_of(*command):
     return subprocess.run(command, capture_output=True, check=True, text=True).stdout
 
 

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Releases in the layouts of their projects; the one that is fetched last is not what its checksum says: releases.sh FOLDER
+# Creates downloads in the upstream layouts. The last file of each role has a wrong checksum: releases.sh DIRECTORY
 set -eu
-programs=$1/v1.0.0/bin/linux/amd64
-mkdir -p "$programs"
-cd "$programs"
-for program in kubeadm kubelet; do
-    echo "$program" >$program
-    sha256sum $program >$program.sha256
+bin_dir=$1/v1.0.0/bin/linux/amd64
+mkdir -p "$bin_dir"
+cd "$bin_dir"
+for binary in kubeadm kubelet; do
+    echo "$binary" >$binary
+    sha256sum $binary >$binary.sha256
 done
 echo forged >kubelet
 cd "$1/v1.0.0"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What a cluster touches on a host: traces.sh remember, and traces.sh compare, which shows what is other than before and fails for it.
+# `traces.sh remember` saves the state that a cluster changes; `traces.sh compare` fails if it differs.
 set -u
 before=/var/tmp/traces-of-a-cluster
 traces() {

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The documents that kubeadm is given, in the configuration API of the releases we make.
+"""Build the kubeadm configuration.
 
-kubeadm.k8s.io/v1beta4 is what 1.34 to 1.37 read (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4).
+Kubernetes 1.34 to 1.37 read kubeadm.k8s.io/v1beta4 (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4).
 """
 
 from __future__ import annotations
@@ -13,6 +13,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._net.urls import host_port
+
+Config = Sequence[Mapping[str, Any]]
 
 KUBEADM = "kubeadm.k8s.io/v1beta4"
 KUBELET = "kubelet.config.k8s.io/v1beta1"
@@ -24,20 +26,21 @@ ETCD_FILES = {
     "keyFile": "/etc/kubernetes/etcd/client.key",
 }
 
-_NFTABLES_SINCE = (5, 13)
+_NFTABLES_MIN_KERNEL = (5, 13)  # kubernetes/kubernetes pkg/proxy/nftables
 
 
-def init_documents(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """What `kubeadm init` takes: the first control plane, the cluster, and its kubelets and kube-proxies."""
+def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the documents for `kubeadm init`. Without `etcd_endpoints`, kubeadm runs a stacked etcd."""
+    etcd_endpoints = list(settings["etcd_endpoints"])
     cluster = {
         "apiVersion": KUBEADM,
         "kind": "ClusterConfiguration",
         "clusterName": settings["cluster_name"],
         "kubernetesVersion": f"v{settings['version']}",
         "controlPlaneEndpoint": host_port(settings["endpoint"], settings["endpoint_port"]),
-        "apiServer": {"certSANs": list(dict.fromkeys(name for name in settings["names"] if name))},
+        "apiServer": {"certSANs": list(dict.fromkeys(name for name in settings["cert_sans"] if name))},
         "networking": {"podSubnet": settings["pod_subnet"], "serviceSubnet": settings["service_subnet"]},
-        "etcd": etcd(settings["etcd_endpoints"]),
+        "etcd": {"external": {"endpoints": etcd_endpoints, **ETCD_FILES}} if etcd_endpoints else {"local": {}},
     }
     init = {
         "apiVersion": KUBEADM,
@@ -49,14 +52,14 @@ def init_documents(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     proxy = {"mode": proxy_mode(settings["proxy_mode"], settings["kernel"]), **settings["kube_proxy_configuration"]}
     return [
         init,
-        merged(cluster, settings["cluster_configuration"]),
+        deep_merge(cluster, settings["cluster_configuration"]),
         {"apiVersion": KUBELET, "kind": "KubeletConfiguration", **settings["kubelet_configuration"]},
         {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy},
     ]
 
 
-def join_documents(settings: Mapping[str, Any], control_plane: bool) -> list[dict[str, Any]]:
-    """What `kubeadm join` takes. The token and the pin of the CA are put in on the host."""
+def join_config(settings: Mapping[str, Any], control_plane: bool) -> list[dict[str, Any]]:
+    """Return the documents for `kubeadm join`, without the join credentials."""
     document: dict[str, Any] = {
         "apiVersion": KUBEADM,
         "kind": "JoinConfiguration",
@@ -71,49 +74,41 @@ def join_documents(settings: Mapping[str, Any], control_plane: bool) -> list[dic
     return [document]
 
 
-def etcd(endpoints: Sequence[str]) -> dict[str, Any]:
-    """Members of our own with our client certificate; kubeadm's own member on each control plane without any."""
-    return {"external": {"endpoints": list(endpoints), **ETCD_FILES}} if endpoints else {"local": {}}
-
-
-def external_etcd(documents: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """The etcd of its own that the documents name; empty without one."""
-    for document in documents:
+def external_etcd(config: Config) -> dict[str, Any]:
+    """Return the section `etcd.external`, or an empty dictionary."""
+    for document in config:
         external: dict[str, Any] = document.get("etcd", {}).get("external", {})
         if external:
             return external
     return {}
 
 
-def with_secrets(documents: Sequence[Mapping[str, Any]], token: str, authority: str) -> list[dict[str, Any]]:
-    """The documents with what only the host may know: the token, and the pin of the authority that a join holds to."""
-    completed: list[dict[str, Any]] = copy.deepcopy(list(map(dict, documents)))
-    for document in completed:
+def with_secrets(config: Config, token: str, ca_cert_hash: str) -> list[dict[str, Any]]:
+    """Return a copy of the configuration with the bootstrap token and, for a join, the CA certificate hash."""
+    result: list[dict[str, Any]] = copy.deepcopy(list(map(dict, config)))
+    for document in result:
         if document["kind"] == "JoinConfiguration":
-            document["discovery"]["bootstrapToken"].update(token=token, caCertHashes=[authority])
+            document["discovery"]["bootstrapToken"].update(token=token, caCertHashes=[ca_cert_hash])
         elif document["kind"] == "InitConfiguration":
             document["bootstrapTokens"] = [{"token": token, "ttl": "1m0s"}]
-    return completed
+    return result
 
 
-def proxy_mode(wanted: str, kernel: str) -> str:
-    """The mode as wanted, else nftables where the kernel can and iptables elsewhere.
-
-    kube-proxy asks for Linux 5.13 (kubernetes/kubernetes pkg/proxy/nftables).
-    """
-    if wanted:
-        return wanted
+def proxy_mode(requested: str, kernel: str) -> str:
+    """Return the requested mode of kube-proxy; by default nftables if the kernel supports it, otherwise iptables."""
+    if requested:
+        return requested
     numbers = [int(part) for part in kernel.split("-", maxsplit=1)[0].split(".")[:2] if part.isdecimal()]
-    return "nftables" if tuple(numbers) >= _NFTABLES_SINCE else "iptables"
+    return "nftables" if tuple(numbers) >= _NFTABLES_MIN_KERNEL else "iptables"
 
 
-def merged(document: Mapping[str, Any], more: Mapping[str, Any]) -> dict[str, Any]:
-    """The document with the mappings of `more` put in at every depth; other values of `more` replace."""
+def deep_merge(document: Mapping[str, Any], overrides: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the document with the overrides. Mappings are merged at every depth; other values are replaced."""
     result = dict(document)
-    for key, value in more.items():
-        before = result.get(key)
-        deeper = isinstance(before, Mapping) and isinstance(value, Mapping)
-        result[key] = merged(before, value) if deeper else value  # type: ignore[arg-type]
+    for key, value in overrides.items():
+        current = result.get(key)
+        nested = isinstance(current, Mapping) and isinstance(value, Mapping)
+        result[key] = deep_merge(current, value) if nested else value  # type: ignore[arg-type]
     return result
 
 
@@ -122,22 +117,16 @@ def _local_endpoint(settings: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _registration(settings: Mapping[str, Any]) -> dict[str, Any]:
-    """The name and address of the node. A control plane that is a worker as well carries no taint."""
     registration: dict[str, Any] = {
         "name": settings["name"],
         "criSocket": settings["cri_socket"],
         "imagePullPolicy": "IfNotPresent",
         "kubeletExtraArgs": [{"name": "node-ip", "value": settings["address"]}],
     }
-    return {**registration, "taints": []} if settings["worker"] else registration
+    return {**registration, "taints": []} if settings["schedulable"] else registration
 
 
 def _timeouts(settings: Mapping[str, Any]) -> dict[str, str]:
-    """Shorter than kubeadm's own minutes: a host that has not answered by then is looked into."""
-    seconds = f"{settings['timeout']}s"
-    return {
-        "controlPlaneComponentHealthCheck": seconds,
-        "kubeletHealthCheck": seconds,
-        "tlsBootstrap": seconds,
-        "discovery": seconds,
-    }
+    """Replace kubeadm's timeouts of several minutes, so that a failure is diagnosed sooner."""
+    phases = ("controlPlaneComponentHealthCheck", "kubeletHealthCheck", "tlsBootstrap", "discovery")
+    return dict.fromkeys(phases, f"{settings['timeout']}s")

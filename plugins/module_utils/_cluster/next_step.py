@@ -1,96 +1,71 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is to be done with a host, from what is on it and who serves."""
+"""Decide whether a host initializes the cluster, joins it, or waits."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple, Optional
+from typing import Any, Literal, NamedTuple, Optional
 
-BLANK = "blank"
-HALF = "half"
-MEMBER = "member"
-FOREIGN = "foreign"
+State = Literal["clean", "incomplete", "joined", "foreign"]
 
-NOTHING = "nothing"
-INIT = "init"
-JOIN = "join"
-WAIT = "wait"
-REFUSE = "refuse"
-
+# The name of the ApiServer that responds at the API endpoint. Its host is unknown.
 ENDPOINT = ""
-"""Stands for the endpoint among those that serve, whose answer comes from one of the control planes."""
 
 
 class HostState(NamedTuple):
-    """A host as it is.
+    """The traces of a cluster on a host."""
 
-    Attributes:
-        traces: The files of kubeadm's that exist, such as `/etc/kubernetes/kubelet.conf`.
-        authority: The pin of the host's own copy of the cluster's CA; empty without one.
-        record: What this collection has kept of its own doing: `action` (`init`, `join`, `take_back`) and `done`; None
-            when it has done nothing.
-    """
-
-    traces: Sequence[str]
-    authority: str
-    record: Optional[Mapping[str, Any]]
+    kubeadm_files: Sequence[str]
+    ca_cert_hash: str  # empty without a CA certificate
+    record: Optional[Mapping[str, Any]]  # kubeadm.json; None if the host is unmanaged
 
 
 class ApiServer(NamedTuple):
-    """An API server that answers: its host, its version, and the pin of its cluster's CA, empty when untold."""
+    """An API server that is ready."""
 
     name: str
     version: str
-    authority: str
+    ca_cert_hash: str  # empty if the cluster does not publish its CA
 
 
 class NextStep(NamedTuple):
-    """What is to be done, why, and through which control plane."""
+    """The decision for a host. `reason` continues a sentence that starts with the host's name."""
 
-    action: str
-    stage: str
-    text: str
-    through: str = ""
-
-
-def stage(found: HostState, serving: Sequence[ApiServer]) -> str:
-    """Whether the host is blank, half made by us, a member of the cluster, or somebody else's.
-
-    Without a record of ours a host is a member only when its CA is the one that the API servers tell: nothing else
-    proves that it is not of another cluster.
-    """
-    if found.record is not None:
-        return MEMBER if found.record.get("done") else HALF
-    if not found.traces:
-        return BLANK
-    return MEMBER if found.authority and found.authority in [one.authority for one in serving] else FOREIGN
+    next_step: Literal["none", "init", "join", "wait", "fail"]
+    state: State
+    reason: str
+    control_plane_host: str = ""
 
 
-def next_step(name: str, control_plane: Sequence[str], found: HostState, serving: Sequence[ApiServer]) -> NextStep:
-    """The next step for one host.
+def next_step(hostname: str, control_plane: Sequence[str], host: HostState, servers: Sequence[ApiServer]) -> NextStep:
+    """Return the next step. Only the first control plane node starts a cluster, and only if no API server is ready."""
+    state = _state(host, servers)
+    peers = [server.name for server in servers if server.name not in (hostname, ENDPOINT)]
+    if state == "foreign":
+        return NextStep("fail", state, f"has {', '.join(host.kubeadm_files)} of an unknown cluster")
+    if state == "joined":
+        for server in servers:
+            if host.ca_cert_hash and server.ca_cert_hash not in ("", host.ca_cert_hash):
+                other = f"{server.name or 'the API endpoint'} has {server.ca_cert_hash}"
+                return NextStep("fail", state, f"has the cluster CA {host.ca_cert_hash}, but {other}")
+        return NextStep("none", state, "has joined the cluster", peers[0] if peers else hostname)
+    if host.record and host.record.get("action") == "init":
+        return NextStep("init", state, "repeats an incomplete kubeadm init")
+    if peers:
+        reason = "joins the cluster" if state == "clean" else "is reset after an incomplete run, and joins again"
+        return NextStep("join", state, reason, peers[0])
+    if state == "clean" and not servers and hostname == control_plane[0]:
+        return NextStep("init", state, "is the first control plane node, and no API server is ready")
+    return NextStep("wait", state, f"finds no ready API server on {', '.join(control_plane)}")
 
-    Only the first control plane makes a cluster, and only while no other one serves; all others join, or wait for it.
-    A half done `init` is gone through again on its own host with the authority that it has made; a half done `join`
-    is taken back and done anew.
-    """
-    now = stage(found, serving)
-    others = [one for one in serving if one.name not in (name, ENDPOINT)]
-    strangers = [one for one in serving if found.authority and one.authority not in ("", found.authority)]
-    if now == FOREIGN:
-        text = f"has {', '.join(found.traces)}, which is not of this cluster as far as can be told"
-        return NextStep(REFUSE, now, text)
-    if now == MEMBER and strangers:
-        text = f"is of the cluster {found.authority}, and {strangers[0].name} serves {strangers[0].authority}"
-        return NextStep(REFUSE, now, text)
-    if now == MEMBER:
-        return NextStep(NOTHING, now, "is a member", others[0].name if others else name)
-    if now == HALF and found.record and found.record.get("action") == INIT:
-        return NextStep(INIT, now, "has a half done init, which is gone through again")
-    if others:
-        text = "has a half done join, which is taken back and done anew" if now == HALF else "joins"
-        return NextStep(JOIN, now, text, others[0].name)
-    if now == BLANK and not serving and name == control_plane[0]:
-        return NextStep(INIT, now, "is the first control plane, and no other one serves")
-    return NextStep(WAIT, now, f"waits until one of {', '.join(control_plane)} serves")
+
+def _state(host: HostState, servers: Sequence[ApiServer]) -> State:
+    if host.record is not None:
+        return "joined" if host.record.get("done") else "incomplete"
+    if not host.kubeadm_files:
+        return "clean"
+    # Without a record, only the CA proves that the host belongs to this cluster.
+    same_ca = host.ca_cert_hash and any(server.ca_cert_hash == host.ca_cert_hash for server in servers)
+    return "joined" if same_ca else "foreign"

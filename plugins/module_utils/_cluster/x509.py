@@ -1,10 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The two things that joining a cluster asks of a certificate, read from its DER.
-
-Hosts have Python and often no openssl.
-"""
+"""Read X.509 certificates with the standard library, because many hosts have no openssl."""
 
 from __future__ import annotations
 
@@ -25,21 +22,21 @@ _SUBJECT_ALT_NAME = bytes.fromhex("0603551d11")
 
 
 class Element(NamedTuple):
-    """One element of DER: its tag, its content, and the whole of it."""
+    """A DER element. `encoded` includes the tag and the length."""
 
     tag: int
     content: bytes
-    whole: bytes
+    encoded: bytes
 
 
 def public_key_hash(pem: str) -> str:
-    """The pin of kubeadm's discovery: `sha256:` and the digest of the certificate's SubjectPublicKeyInfo (RFC 7469)."""
+    """Return kubeadm's CA certificate hash: `sha256:` and the digest of the SubjectPublicKeyInfo (RFC 7469)."""
     fields = [element for element in _fields(pem) if element.tag != _VERSION]
-    return "sha256:" + hashlib.sha256(fields[5].whole).hexdigest()
+    return "sha256:" + hashlib.sha256(fields[5].encoded).hexdigest()
 
 
 def alternative_names(pem: str) -> list[str]:
-    """The DNS names and addresses of a certificate, in its order; none without the extension."""
+    """Return the DNS names and IP addresses among the subject alternative names, in order."""
     for element in _fields(pem):
         if element.tag == _EXTENSIONS:
             for extension in _elements(next(_elements(element.content)).content):
@@ -56,7 +53,7 @@ def _name(element: Element) -> str:
 
 
 def _fields(pem: str) -> list[Element]:
-    """The fields of the TBSCertificate (RFC 5280, section 4.1)."""
+    """Return the fields of the TBSCertificate (RFC 5280, section 4.1)."""
     match = _PEM.search(pem)
     if not match:
         raise ValueError("no certificate in PEM")

@@ -1,153 +1,136 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs kubeadm, ends it when waiting is useless, takes back what it has made."""
+"""Run and supervise kubeadm, and reset a host."""
 
 from __future__ import annotations
 
+import json
 import os
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._cluster.diagnosis import Evidence, KubeadmFailure, diagnose, hopeless
-from .._cluster.kubeadm_config import external_etcd
-from .._kube.api.errors import Problem
-from .cluster_state import KUBERNETES, etcd_holds_cluster, new_networks, unreached
+from .._cluster.diagnosis import STATIC_PODS, Evidence, KubeadmFailure, diagnose, preflight_errors, unrecoverable
+from .._cluster.kubeadm_config import Config, external_etcd
+from .._kube.api.errors import InputError, Problem
+from .cluster_state import connection_error, etcd_contains_cluster, new_cni_files
 from .host import Host
 
-KUBELET_STARTED = "Starting the kubelet"
-PODS = "/var/log/pods"
-OWN_ETCD = f"{KUBERNETES}/manifests/etcd.yaml"
-# kubeadm takes every /var/lib/etcd for its own and empties it, also that of a member that it has not made
-# (kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go).
-SPARE_ETCD = ("--skip-phases=remove-etcd-member",)
-COMPONENTS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
-LEFT_BY_INIT = ("FileAvailable", "DirAvailable", "Port")
-PROXY_MARK = "KUBE-"
-"""In the name of every chain of kube-proxy's and kubelet's (kubernetes/kubernetes pkg/proxy/iptables, 1.37)."""
+STACKED_ETCD_MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
+# Starts the name of every chain of kube-proxy and the kubelet (kubernetes/kubernetes pkg/proxy/iptables, 1.37).
+_CHAIN_PREFIX = "KUBE-"
 
 
-class Endpoint(NamedTuple):
-    """Where every host reaches the API."""
-
-    host: str
-    port: int
-
-
-class Run(NamedTuple):
-    """How kubeadm ended: all that it has written, and the cause when it failed."""
+class KubeadmResult(NamedTuple):
+    """The output of kubeadm, and the cause if it failed."""
 
     output: list[str]
     failure: Optional[KubeadmFailure]
 
 
-def run_kubeadm(host: Host, command: Sequence[str], endpoint: Endpoint, seconds: float) -> Run:
-    """Runs it to its end, at most for the given time."""
-    began = host.clock.time()
-    useless: Optional[KubeadmFailure] = None
+class Kubeadm(NamedTuple):
+    """The kubeadm binary of a host, and the API endpoint of its cluster."""
 
-    def should_stop(output: list[str]) -> bool:
-        nonlocal useless
-        useless = hopeless(evidence(host, output, began, None))
-        return useless is not None
+    host: Host
+    binary: str
+    endpoint: str
+    endpoint_port: int
 
-    result = host.watch(command, should_stop, seconds)
-    lines = result.stdout.splitlines()
-    if result.rc == 0:
-        return Run(lines, None)
-    return Run(lines, useless or diagnose(evidence(host, lines, began, endpoint)))
+    def run(self, args: Sequence[str], config: Config, ignored_checks: Sequence[str], timeout: float) -> KubeadmResult:
+        """Run kubeadm until it exits, can no longer succeed, or exceeds `timeout` seconds."""
+        host, start = self.host, self.host.clock.time()
+        path = os.path.join(host.tmpdir(), "kubeadm.yaml")
+        host.write(path, "\n---\n".join(json.dumps(document) for document in config), 0o600)
+        flags = [f"--ignore-preflight-errors={','.join(ignored_checks)}"] if ignored_checks else []
+        failure: Optional[KubeadmFailure] = None
 
+        def should_stop(output: list[str]) -> bool:
+            nonlocal failure
+            failure = unrecoverable(_kubelet_evidence(host, output, start))
+            return failure is not None
 
-def obstacles(
-    host: Host, documents: Sequence[Mapping[str, Any]], endpoint: Endpoint, endpoint_required: bool, half: bool
-) -> list[Problem]:
-    """What keeps a host from making a cluster: nobody would reach it, or it would lie on top of another one's data."""
-    problems = []
-    reason = unreached(*endpoint) if endpoint_required else ""
-    if reason:
-        expected = (
-            "a balancer that takes connections there; correct kube_ha_address and kube_ha_name, or set up the balancer"
+        result = host.watch([self.binary, *args, "--config", host.path(path), *flags], should_stop, timeout)
+        host.remove(path)
+        output = result.stdout.splitlines()
+        return KubeadmResult(output, (failure or self._diagnose(output, start)) if result.rc else None)
+
+    def check_init(self, config: Config, *, endpoint_required: bool, resume: bool) -> None:
+        """Raise InputError if a new cluster would be unreachable, or would reuse the data of another cluster."""
+        problems = []
+        if endpoint_required and (error := connection_error(self.endpoint, self.endpoint_port)):
+            expected = "a load balancer that accepts connections; set it up, or fix kube_ha_address and kube_ha_name"
+            problems.append(Problem("API endpoint", error, expected))
+        etcd = external_etcd(config)
+        if etcd and not resume and etcd_contains_cluster(self.host, etcd):
+            expected = "an empty etcd or a ready API server; restore that cluster, or delete its data if it is obsolete"
+            problems.append(Problem("etcd", "contains the objects of an existing cluster", expected))
+        if problems:
+            raise InputError(problems)
+
+    def leftover_checks(self, config: Config, ignored_checks: Sequence[str]) -> list[str]:
+        """Return the preflight checks that fail because of an incomplete init.
+
+        They are safe to ignore: each phase of init reuses what exists, such as the CA, and creates the rest.
+        """
+        errors = preflight_errors(self.run(["init", "phase", "preflight"], config, ignored_checks, 120).output)
+        return [check for check, message in errors if check.startswith(("FileAvailable", "DirAvailable", "Port"))]
+
+    def _diagnose(self, output: Sequence[str], start: float) -> KubeadmFailure:
+        evidence = _kubelet_evidence(self.host, output, start)._replace(
+            pod_logs={name: _static_pod_log(self.host, name) for name in STATIC_PODS},
+            endpoint=self.endpoint,
+            endpoint_error=connection_error(self.endpoint, self.endpoint_port),
         )
-        problems.append(Problem("the endpoint", reason, expected))
-    external = external_etcd(documents)
-    if external and not half and etcd_holds_cluster(host, external["endpoints"], external):
-        expected = "empty members, or a control plane of that cluster that serves; restore it, or empty etcd on purpose"
-        problems.append(Problem("etcd", "it holds the objects of a cluster that was made before", expected))
-    return problems
+        return diagnose(evidence)
 
 
-def left_by_init(host: Host, command: Sequence[str], endpoint: Endpoint) -> list[str]:
-    """Those of kubeadm's checks that only what our own half done init has left makes fail.
-
-    Every phase of init takes what it finds, such as the CA, and makes the rest anew.
-    """
-    outcome = run_kubeadm(host, command, endpoint, 120)
-    names = [line.split("[ERROR ", 1)[1].split("]", 1)[0] for line in outcome.output if "[ERROR " in line]
-    return [name for name in names if name.startswith(LEFT_BY_INIT)]
-
-
-def take_back(host: Host, program: str, network: Optional[Mapping[str, Any]], socket: str = "") -> str:
-    """Undoes what kubeadm has made of the host, with what it leaves: kube-proxy's rules, and the network of the pods,
-    whether it is ours or pods have brought it.
-
-    What stands against it; empty when it is done.
-    """
-    spared = [] if host.exists(OWN_ETCD) else list(SPARE_ETCD)
-    chosen = [f"--cri-socket={socket}"] if socket else []
-    if host.which(program):
-        done = host.run([program, "reset", "--force", "--cleanup-tmp-dir", *chosen, *spared])
-        if done.rc:
-            return done.error[-400:]
-    _forget_services(host)
-    files = new_networks(host)
-    if network:
-        host.run(["systemctl", "stop", network["service"]])
-        host.run(["ip", "link", "delete", network["bridge"]])
-        files += network["files"]
-    return host.run(["rm", "--recursive", "--force", *map(host.path, files)]).stderr.strip() if files else ""
+def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]], cri_socket: str = "") -> str:
+    """Run `kubeadm reset`, then remove kube-proxy's rules and the pod network. Return the error, or "" on success."""
+    flags = [f"--cri-socket={cri_socket}"] if cri_socket else []
+    if not host.exists(STACKED_ETCD_MANIFEST):
+        # This phase empties /var/lib/etcd even if it belongs to an external member
+        # (kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/reset/removeetcdmember.go).
+        flags.append("--skip-phases=remove-etcd-member")
+    if host.which(binary) and (error := host.run([binary, "reset", "--force", "--cleanup-tmp-dir", *flags]).error):
+        return error[-400:]
+    _remove_kube_proxy_rules(host)
+    files = new_cni_files(host)
+    # A node that joins again gets another pod subnet. A pod that starts early must not get an address of the old one.
+    if pod_network:
+        host.run(["systemctl", "stop", pod_network["service"]])
+        host.run(["ip", "link", "delete", pod_network["bridge"]])
+        files += pod_network["files"]
+    return host.run(["rm", "--recursive", "--force", *map(host.path, files)]).error if files else ""
 
 
-def _forget_services(host: Host) -> None:
-    """No rule of kube-proxy's is left in any of its modes; the next one would take them for its own."""
+def _remove_kube_proxy_rules(host: Host) -> None:
+    """Clean up after every proxy mode, so that the next kube-proxy inherits no stale rules."""
     for family in ("ip", "ip6"):
         host.run(["nft", "delete", "table", family, "kube-proxy"])
-    for program in ("iptables", "ip6tables"):
+    for binary in ("iptables", "ip6tables"):
         for table in ("nat", "filter", "mangle"):
-            rules = _said(host, [f"{program}-save", "-t", table])
-            if any(PROXY_MARK in rule for rule in rules):
-                kept = "".join(f"{rule}\n" for rule in rules if PROXY_MARK not in rule)
-                host.run([f"{program}-restore", "-T", table], stdin=kept)
+            rules = host.run([f"{binary}-save", "-t", table]).stdout
+            if _CHAIN_PREFIX in rules:
+                remaining = "".join(f"{rule}\n" for rule in rules.splitlines() if _CHAIN_PREFIX not in rule)
+                host.run([f"{binary}-restore", "-T", table], stdin=remaining)
     host.run(["ip", "link", "delete", "kube-ipvs0"])
 
 
-def evidence(host: Host, output: Sequence[str], began: float, endpoint: Optional[Endpoint]) -> Evidence:
-    """The state of the host now; the endpoint and the pods are looked at only at the end."""
-    properties = _said(
-        host, ["systemctl", "show", "kubelet", "--property=ActiveState,SubState,NRestarts,ExecMainStatus"]
-    )
-    since = f"--since=@{int(began)}"
+def _kubelet_evidence(host: Host, output: Sequence[str], start: float) -> Evidence:
+    unit = host.run(["systemctl", "show", "kubelet", "--property=ActiveState,SubState,NRestarts,ExecMainStatus"])
+    since = f"--since=@{int(start)}"
+    journal = host.run(["journalctl", "-q", "--no-pager", "-o", "cat", "-n", "400", "-u", "kubelet", since])
     return Evidence(
         output=output,
-        started=any(KUBELET_STARTED in line for line in output),
-        kubelet=dict(line.partition("=")[::2] for line in properties),
-        journal=_said(host, ["journalctl", "-q", "--no-pager", "-o", "cat", "-n", "400", "-u", "kubelet", since]),
-        pods=static_pod_logs(host) if endpoint else {},
-        endpoint=(endpoint.host, unreached(*endpoint)) if endpoint else ("", ""),
+        kubelet_started=any("Starting the kubelet" in line for line in output),
+        kubelet_unit=dict(line.partition("=")[::2] for line in unit.stdout.splitlines()),
+        journal=journal.stdout.splitlines(),
+        pod_logs={},
     )
 
 
-def static_pod_logs(host: Host) -> Mapping[str, Sequence[str]]:
-    """The last lines of each component's newest log, as the container runtime keeps it for kubelet."""
-    logs = {}
-    for name in COMPONENTS:
-        files = sorted(
-            host.glob(f"{PODS}/kube-system_{name}-*/{name}/*.log"), key=lambda path: os.stat(host.path(path)).st_mtime
-        )
-        if files:
-            lines = host.read(files[-1]).splitlines()[-20:]
-            logs[name] = [line.split(" ", 3)[-1] for line in lines]
-    return logs
-
-
-def _said(host: Host, command: Sequence[str]) -> list[str]:
-    return host.run(command).stdout.splitlines()
+def _static_pod_log(host: Host, name: str) -> list[str]:
+    """Return the last lines of the newest log, without the time, stream and tag of the CRI log format."""
+    paths = host.glob(f"/var/log/pods/kube-system_{name}-*/{name}/*.log")
+    paths.sort(key=lambda path: os.stat(host.path(path)).st_mtime)
+    return [line.split(" ", 3)[-1] for line in host.read(paths[-1]).splitlines()[-20:]] if paths else []

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._cluster.versions import NEWEST, OLDEST, parse_release, supported
+from ...module_utils._cluster.versions import NEWEST, OLDEST, parse_version, supported
 from ...module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .addresses import parse_address, unfit
 from .hostnames import name_mistake
@@ -128,7 +128,7 @@ def _folder(value: Any) -> str:
 
 def _release(value: Any) -> str:
     """A release with its patch: kubeadm would ask the internet for the newest one."""
-    release = parse_release(value) if isinstance(value, str) else None
+    release = parse_version(value) if isinstance(value, str) else None
     if release is None or not supported(release):
         oldest, newest = (".".join(str(part) for part in minor) for minor in (OLDEST, NEWEST))
         raise WrongValueError(repr(value), f"a whole release in quotes from {oldest} to {newest}, such as '1.37.2'")

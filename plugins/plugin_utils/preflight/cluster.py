@@ -11,7 +11,7 @@ import os
 from collections.abc import Iterator
 from typing import Any
 
-from ...module_utils._cluster.versions import parse_release
+from ...module_utils._cluster.versions import parse_version
 from ..inventory.findings import INVENTORY, PreflightFinding
 from ..inventory.topology import Topology
 from .context import Findings, PreflightContext
@@ -132,7 +132,7 @@ def swap(view: PreflightContext) -> Findings:
 
 def cgroups(view: PreflightContext) -> Findings:
     """kubelet of 1.35 and later refuses cgroup v1 by default (failCgroupV1)."""
-    release = parse_release(str(view.site.settings["kube_version"]))
+    release = parse_version(str(view.site.settings["kube_version"]))
     for member, probe in view.answered():
         old = probe["cgroup"] in ("v1", "hybrid") and release is not None and release[:2] > CGROUP_V1_UNTIL
         if _becomes_node(view, member.name) and old:

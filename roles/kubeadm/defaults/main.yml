@@ -1,119 +1,117 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# The release of the cluster and of this host's programs, from 1.34 to 1.37.
+# Kubernetes version of the cluster and of the host's binaries, from 1.34 to 1.37.
 kubeadm_version: 1.37.2
 
-# Where kubeadm, kubelet and kubectl come from. Choices: local, packages, urls.
+# Source of kubeadm, kubelet and kubectl. Choices: local, packages, urls.
 kubeadm_source: urls
 
-# For local, the folder with kubernetes-vVERSION in it.
+# Directory that contains kubernetes-vVERSION. Required with the source local.
 kubeadm_source_dir: ""
 
-# Whether that folder is on the host itself.
+# Whether kubeadm_source_dir is on the host instead of the Ansible controller.
 kubeadm_source_remote: false
 
-# For urls, where the releases are.
+# Base URL of the downloads for the source urls.
 kubeadm_url: "https://dl.k8s.io/release"
 
-# For urls, a checksum for each program; those published beside the programs are used without it.
+# Checksum of each download, by binary name. By default, the role uses the published checksums.
 kubeadm_checksums: {}
 
-# Which of kubeadm_control_plane is this host; any other name on a worker.
+# Name of this host. It is a control plane node if kubeadm_control_plane lists this name.
 kubeadm_hostname: "{{ inventory_hostname }}"
 
-# The name of this host as a node.
+# Name of this host's Node object.
 kubeadm_node_name: "{{ inventory_hostname }}"
 
-# The address of this host as a node. Must be given.
+# IP address of the node. Required.
 kubeadm_address: ""
 
-# The hosts with an API server. The first one makes the cluster. At least one must be given. Keys: name, address.
+# Control plane nodes. The first one initializes the cluster. Required. Keys: name, address.
 kubeadm_control_plane: []
 
-# Whether this host runs ordinary pods; a control plane that does gets no taint.
+# Whether the node runs ordinary pods. If true, a control plane node gets no taint.
 kubeadm_schedulable: true
 
-# The name or address under which every host reaches the API servers. Must be given.
+# Name or address of the API endpoint. Required.
 kubeadm_endpoint: ""
 
-# The port of the endpoint.
+# Port of the API endpoint.
 kubeadm_endpoint_port: 6443
 
-# The port of each API server.
+# Port of each API server.
 kubeadm_api_port: 6443
 
-# Whether the endpoint takes connections before the first API server is up.
+# Whether the API endpoint must accept connections before kubeadm init runs.
 kubeadm_endpoint_required: true
 
-# Names and addresses that the API servers' certificates hold beside their own.
+# Additional subject alternative names (SANs) of the API server certificates.
 kubeadm_cert_sans: []
 
-# The name of the cluster.
+# Name of the cluster.
 kubeadm_cluster_name: kubernetes
 
-# The subnet of all pods.
+# Subnet of all pods.
 kubeadm_pod_subnet: 10.244.0.0/16
 
-# The subnet of all services.
+# Subnet of all Services.
 kubeadm_service_subnet: 10.96.0.0/16
 
-# The members of an etcd that exists, as URLs; kubeadm makes its own without any.
+# Client URLs of an external etcd. If empty, kubeadm runs a stacked etcd.
 kubeadm_etcd_endpoints: []
 
-# kube-proxy's mode; empty for nftables where the kernel can, and iptables elsewhere. Choices: , iptables, ipvs,
+# Mode of kube-proxy. If empty, nftables on Linux 5.13 or later, otherwise iptables. Choices: , iptables, ipvs,
 # nftables.
 kubeadm_proxy_mode: ""
 
-# What is put into kubeadm's ClusterConfiguration.
+# Fields to merge into the ClusterConfiguration of a new cluster.
 kubeadm_cluster_configuration: {}
 
-# What is put into the KubeletConfiguration.
+# Fields of the KubeletConfiguration of a new cluster.
 kubeadm_kubelet_configuration: {}
 
-# What is put into the KubeProxyConfiguration.
+# Fields of the KubeProxyConfiguration of a new cluster.
 kubeadm_kube_proxy_configuration: {}
 
-# Checks of kubeadm's that do not stop it.
+# kubeadm preflight checks whose errors become warnings.
 kubeadm_ignore_preflight_errors: []
 
-# The container runtime's socket.
+# Socket of the container runtime.
 kubeadm_cri_socket: "unix:///run/containerd/containerd.sock"
 
-# Seconds for one step of kubeadm.
+# Timeout of each phase in which kubeadm waits, such as discovery or a health check.
 kubeadm_phase_timeout_seconds: 120
 
-# Seconds for all of it.
+# Maximum run time of kubeadm init or kubeadm join.
 kubeadm_timeout_seconds: 300
 
-# Seconds to wait for another host to make the cluster.
+# How long a host waits for a ready API server before its join fails.
 kubeadm_join_wait_seconds: 60
 
-# The host of the control plane on which the cluster is asked, and whose kubeconfig is kept. Must be given.
+# Control plane node that runs kubectl and provides the admin kubeconfig. Required.
 kubeadm_control_plane_host: ""
 
-# The names of the nodes that are waited for.
+# Names of the nodes to wait for.
 kubeadm_expected_nodes: []
 
-# The administrator's kubeconfig on the controller, which the entry point kubeconfig writes and network applies
-# manifests by.
+# Path of the admin kubeconfig on the controller.
 kubeadm_kubeconfig: ""
 
-# The URL under which it finds the API. Must be given.
+# Server URL to write into the admin kubeconfig. Required.
 kubeadm_api_url: ""
 
-# Whether pods reach each other by routes, or by what manifests bring. Choices: none, routed.
+# Built-in pod network. Use none if manifests provide the network. Choices: none, routed.
 kubeadm_network: none
 
-# Files on the controller with a network.
+# Manifest files on the controller that install a pod network.
 kubeadm_network_manifests: []
 
-# The cluster's nodes, a NodeList as kubectl tells it.
+# Nodes of the cluster, as a NodeList.
 kubeadm_nodes: {}
 
-# Hosts that the run leaves out because of --limit, each with its name in the inventory (name) and as a node
-# (node_name). For those that are members, routes to the pods of new nodes are made by delegation.
+# Hosts outside --limit, each with its inventory name and its node_name.
 kubeadm_excluded_hosts: []
 
-# Whether they are given the routes; else they are named, with the command that does it.
+# Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
 kubeadm_update_excluded_hosts: true

@@ -1,26 +1,28 @@
 ---
-- name: Write kubelet's unit
+- name: Write the kubelet systemd unit
   quorum.kube.config_files:
     files: "{{ __kubeadm_unit_files }}"
-  when: kubeadm_source != 'packages' and kubeadm_state.stage != 'member'
+  when: kubeadm_source != 'packages' and kubeadm_state.state != 'joined'
 
-- name: Hold the packages, since another release is an upgrade of the cluster
+# A system update must not upgrade the cluster.
+- name: Configure a hold on the packages
   ansible.builtin.dpkg_selections:
     name: "{{ item }}"
     selection: hold
-  loop: "{{ __kubeadm_programs }}"
+  loop: "{{ __kubeadm_binaries }}"
   when: >-
-    kubeadm_source == 'packages' and kubeadm_state.kernel.debian and not (ansible_check_mode and __kubeadm_missing_programs | length > 0)
+    kubeadm_source == 'packages' and kubeadm_state.debian
+    and not (ansible_check_mode and __kubeadm_missing_binaries | length > 0)
 
-- name: Start kubelet at boot
+- name: Enable the kubelet
   ansible.builtin.systemd_service:
     name: kubelet
     enabled: true
     daemon_reload: true
-  when: kubeadm_state.action in ['init', 'join', 'wait'] and not ansible_check_mode
+  when: kubeadm_state.next_step in ['init', 'join', 'wait'] and not ansible_check_mode
 
-# It stays when the role is uninstalled: by then others may use it as well.
-- name: Install nftables, which the routed network writes its rules with
+# Uninstall leaves this package, because other software can depend on it by then.
+- name: Install nftables for the routed pod network
   ansible.builtin.package:
     name: nftables
     state: present

@@ -1,26 +1,26 @@
 ---
-- name: Make the folder to install from
+- name: Create the staging directory
   ansible.builtin.file:
-    path: "{{ __kubeadm_release }}"
+    path: "{{ __kubeadm_release_dir }}"
     state: directory
     mode: "0755"
 
-- name: Download the programs
+- name: Download the binaries
   ansible.builtin.get_url:
-    url: "{{ __kubeadm_place }}"
-    dest: "{{ __kubeadm_release }}/"
-    checksum: "{{ kubeadm_checksums[item] | default('sha256:' ~ __kubeadm_place ~ '.sha256') }}"
+    url: "{{ __kubeadm_binary_url }}"
+    dest: "{{ __kubeadm_release_dir }}/"
+    checksum: "{{ kubeadm_checksums[item] | default('sha256:' ~ __kubeadm_binary_url ~ '.sha256') }}"
     mode: "0755"
   vars:
-    __kubeadm_machine: "{{ kubeadm_state.kernel.machine }}"
-    __kubeadm_place: "{{ kubeadm_url }}/v{{ kubeadm_version }}/bin/linux/{{ __kubeadm_architectures[__kubeadm_machine] }}/{{ item }}"
-  loop: "{{ __kubeadm_missing_programs }}"
+    __kubeadm_goarch: "{{ __kubeadm_architectures[kubeadm_state.architecture] }}"
+    __kubeadm_binary_url: "{{ kubeadm_url }}/v{{ kubeadm_version }}/bin/linux/{{ __kubeadm_goarch }}/{{ item }}"
+  loop: "{{ __kubeadm_missing_binaries }}"
   when: kubeadm_source == 'urls'
 
-- name: Copy the programs from the controller
+- name: Copy the binaries from the controller
   ansible.builtin.copy:
     src: "{{ kubeadm_source_dir }}/kubernetes-v{{ kubeadm_version }}/{{ item }}"
-    dest: "{{ __kubeadm_release }}/"
+    dest: "{{ __kubeadm_release_dir }}/"
     mode: "0755"
-  loop: "{{ __kubeadm_missing_programs }}"
+  loop: "{{ __kubeadm_missing_binaries }}"
   when: kubeadm_source == 'local'

@@ -1,18 +1,18 @@
 ---
-- name: Say what is half done
+- name: Warn about the incomplete init
   ansible.builtin.debug:
-    msg: "{{ kubeadm_hostname }} {{ kubeadm_state.text }}"
-  when: kubeadm_state.stage == 'half'
+    msg: "{{ kubeadm_hostname }} {{ kubeadm_state.reason }}"
+  when: kubeadm_state.state == 'incomplete'
 
-- name: Make the cluster on its first control plane
+- name: Run kubeadm init
   quorum.kube.kubeadm:
-    action: init
-    documents: "{{ __kubeadm_settings | quorum.kube.kubeadm_config('init') }}"
+    command: init
+    config: "{{ __kubeadm_settings | quorum.kube.kubeadm_config('init') }}"
     cluster_name: "{{ kubeadm_cluster_name }}"
     endpoint: "{{ kubeadm_endpoint }}"
     endpoint_port: "{{ kubeadm_endpoint_port }}"
     endpoint_required: "{{ kubeadm_endpoint_required }}"
-    ignored_errors: "{{ kubeadm_ignore_preflight_errors }}"
+    ignore_preflight_errors: "{{ kubeadm_ignore_preflight_errors }}"
     bin_dir: "{{ __kubeadm_bin_dir }}"
     timeout: "{{ kubeadm_timeout_seconds }}"
   register: kubeadm_made

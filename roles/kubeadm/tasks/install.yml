@@ -1,35 +1,35 @@
 ---
-- name: Install the programs of a release
+- name: Install Kubernetes without packages
   when: kubeadm_source != 'packages'
   block:
-    - name: Bring the programs to the host
+    - name: Stage the binaries on the host
       ansible.builtin.include_tasks: fetch.yml
-      when: not __kubeadm_on_host
+      when: not __kubeadm_source_on_host
 
-    - name: Install them, all or none
+    - name: Install the binaries
       quorum.kube.release_binaries:
         releases:
-          - source: "{{ __kubeadm_release }}"
-            binaries: "{{ __kubeadm_missing_programs }}"
+          - source: "{{ __kubeadm_release_dir }}"
+            binaries: "{{ __kubeadm_missing_binaries }}"
             dest: "{{ __kubeadm_bin_dir }}"
-      when: __kubeadm_on_host or not ansible_check_mode
+      when: __kubeadm_source_on_host or not ansible_check_mode
 
   always:
-    - name: Remove what was brought to install from
+    - name: Remove the staging directory
       ansible.builtin.file:
-        path: "{{ __kubeadm_brought }}"
+        path: "{{ __kubeadm_staging_dir }}"
         state: absent
       changed_when: false
 
-- name: Remember what the packages bring
+- name: Save the list of new packages
   quorum.kube.package_record:
-    path: "{{ __kubeadm_packages_folder }}"
-    packages: "{{ __kubeadm_absent_programs | product([__kubeadm_package_version]) | map('join') }}"
+    path: "{{ __kubeadm_package_record }}"
+    packages: "{{ __kubeadm_new_packages | product([__kubeadm_package_version]) | map('join') }}"
   when: kubeadm_source == 'packages'
 
-- name: Install the packages of exactly this release, and start nothing
+- name: Install the packages without starting the kubelet
   ansible.builtin.package:
-    name: "{{ __kubeadm_missing_programs | product([__kubeadm_package_version]) | map('join') }}"
+    name: "{{ __kubeadm_missing_binaries | product([__kubeadm_package_version]) | map('join') }}"
     state: present
-    policy_rc_d: "{{ 101 if kubeadm_state.kernel.debian else omit }}"
+    policy_rc_d: "{{ 101 if kubeadm_state.debian else omit }}"
   when: kubeadm_source == 'packages'

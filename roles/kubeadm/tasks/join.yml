@@ -1,28 +1,28 @@
 ---
-- name: Wait for a control plane that serves
+- name: Wait for an API server
   ansible.builtin.import_tasks: inspect.yml
   vars:
-    __kubeadm_patience: "{{ 0 if ansible_check_mode else kubeadm_join_wait_seconds }}"
+    __kubeadm_wait_seconds: "{{ 0 if ansible_check_mode else kubeadm_join_wait_seconds }}"
 
-- name: Refuse to join what is not there
+- name: Fail if the host cannot join
   ansible.builtin.assert:
     that:
-      - kubeadm_state.action == 'join' or ansible_check_mode
+      - kubeadm_state.next_step == 'join' or ansible_check_mode
       - kubeadm_state.problems | length == 0
     fail_msg: >-
-      {{ kubeadm_hostname }} cannot join: {{ kubeadm_state.problems | join('; ') or 'it still ' ~ kubeadm_state.text }}
-      (only {{ kubeadm_control_plane[0].name }} makes a cluster; is it part of this run, and has its part gone well?
-      What is half done there is repaired by the next run)
+      {{ kubeadm_hostname }} cannot join: {{ kubeadm_state.problems | join('; ') or 'it ' ~ kubeadm_state.reason }}
+      (only {{ kubeadm_control_plane[0].name }} initializes the cluster; if it was excluded or has failed,
+      repeat the run with that host)
     quiet: true
 
-- name: Say what is half done
+- name: Warn about the incomplete join
   ansible.builtin.debug:
-    msg: "{{ kubeadm_hostname }} {{ kubeadm_state.text }}"
-  when: kubeadm_state.stage == 'half'
+    msg: "{{ kubeadm_hostname }} {{ kubeadm_state.reason }}"
+  when: kubeadm_state.state == 'incomplete'
 
-- name: Join through a control plane
+- name: Join with temporary credentials
   ansible.builtin.include_tasks:
     file: join_with_credentials.yml
     apply:
       tags: [kubeadm, kubeadm_join]
-  when: kubeadm_state.action == 'join'
+  when: kubeadm_state.next_step == 'join'

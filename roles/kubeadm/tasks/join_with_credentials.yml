@@ -1,56 +1,59 @@
 ---
-- name: Join through a control plane, and take the admission back in any case
+- name: Join the cluster and revoke the bootstrap token
   block:
-    - name: Ask for admission
+    - name: Create the join credentials
       quorum.kube.kubeadm_join_credentials:
         name: "{{ kubeadm_node_name }}"
-        control_plane: "{{ __kubeadm_serves }}"
-        forget_node: "{{ kubeadm_state.stage == 'half' }}"
+        control_plane: "{{ __kubeadm_is_control_plane }}"
+        delete_node: "{{ kubeadm_state.state == 'incomplete' }}"
         bin_dir: "{{ __kubeadm_bin_dir }}"
-      delegate_to: "{{ kubeadm_state.through }}"
-      register: __kubeadm_admission
+      delegate_to: "{{ kubeadm_state.control_plane_host }}"
+      register: __kubeadm_credentials
       changed_when: false
       failed_when: false
       no_log: true
 
-    - name: See that it was given
+    # no_log hides the error of the previous task.
+    - name: Fail if the join credentials are missing
       ansible.builtin.assert:
-        that: __kubeadm_admission.token is defined
-        fail_msg: "{{ kubeadm_state.through }} gives {{ kubeadm_hostname }} no admission: {{ __kubeadm_admission.msg | default('no reason told') }}"
+        that: __kubeadm_credentials.token is defined
+        fail_msg: >-
+          {{ kubeadm_state.control_plane_host }} cannot create join credentials for {{ kubeadm_hostname }}:
+          {{ __kubeadm_credentials.msg | default('unknown error') }}
         quiet: true
 
-    - name: Become a member
+    - name: Run kubeadm join
       quorum.kube.kubeadm:
-        action: join
-        documents: "{{ __kubeadm_settings | quorum.kube.kubeadm_config('control_plane' if __kubeadm_serves else 'worker') }}"
-        authority: "{{ __kubeadm_admission.authority }}"
-        token: "{{ __kubeadm_admission.token }}"
-        shared_files: "{{ __kubeadm_admission.files }}"
+        command: join
+        config: "{{ __kubeadm_settings | quorum.kube.kubeadm_config(__kubeadm_node_role) }}"
+        ca_cert_hash: "{{ __kubeadm_credentials.ca_cert_hash }}"
+        token: "{{ __kubeadm_credentials.token }}"
+        shared_certs: "{{ __kubeadm_credentials.shared_certs }}"
         cluster_name: "{{ kubeadm_cluster_name }}"
         endpoint: "{{ kubeadm_endpoint }}"
         endpoint_port: "{{ kubeadm_endpoint_port }}"
-        ignored_errors: "{{ kubeadm_ignore_preflight_errors }}"
+        ignore_preflight_errors: "{{ kubeadm_ignore_preflight_errors }}"
         pod_network: "{{ __kubeadm_pod_network }}"
         bin_dir: "{{ __kubeadm_bin_dir }}"
         timeout: "{{ kubeadm_timeout_seconds }}"
-      throttle: "{{ 1 if __kubeadm_serves else 0 }}"
+      throttle: "{{ 1 if __kubeadm_is_control_plane else 0 }}"
       register: kubeadm_made
 
   always:
-    - name: Take the admission back
+    - name: Revoke the bootstrap token
       quorum.kube.kubeadm_join_credentials:
         name: "{{ kubeadm_node_name }}"
         state: absent
         bin_dir: "{{ __kubeadm_bin_dir }}"
-      delegate_to: "{{ kubeadm_state.through }}"
+      delegate_to: "{{ kubeadm_state.control_plane_host }}"
       changed_when: false
       failed_when: false
       ignore_unreachable: true
-      register: __kubeadm_taken_back
+      register: __kubeadm_revocation
 
-    - name: Tell that the admission could not be taken back
+    - name: Warn about a bootstrap token that is still valid
       ansible.builtin.debug:
         msg: >-
-          {{ kubeadm_hostname }}: its token is still good, and ends within 30 minutes by itself, because {{ kubeadm_state.through }} has not taken it back:
-          {{ __kubeadm_taken_back.msg }}
-      when: __kubeadm_taken_back.msg is defined
+          {{ kubeadm_state.control_plane_host }} cannot revoke the bootstrap token of {{ kubeadm_hostname }},
+          which expires within 30 minutes: {{ __kubeadm_revocation.msg }}
+      when: __kubeadm_revocation.msg is defined

@@ -1,5 +1,5 @@
 ---
-- name: Read the administrator's kubeconfig
+- name: Get the admin kubeconfig
   ansible.builtin.slurp:
     src: /etc/kubernetes/admin.conf
   delegate_to: "{{ kubeadm_control_plane_host }}"
@@ -8,17 +8,18 @@
   register: __kubeadm_admin
   tags: [kubeadm, kubeadm_kubeconfig]
 
-# Each control plane has an administrator's certificate of its own, so the file is replaced only when it is of another cluster or endpoint.
-- name: Keep it on the controller
+# The admin certificate differs between control plane nodes, so compare only the CA and the endpoint.
+- name: Save the admin kubeconfig on the controller
   delegate_to: localhost
   become: false
   run_once: true
   when: >-
     not kubeadm_kubeconfig is exists
-    or (lookup('ansible.builtin.file', kubeadm_kubeconfig) | from_yaml).clusters != (__kubeadm_admin_kubeconfig | from_yaml).clusters
+    or (lookup('ansible.builtin.file', kubeadm_kubeconfig) | from_yaml).clusters
+    != (__kubeadm_admin_kubeconfig | from_yaml).clusters
   tags: [kubeadm, kubeadm_kubeconfig]
   block:
-    - name: Make the folder of the kubeconfig
+    - name: Create the kubeconfig directory
       ansible.builtin.file:
         path: "{{ kubeadm_kubeconfig | dirname }}"
         state: directory

@@ -1,26 +1,27 @@
 ---
-- name: Check the values and the host before anything changes
+- name: Check the variables and the host
   ansible.builtin.import_tasks: preflight.yml
-  tags: [kubeadm, kubeadm_preflight, kubeadm_install, kubeadm_configure, kubeadm_join, kubeadm_run, kubeadm_network, kubeadm_kubeconfig]
+  tags: [kubeadm, kubeadm_preflight, kubeadm_install, kubeadm_configure, kubeadm_join, kubeadm_run, kubeadm_network,
+         kubeadm_kubeconfig]
 
-- name: Install the programs
+- name: Install Kubernetes
   ansible.builtin.include_tasks:
     file: install.yml
     apply:
       tags: [kubeadm, kubeadm_install]
-  when: __kubeadm_missing_programs | length > 0
+  when: __kubeadm_missing_binaries | length > 0
   tags: [kubeadm, kubeadm_install]
 
 - name: Configure the host
   ansible.builtin.import_tasks: configure.yml
   tags: [kubeadm, kubeadm_configure]
 
-- name: Make the cluster
+- name: Create the cluster
   ansible.builtin.include_tasks:
     file: init.yml
     apply:
       tags: [kubeadm, kubeadm_join]
-  when: kubeadm_state.action == 'init'
+  when: kubeadm_state.next_step == 'init'
   tags: [kubeadm, kubeadm_join]
 
 - name: Join the cluster
@@ -28,9 +29,9 @@
     file: join.yml
     apply:
       tags: [kubeadm, kubeadm_join]
-  when: kubeadm_state.action in ['join', 'wait']
+  when: kubeadm_state.next_step in ['join', 'wait']
   tags: [kubeadm, kubeadm_join]
 
-- name: Run kubelet
+- name: Run the kubelet
   ansible.builtin.import_tasks: run.yml
   tags: [kubeadm, kubeadm_configure, kubeadm_run]

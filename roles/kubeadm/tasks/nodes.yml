@@ -1,5 +1,5 @@
 ---
-- name: Read the nodes
+- name: Get the nodes
   ansible.builtin.command:
     argv: "{{ __kubeadm_kubectl + ['get', 'nodes', '--output=json'] }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
@@ -8,7 +8,8 @@
   changed_when: false
   register: kubeadm_listed
   until: >-
-    ansible_check_mode or kubeadm_expected_nodes | difference((kubeadm_listed.stdout | default('{}', true) | from_json).get('items', [])
+    ansible_check_mode
+    or kubeadm_expected_nodes | difference((kubeadm_listed.stdout | default('{}', true) | from_json).get('items', [])
     | selectattr('spec.podCIDR', 'defined') | map(attribute='metadata.name')) | length == 0
   retries: 30
   delay: 1

@@ -1,11 +1,12 @@
 ---
-- name: Take back what kubeadm has made
+- name: Reset the node
   quorum.kube.kubeadm:
-    action: take_back
+    command: reset
     cri_socket: "{{ kubeadm_cri_socket }}"
     pod_network: "{{ __kubeadm_pod_network }}"
     bin_dir: "{{ __kubeadm_bin_dir }}"
-  throttle: "{{ 1 if __kubeadm_own_etcd in __kubeadm_left.stdout_lines else 0 }}"
+  # Members of a stacked etcd leave one at a time, because each removal needs a quorum.
+  throttle: "{{ 1 if __kubeadm_etcd_manifest in __kubeadm_existing.stdout_lines else 0 }}"
 
 - name: Stop the services
   ansible.builtin.systemd_service:
@@ -13,33 +14,33 @@
     state: stopped
     enabled: false
   loop: >-
-    {{ ([__kubeadm_routes_service] if __kubeadm_routes_unit in __kubeadm_left.stdout_lines else [])
-       + (['kubelet'] if __kubeadm_drop_in in __kubeadm_left.stdout_lines else []) }}
+    {{ ([__kubeadm_routes_service] if __kubeadm_routes_unit in __kubeadm_existing.stdout_lines else [])
+       + (['kubelet'] if __kubeadm_drop_in in __kubeadm_existing.stdout_lines else []) }}
 
-- name: Hold the packages no longer
+- name: Remove the hold on the packages
   ansible.builtin.command:
-    argv: "{{ ['apt-mark', 'unhold'] + __kubeadm_programs }}"
+    argv: "{{ ['apt-mark', 'unhold'] + __kubeadm_binaries }}"
   changed_when: true
-  when: "[__kubeadm_packages_folder, __kubeadm_debian] is subset(__kubeadm_left.stdout_lines)"
+  when: "[__kubeadm_package_record, __kubeadm_debian_marker] is subset(__kubeadm_existing.stdout_lines)"
 
-- name: Read which packages this role has brought
+- name: Get the packages that the role installed
   quorum.kube.package_record:
-    path: "{{ __kubeadm_packages_folder }}"
+    path: "{{ __kubeadm_package_record }}"
     state: absent
-  register: __kubeadm_brought_packages
+  register: __kubeadm_recorded
 
-- name: Remove these packages
+- name: Remove the packages
   ansible.builtin.package:
-    name: "{{ __kubeadm_brought_packages.packages }}"
+    name: "{{ __kubeadm_recorded.packages }}"
     state: absent
-    purge: "{{ true if __kubeadm_brought_packages.apt else omit }}"
-  when: __kubeadm_brought_packages.packages | length > 0
+    purge: "{{ true if __kubeadm_recorded.apt else omit }}"
+  when: __kubeadm_recorded.packages | length > 0
 
-- name: Remove what this role and kubeadm have written, and folders in which nobody else has files
+- name: Remove the managed files and empty directories
   quorum.kube.remove_files:
-    files: "{{ __kubeadm_own_files + ([] if kubeadm_source == 'packages' else __kubeadm_own_programs) }}"
-    directories: "{{ __kubeadm_folders }}"
+    files: "{{ __kubeadm_managed_files + ([] if kubeadm_source == 'packages' else __kubeadm_unpackaged_files) }}"
+    directories: "{{ __kubeadm_directories }}"
 
-- name: Let systemd read its settings
+- name: Reload systemd
   ansible.builtin.systemd_service:
     daemon_reload: true

@@ -1,5 +1,5 @@
 ---
-- name: Keep the bridge, the routes and the rules of this host
+- name: Configure the pod bridge, routes and masquerading
   quorum.kube.service_config:
     name: "{{ __kubeadm_routes_service }}"
     config:
@@ -7,7 +7,8 @@
         content: "{{ __kubeadm_network.routes }}"
       - path: "{{ __kubeadm_rules_file }}"
         content: "{{ __kubeadm_network.rules }}"
-        validate: "{{ omit if ansible_check_mode and not kubeadm_state.nftables else '/usr/sbin/nft --check --file %s' }}"
+        validate: >-
+          {{ omit if ansible_check_mode and not kubeadm_state.nftables else '/usr/sbin/nft --check --file %s' }}
       - path: "{{ __kubeadm_routes_unit }}"
         content: "{{ lookup('ansible.builtin.template', 'quorum-kube-routes.service.j2') }}"
       - path: "{{ __kubeadm_bridge_file }}"

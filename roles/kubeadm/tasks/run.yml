@@ -1,13 +1,13 @@
 ---
-- name: Run kubelet with the settings on disk
+- name: Start the kubelet with its current configuration
   quorum.kube.service_config:
     name: kubelet
     config: "{{ [] if kubeadm_source == 'packages' else __kubeadm_unit_files }}"
     drop_ins:
       - "{{ __kubeadm_drop_in }}"
-  when: not (ansible_check_mode and kubeadm_state.stage != 'member')
+  when: not (ansible_check_mode and kubeadm_state.state != 'joined')
 
-- name: See which control planes serve now
+- name: Get the API servers that are ready now
   ansible.builtin.include_tasks:
     file: inspect.yml
     apply:

@@ -1,17 +1,17 @@
 ---
-- name: Look for what this role has set up
+- name: Check whether the role has set up the host
   ansible.builtin.command:
-    argv: "{{ ['ls', '-1d', __kubeadm_own_etcd, __kubeadm_debian] + __kubeadm_own_traces }}"
-  register: __kubeadm_left
+    argv: "{{ ['ls', '-1d', __kubeadm_etcd_manifest, __kubeadm_debian_marker] + __kubeadm_markers }}"
+  register: __kubeadm_existing
   changed_when: false
   failed_when: false
   check_mode: false
   tags: [kubeadm, kubeadm_uninstall]
 
-- name: Put the host back
+- name: Remove Kubernetes from the host
   ansible.builtin.include_tasks:
     file: revert.yml
     apply:
       tags: [kubeadm, kubeadm_uninstall]
-  when: __kubeadm_left.stdout_lines | intersect(__kubeadm_own_traces) | length > 0
+  when: __kubeadm_existing.stdout_lines | intersect(__kubeadm_markers) | length > 0
   tags: [kubeadm, kubeadm_uninstall]

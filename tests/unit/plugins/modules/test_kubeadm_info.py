@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module kubeadm_info as Ansible runs it, beside API servers that speak TLS on addresses of loopback."""
+"""The module kubeadm_info, with a TLS server on the loopback interface as the API server."""
 
 from __future__ import annotations
 
@@ -9,30 +9,34 @@ import base64
 import fcntl
 import http.server
 import json
-import pathlib
 import socket
 import ssl
 import threading
 from collections.abc import Iterator
-from typing import Any, ClassVar
+from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._host import cluster_state
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_info
-from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import RECORD, ClusterHost
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
-MASTERS = [{"name": f"master-{number}", "address": f"127.0.0.{number}"} for number in (1, 2, 3)]
+RECORD = "/var/lib/quorum.kube/kubeadm.json"
+CONTROL_PLANE = [{"name": f"master-{number}", "address": f"127.0.0.{number}"} for number in (1, 2, 3)]
 CLUSTER_INFO = "/api/v1/namespaces/kube-public/configmaps/cluster-info"
-PROGRAMS = ("kubeadm", "kubelet", "kubectl")
+BINARIES = ("kubeadm", "kubelet", "kubectl")
+
+
+class Cluster(NamedTuple):
+    port: int
+    ca_hash: str
 
 
 class ApiServer(http.server.BaseHTTPRequestHandler):
-    """Answers what an anonymous client may read of a cluster."""
-
-    bodies: ClassVar[dict[str, bytes]] = {}
+    """Serves the paths that an anonymous client can read."""
 
     def do_GET(self) -> None:
-        body = self.bodies.get(self.path)
+        body = self.server.bodies.get(self.path)
         self.send_response(404 if body is None else 200)
         self.end_headers()
         self.wfile.write(body or b"")
@@ -41,192 +45,181 @@ class ApiServer(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class Host(ClusterHost):
-    """One of the three masters, or a worker; the endpoint is an address where nobody serves unless it is told."""
+def run(host: FakeHost, name: str = "master-1", port: int = 1, **options: Any) -> dict[str, Any]:
+    options = {"hostname": name, "control_plane": CONTROL_PLANE, "endpoint": "127.0.0.9", **options}
+    return host.run_module(kubeadm_info, bin_dir="/usr/sbin", api_port=port, endpoint_port=port, **options)
 
-    port = 1
 
-    def run(self, name: str = "master-1", **options: Any) -> dict[str, Any]:
-        given = {"name": name, "control_plane": MASTERS, "endpoint": "127.0.0.9", **options}
-        return super().run(**{"api_port": self.port, "endpoint_port": self.port, **given})
-
-    def course(self, name: str = "master-1", **options: Any) -> tuple[str, str, str]:
-        told = self.run(name, **options)
-        return told["action"], told["stage"], told["through"]
+def next_step(host: FakeHost, name: str = "master-1", **options: Any) -> tuple[str, str, str]:
+    result = run(host, name, **options)
+    return result["next_step"], result["state"], result["control_plane_host"]
 
 
 @pytest.fixture
-def host(tmp_path: pathlib.Path) -> Host:
-    return Host(tmp_path, kubeadm_info)
-
-
-@pytest.fixture
-def pin(host: Host, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
-    """master-2 serves; the pin of its cluster's authority."""
-    pin = host.has_certificate("cluster/ca")
+def cluster(host: FakeHost) -> Iterator[Cluster]:
+    """Run an API server on master-2."""
+    ca_hash = add_certificate(host, "/cluster/ca")
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    context.load_cert_chain(host.folder / "cluster/ca.crt", host.folder / "cluster/ca.key")
-    told = b'{"data": {"kubeconfig": "clusters:\\n- cluster:\\n    certificate-authority-data: %s\\n"}}'
-    authority = base64.b64encode((host.folder / "cluster/ca.crt").read_bytes())
-    bodies = {
+    context.load_cert_chain(host.file("/cluster/ca.crt"), host.file("/cluster/ca.key"))
+    cluster_info = b'{"data": {"kubeconfig": "clusters:\\n- cluster:\\n    certificate-authority-data: %s\\n"}}'
+    server = http.server.ThreadingHTTPServer(("127.0.0.2", 0), ApiServer)
+    server.bodies = {
         "/readyz": b"ok",
         "/version": b'{"gitVersion": "v1.37.2"}',
-        CLUSTER_INFO: told % authority,
+        CLUSTER_INFO: cluster_info % base64.b64encode(host.file("/cluster/ca.crt").read_bytes()),
     }
-    monkeypatch.setattr(ApiServer, "bodies", bodies)
-    server = http.server.ThreadingHTTPServer(("127.0.0.2", 0), ApiServer)
     server.socket = context.wrap_socket(server.socket, server_side=True)
     threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
-    host.port = server.server_address[1]
-    yield pin
+    yield Cluster(server.server_address[1], ca_hash)
     server.shutdown()
     server.server_close()
 
 
-def test_the_first_of_blank_hosts_makes_the_cluster_and_the_others_wait(host: Host) -> None:
+def test_the_first_clean_host_initializes_and_the_others_wait(host: FakeHost) -> None:
     names = ["master-1", "master-2", "node-1"]
-    expected = [("init", "blank", ""), ("wait", "blank", ""), ("wait", "blank", "")]
+    expected = [("init", "clean", ""), ("wait", "clean", ""), ("wait", "clean", "")]
 
-    assert expected == [host.course(name) for name in names]
-
-
-def test_a_blank_host_joins_who_serves(host: Host, pin: str) -> None:
-    told = host.run("node-1")
-
-    assert ("join", "blank", "master-2") == (told["action"], told["stage"], told["through"])
-    assert [{"name": "master-2", "version": "v1.37.2", "authority": pin}] == told["serving"]
+    assert expected == [next_step(host, name) for name in names]
 
 
-def test_the_first_master_joins_as_well_when_it_was_installed_anew(host: Host, pin: str) -> None:
-    assert ("join", "blank", "master-2") == host.course("master-1")
+def test_a_clean_host_joins_through_a_ready_server(host: FakeHost, cluster: Cluster) -> None:
+    result = run(host, "node-1", port=cluster.port)
+
+    assert ("join", "clean", "master-2") == (result["next_step"], result["state"], result["control_plane_host"])
+    assert [{"name": "master-2", "version": "v1.37.2", "ca_cert_hash": cluster.ca_hash}] == result["api_servers"]
 
 
-def test_no_second_cluster_is_made_while_the_endpoint_answers(host: Host, pin: str) -> None:
-    away = [{**master, "address": "127.0.0.8"} for master in MASTERS]
-
-    told = host.run("master-1", control_plane=away, endpoint="127.0.0.2")
-
-    assert ("wait", [""]) == (told["action"], [one["name"] for one in told["serving"]])
+def test_a_reinstalled_first_node_joins(host: FakeHost, cluster: Cluster) -> None:
+    assert ("join", "clean", "master-2") == next_step(host, "master-1", port=cluster.port)
 
 
-def test_what_a_killed_run_has_begun_decides(host: Host, pin: str) -> None:
-    begun = {}
+def test_no_second_cluster_while_the_endpoint_responds(host: FakeHost, cluster: Cluster) -> None:
+    away = [{**node, "address": "127.0.0.8"} for node in CONTROL_PLANE]
+
+    result = run(host, "master-1", control_plane=away, endpoint="127.0.0.2", port=cluster.port)
+
+    assert ("wait", [""]) == (result["next_step"], [one["name"] for one in result["api_servers"]])
+
+
+def test_an_interrupted_command_is_repeated(host: FakeHost, cluster: Cluster) -> None:
+    steps = {}
     for action in ("init", "join"):
-        host.writes(RECORD, json.dumps({"action": action, "done": False}))
-        begun[action] = host.course()
+        host.write(RECORD, json.dumps({"action": action, "done": False}))
+        steps[action] = next_step(host, port=cluster.port)
 
-    assert {"init": ("init", "half", ""), "join": ("join", "half", "master-2")} == begun
+    assert {"init": ("init", "incomplete", ""), "join": ("join", "incomplete", "master-2")} == steps
 
 
-def test_what_a_killed_run_has_left_at_work_is_judged_by_its_end(host: Host, pin: str) -> None:
-    host.writes(RECORD, '{"action": "join", "done": false}')
+def test_the_module_waits_for_a_running_kubeadm(host: FakeHost, cluster: Cluster) -> None:
+    host.write(RECORD, '{"action": "join", "done": false}')
 
     def end() -> None:
-        host.writes(RECORD, '{"action": "join", "done": true}')
+        host.write(RECORD, '{"action": "join", "done": true}')
         work.close()
 
-    with host.fake.file(cluster_state.LOCK).open("w") as work:
+    with host.file(cluster_state.LOCK).open("w") as work:
         fcntl.flock(work, fcntl.LOCK_EX)
         threading.Timer(0.2, end).start()
-        assert ("nothing", "member", "master-2") == host.course("node-1")
+        assert ("none", "joined", "master-2") == next_step(host, "node-1", port=cluster.port)
 
 
-def test_a_member_without_a_record_proves_itself_by_its_authority(host: Host, pin: str) -> None:
-    host.writes("kubelet.conf", "")
-    host.writes("pki/ca.crt", host.reads("cluster/ca.crt"))
+def test_the_ca_identifies_a_node_without_a_record(host: FakeHost, cluster: Cluster) -> None:
+    host.write("/etc/kubernetes/kubelet.conf", "")
+    host.write("/etc/kubernetes/pki/ca.crt", host.read("/cluster/ca.crt"))
 
-    assert ("nothing", "member", "master-2") == host.course()
+    assert ("none", "joined", "master-2") == next_step(host, port=cluster.port)
 
 
-def test_the_member_of_another_cluster_is_refused(host: Host, pin: str) -> None:
-    host.writes("kubelet.conf", "")
-    host.has_certificate("pki/ca")
+def test_a_node_of_another_cluster_fails(host: FakeHost, cluster: Cluster) -> None:
+    host.write("/etc/kubernetes/kubelet.conf", "")
+    add_certificate(host, "/etc/kubernetes/pki/ca")
 
-    told = host.run()
+    result = run(host, port=cluster.port)
 
     traces = "/etc/kubernetes/kubelet.conf, /etc/kubernetes/pki/ca.key"
-    expected = f"has {traces}, which is not of this cluster as far as can be told"
-    assert ("refuse", "foreign", expected) == (told["action"], told["stage"], told["text"])
+    expected = f"has {traces} of an unknown cluster"
+    assert ("fail", "foreign", expected) == (result["next_step"], result["state"], result["reason"])
 
 
-def test_an_unreadable_authority_proves_nothing(host: Host, pin: str) -> None:
-    host.writes("kubelet.conf", "")
-    host.writes("pki/ca.crt", "-----BEGIN PRIVATE KEY-----\n")
+def test_an_unreadable_ca_proves_nothing(host: FakeHost, cluster: Cluster) -> None:
+    host.write("/etc/kubernetes/kubelet.conf", "")
+    host.write("/etc/kubernetes/pki/ca.crt", "-----BEGIN PRIVATE KEY-----\n")
 
-    assert ("refuse", "foreign", "") == host.course()
+    assert ("fail", "foreign", "") == next_step(host, port=cluster.port)
 
 
-def test_a_connection_that_is_never_answered_is_nobody_who_serves(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(cluster_state, "_TIMEOUT", 0.2)
+def test_a_server_that_never_responds_is_not_ready(host: FakeHost) -> None:
     with socket.create_server(("127.0.0.2", 0)) as silent:
-        host.port = silent.getsockname()[1]
-
-        assert [] == host.run()["serving"]
+        assert [] == run(host, port=silent.getsockname()[1])["api_servers"]
 
 
-def test_waiting_ends_with_its_time(host: Host) -> None:
-    assert ("wait", "blank", "") == host.course("node-1", wait=1)
+def test_waiting_times_out(host: FakeHost) -> None:
+    assert ("wait", "clean", "") == next_step(host, "node-1", wait=1)
 
 
-def test_programs_tell_their_versions_each_in_its_own_way(host: Host) -> None:
-    host.has_program("kubeadm", "echo v1.37.2")
-    host.has_program("kubelet", "echo Kubernetes v1.36.3-rc.0")
-    host.has_program("kubectl", "echo cannot execute >&2; exit 126")
+def test_the_version_of_each_binary_is_parsed(host: FakeHost) -> None:
+    host.add_script("kubeadm", "echo v1.37.2")
+    host.add_script("kubelet", "echo Kubernetes v1.36.3-rc.0")
+    host.add_script("kubectl", "echo cannot execute >&2; exit 126")
 
-    assert {"kubeadm": "1.37.2", "kubelet": "1.36.3-rc.0", "kubectl": ""} == host.run()["programs"]
-
-
-def test_a_blank_host_has_no_program_and_no_certificate(host: Host) -> None:
-    told = host.run()
-
-    assert (dict.fromkeys(PROGRAMS, ""), [], []) == (told["programs"], told["certificate_names"], told["problems"])
+    assert {"kubeadm": "1.37.2", "kubelet": "1.36.3-rc.0", "kubectl": ""} == run(host)["binaries"]
 
 
-def test_the_names_in_the_certificate_of_the_own_server_are_told(host: Host) -> None:
-    host.has_certificate("pki/apiserver", "DNS:api.k8s.example.com", "IP:172.19.170.100", "IP:fd77::183")
+def test_a_clean_host_has_no_binaries_and_no_certificate(host: FakeHost) -> None:
+    result = run(host)
 
-    assert ["api.k8s.example.com", "172.19.170.100", "fd77::183"] == host.run()["certificate_names"]
+    assert (dict.fromkeys(BINARIES, ""), [], []) == (result["binaries"], result["cert_sans"], result["problems"])
+
+
+def test_the_sans_of_the_local_api_server_are_returned(host: FakeHost) -> None:
+    add_certificate(
+        host, "/etc/kubernetes/pki/apiserver", "DNS:api.k8s.example.com", "IP:172.19.170.100", "IP:fd77::183"
+    )
+
+    assert ["api.k8s.example.com", "172.19.170.100", "fd77::183"] == run(host)["cert_sans"]
 
 
 @pytest.mark.parametrize(
     ("name", "version", "expected"),
     [
-        pytest.param("node-1", "1.37.2", [], id="the release that is served"),
-        pytest.param("node-1", "1.36.3", [], id="a worker of one minor release less"),
+        pytest.param("node-1", "1.37.2", [], id="the running version"),
+        pytest.param("node-1", "1.36.3", [], id="a worker one minor version older"),
         pytest.param(
             "node-1",
             "1.35.1",
-            ["1.35.1, and the cluster serves 1.37.2 (expected 1.37.2, or at most one minor release older)"],
-            id="a worker of two less",
+            ["1.35.1, but the cluster runs 1.37.2 (expected 1.37.2, or at most one minor version older)"],
+            id="a worker two minor versions older",
         ),
         pytest.param(
             "node-1",
             "1.37.3",
-            ["1.37.3, and the cluster serves 1.37.2 (expected 1.37.2, or at most one minor release older)"],
-            id="a worker that is newer than the control plane",
+            ["1.37.3, but the cluster runs 1.37.2 (expected 1.37.2, or at most one minor version older)"],
+            id="a newer worker",
         ),
         pytest.param(
             "master-3",
             "1.36.3",
-            ["1.36.3, and the cluster serves 1.37.2 (expected 1.37.2)"],
-            id="a master of another release",
+            ["1.36.3, but the cluster runs 1.37.2 (expected 1.37.2)"],
+            id="an older control plane node",
         ),
     ],
 )
-def test_a_release_that_does_not_go_with_the_others(
-    host: Host, pin: str, name: str, version: str, expected: list[str]
+def test_version_skew_is_reported(
+    host: FakeHost, cluster: Cluster, name: str, version: str, expected: list[str]
 ) -> None:
-    assert [f"kube_version: {problem}" for problem in expected] == host.run(name, version=version)["problems"]
+    assert [f"kube_version: {problem}" for problem in expected] == run(host, name, version=version, port=cluster.port)[
+        "problems"
+    ]
 
 
-def test_the_kubelet_on_the_host_is_not_exchanged(host: Host) -> None:
-    host.has_program("kubelet", "echo Kubernetes v1.36.3")
+def test_an_installed_kubelet_is_not_replaced(host: FakeHost) -> None:
+    host.add_script("kubelet", "echo Kubernetes v1.36.3")
 
-    expected = ["kube_version: 1.37.2, and kubelet 1.36.3 is on the host (expected 1.36.3)"]
-    assert expected == host.run(version="1.37.2")["problems"]
+    expected = ["kube_version: 1.37.2, but kubelet 1.36.3 is installed (expected 1.36.3)"]
+    assert expected == run(host, version="1.37.2")["problems"]
 
 
-def test_a_cluster_without_a_control_plane_is_refused(host: Host) -> None:
-    told = host.run(control_plane=[])
+def test_an_empty_control_plane_is_rejected(host: FakeHost) -> None:
+    result = run(host, control_plane=[])
 
-    assert (True, "control_plane: nothing (expected at least one host)") == (told["failed"], told["msg"])
+    assert (True, "control_plane: empty (expected at least one host)") == (result["failed"], result["msg"])

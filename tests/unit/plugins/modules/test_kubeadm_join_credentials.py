@@ -5,11 +5,10 @@
 
 from __future__ import annotations
 
-import pathlib
-
 import pytest
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_join_credentials
-from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_host import ClusterHost
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
 ADMIN = "--kubeconfig /etc/kubernetes/admin.conf"
 CREATED = f"kubeadm token create --ttl=30m --description quorum.kube: node-1 {ADMIN}"
@@ -38,27 +37,29 @@ TOKENS = """\
 """
 
 
-@pytest.fixture
-def host(tmp_path: pathlib.Path) -> ClusterHost:
-    host = ClusterHost(tmp_path, kubeadm_join_credentials)
-    host.has_program("kubectl")
-    host.has_program("kubeadm", "echo 'W1130 21:00:00.000000    1 a warning of kubeadm'", f"echo {TOKEN}")
-    return host
+def run(host: FakeHost, **options: object) -> dict:
+    return host.run_module(kubeadm_join_credentials, bin_dir="/usr/sbin", **options)
 
 
-def test_a_worker_gets_a_token_of_its_own_and_the_pin_and_no_key(host: ClusterHost) -> None:
-    pin = host.has_certificate("pki/ca")
+@pytest.fixture(autouse=True)
+def binaries(host: FakeHost) -> None:
+    host.add_script("kubectl")
+    host.add_script("kubeadm", "echo 'W1130 21:00:00.000000    1 a warning of kubeadm'", f"echo {TOKEN}")
 
-    assert {"changed": True, "token": TOKEN, "authority": pin, "files": []} == host.run(name="node-1")
+
+def test_a_worker_gets_a_token_and_the_ca_hash_but_no_keys(host: FakeHost) -> None:
+    ca_hash = add_certificate(host, "/etc/kubernetes/pki/ca")
+
+    assert {"changed": True, "token": TOKEN, "ca_cert_hash": ca_hash, "shared_certs": []} == run(host, name="node-1")
     assert [CREATED] == host.calls
 
 
-def test_a_control_plane_gets_what_all_of_them_share(host: ClusterHost) -> None:
-    host.has_certificate("pki/ca")
+def test_a_control_plane_node_gets_the_shared_certs(host: FakeHost) -> None:
+    add_certificate(host, "/etc/kubernetes/pki/ca")
     for name in ("sa.key", "sa.pub", "front-proxy-ca.crt", "front-proxy-ca.key", "apiserver.key", "etcd/server.key"):
-        host.writes(f"pki/{name}", f"the text of {name}\n")
+        host.write(f"/etc/kubernetes/pki/{name}", f"the text of {name}\n")
 
-    files = host.run(name="node-1", control_plane=True)["files"]
+    files = run(host, name="node-1", control_plane=True)["shared_certs"]
 
     expected = {
         "ca.crt": "0644",
@@ -69,54 +70,54 @@ def test_a_control_plane_gets_what_all_of_them_share(host: ClusterHost) -> None:
         "sa.pub": "0644",
     }
     assert expected == {file["path"].partition("/pki/")[2]: file["mode"] for file in files}
-    assert [host.reads(file["path"]) for file in files] == [file["content"] for file in files]
+    assert [host.read(file["path"]) for file in files] == [file["content"] for file in files]
 
 
-def test_the_authority_of_kubeadms_own_etcd_is_shared_where_there_is_one(host: ClusterHost) -> None:
-    host.has_certificate("pki/ca")
-    host.has_certificate("pki/etcd/ca")
+def test_the_ca_of_a_stacked_etcd_is_shared(host: FakeHost) -> None:
+    add_certificate(host, "/etc/kubernetes/pki/ca")
+    add_certificate(host, "/etc/kubernetes/pki/etcd/ca")
 
-    files = host.run(name="node-1", control_plane=True)["files"]
+    files = run(host, name="node-1", control_plane=True)["shared_certs"]
 
     assert ["ca.crt", "ca.key", "etcd/ca.crt", "etcd/ca.key"] == [file["path"].partition("/pki/")[2] for file in files]
 
 
-def test_the_node_of_a_join_that_is_made_again_is_forgotten_first(host: ClusterHost) -> None:
-    host.run(name="node-1", forget_node=True)
+def test_delete_node_runs_before_the_token_is_created(host: FakeHost) -> None:
+    run(host, name="node-1", delete_node=True)
 
     assert [f"kubectl delete node node-1 --ignore-not-found --wait=false {ADMIN}", CREATED] == host.calls
 
 
-def test_only_the_tokens_of_the_host_itself_are_taken_back(host: ClusterHost) -> None:
-    host.writes("tokens", TOKENS)
-    host.has_program("kubeadm", '[ "$2" != list ] || cat tokens')
+def test_only_the_tokens_of_the_node_are_revoked(host: FakeHost) -> None:
+    host.write("/tokens", TOKENS)
+    host.add_script("kubeadm", '[ "$2" != list ] || cat tokens')
 
-    assert {"changed": True} == host.run(name="node-1", state="absent")
+    assert {"changed": True} == run(host, name="node-1", state="absent")
     assert [f"kubeadm token list -o json {ADMIN}", f"kubeadm token delete aaaaaa dddddd {ADMIN}"] == host.calls
 
 
-def test_without_a_token_there_is_nothing_to_take_back(host: ClusterHost) -> None:
-    host.has_program("kubeadm")
+def test_revoking_without_tokens_changes_nothing(host: FakeHost) -> None:
+    host.add_script("kubeadm")
 
-    assert {"changed": False} == host.run(name="node-1", state="absent")
+    assert {"changed": False} == run(host, name="node-1", state="absent")
     assert [f"kubeadm token list -o json {ADMIN}"] == host.calls
 
 
-def test_check_mode_makes_no_token(host: ClusterHost) -> None:
-    pin = host.has_certificate("pki/ca")
+def test_check_mode_creates_no_token(host: FakeHost) -> None:
+    ca_hash = add_certificate(host, "/etc/kubernetes/pki/ca")
 
-    told = host.run(name="node-1", control_plane=True, forget_node=True, check_mode=True)
+    result = run(host, name="node-1", control_plane=True, delete_node=True, check_mode=True)
 
-    assert ({"changed": True, "token": "", "authority": pin, "files": []}, []) == (told, host.calls)
+    assert ({"changed": True, "token": "", "ca_cert_hash": ca_hash, "shared_certs": []}, []) == (result, host.calls)
 
 
-def test_a_cluster_that_does_not_answer_is_told_in_kubeadms_words(host: ClusterHost) -> None:
-    host.has_program("kubeadm", "echo 'dial tcp 172.19.170.100:8443: connect: no route to host' >&2", "exit 1")
+def test_a_failure_includes_the_error_of_kubeadm(host: FakeHost) -> None:
+    host.add_script("kubeadm", "echo 'dial tcp 172.19.170.100:8443: connect: no route to host' >&2", "exit 1")
 
-    told = host.run(name="node-1")
+    result = run(host, name="node-1")
 
     expected = (
         "kubeadm token create: dial tcp 172.19.170.100:8443: connect: no route to host "
-        "(expected the cluster to answer its administrator)"
+        "(expected a reachable API server that accepts admin.conf)"
     )
-    assert (True, expected) == (told["failed"], told["msg"])
+    assert (True, expected) == (result["failed"], result["msg"])

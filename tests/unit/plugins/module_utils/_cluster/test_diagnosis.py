@@ -10,20 +10,20 @@ from ansible_collections.quorum.kube.plugins.module_utils._cluster.diagnosis imp
     Evidence,
     KubeadmFailure,
     diagnose,
-    hopeless,
+    unrecoverable,
 )
 
 RUNNING = {"ActiveState": "active", "SubState": "running", "NRestarts": "0", "ExecMainStatus": "0"}
 CRASHING = {"ActiveState": "activating", "SubState": "auto-restart", "NRestarts": "4", "ExecMainStatus": "1"}
-PLACE = "api.k8s.example.com"
+ENDPOINT = "api.k8s.example.com"
 
 
 def evidence(*output, started=True, kubelet=None, journal=(), pods=None, endpoint=""):
-    return Evidence(output, started, kubelet or RUNNING, journal, pods or {}, (PLACE, endpoint))
+    return Evidence(output, started, kubelet or RUNNING, journal, pods or {}, ENDPOINT, endpoint)
 
 
 UNHEALTHY = "error: error execution phase kubelet-start: the kubelet is not healthy after 2m0s"
-NO_ANSWER = (
+NO_ROUTE = (
     "error: error execution phase preflight: couldn't validate the identity of the API Server: "
     'failed to request the cluster-info ConfigMap: Get "https://api.k8s.example.com:8443/api/v1/namespaces/'
     'kube-public/configmaps/cluster-info?timeout=10s": dial tcp 172.19.170.100:8443: connect: no route to host'
@@ -47,123 +47,122 @@ CGROUP = (
     'to not run on a host using cgroup v1"'
 )
 
-REFUSED = (
+RUNTIME_ERROR = (
     'E1130 22:33:49.503244    6078 remote_runtime.go:325] "RunPodSandbox from runtime service failed" err="rpc error: '
     'code = Unknown desc = failed to start sandbox \\"ec59\\": failed to create containerd task: failed to create shim '
     'task: OCI runtime create failed: unknown version specified"'
 )
 
 CASES = {
-    "a kubelet that ends at once": (
+    "kubelet crash loop": (
         evidence(UNHEALTHY, kubelet=CRASHING, journal=["I1130 starting", CGROUP, CGROUP]),
         KubeadmFailure(
-            "kubelet ends as soon as it is started (5 times): failed to run Kubelet: kubelet is configured to not run "
+            "the kubelet keeps crashing (5 times): failed to run Kubelet: kubelet is configured to not run "
             "on a host using cgroup v1",
             "kubelet",
             ["failed to run Kubelet: kubelet is configured to not run on a host using cgroup v1"],
         ),
     ),
-    "a program that starts no container": (
-        evidence("error: error execution phase wait-control-plane: connection refused", journal=[REFUSED]),
+    "OCI runtime error": (
+        evidence("error: error execution phase wait-control-plane: connection refused", journal=[RUNTIME_ERROR]),
         KubeadmFailure(
-            "the container runtime starts no container: OCI runtime create failed: unknown version specified",
+            "the container runtime cannot start containers: OCI runtime create failed: unknown version specified",
             "kubelet",
-            [REFUSED],
+            [RUNTIME_ERROR],
         ),
     ),
-    "an image that kubelet cannot have": (
+    "the kubelet cannot pull an image": (
         evidence("[wait-control-plane] Waiting", journal=["I1130 starting", PULL]),
         KubeadmFailure(
             "the image registry.k8s.io/kube-apiserver:v1.37.2 is not on the host and cannot be pulled "
-            "(expected it in containerd's namespace k8s.io, or a registry that the host reaches)",
+            "(expected it in containerd's namespace k8s.io, or in a reachable registry)",
             "kubelet",
             [PULL],
         ),
     ),
-    "an image that kubeadm cannot have": (
+    "kubeadm cannot pull an image": (
         evidence(
             "[preflight] Some fatal errors occurred:",
             "\t[ERROR ImagePull]: failed to pull image registry.k8s.io/etcd:3.7.0-0: failed to resolve image",
         ),
         KubeadmFailure(
             "the image registry.k8s.io/etcd:3.7.0-0 is not on the host and cannot be pulled "
-            "(expected it in containerd's namespace k8s.io, or a registry that the host reaches)",
+            "(expected it in containerd's namespace k8s.io, or in a reachable registry)",
             "kubeadm",
             ["\t[ERROR ImagePull]: failed to pull image registry.k8s.io/etcd:3.7.0-0: failed to resolve image"],
         ),
     ),
-    "an endpoint that the certificate does not hold": (
+    "missing SAN": (
         evidence(WRONG_NAME),
         KubeadmFailure(
-            "the API servers' certificate does not hold 10.0.0.9 (it is valid for 10.96.0.1, 172.19.170.183): "
-            "make kube_ha_name and kube_ha_address what the cluster was made with, or renew the certificate",
+            "the API server certificate is not valid for 10.0.0.9 (only for 10.96.0.1, 172.19.170.183): "
+            "restore the original kube_ha_name and kube_ha_address, or renew the certificate",
             "kubeadm",
             [WRONG_NAME],
         ),
     ),
-    "a token that has expired": (
+    "expired token": (
         evidence(NO_TOKEN),
         KubeadmFailure(
-            "the cluster does not take the token of this join: it has expired, or was taken back; "
-            "run again for a new one",
+            "the bootstrap token has expired or was revoked; repeat the run to get a new one",
             "kubeadm",
             [NO_TOKEN],
         ),
     ),
-    "what kubeadm's own checks refuse, all of it": (
+    "all preflight errors": (
         evidence("[ERROR NumCPU]: the number of available CPUs 1 is less than 2", "\t[ERROR Swap]: swap is on"),
         KubeadmFailure(
-            "kubeadm refuses the host: the number of available CPUs 1 is less than 2 [NumCPU]; swap is on [Swap]",
+            "preflight checks failed: the number of available CPUs 1 is less than 2 [NumCPU]; swap is on [Swap]",
             "kubeadm",
             ["NumCPU: the number of available CPUs 1 is less than 2", "Swap: swap is on"],
         ),
     ),
-    "a wrong address of the endpoint": (
-        evidence(NO_ANSWER, endpoint="api.k8s.example.com:8443: No route to host"),
+    "wrong endpoint address": (
+        evidence(NO_ROUTE, endpoint="api.k8s.example.com:8443: No route to host"),
         KubeadmFailure(
-            "the endpoint api.k8s.example.com is not reached from this host: "
-            "api.k8s.example.com:8443: No route to host (expected a balancer that leads to a control plane)",
+            "the API endpoint api.k8s.example.com is unreachable from this host: "
+            "api.k8s.example.com:8443: No route to host (expected a load balancer that forwards to an API server)",
             "kubeadm",
-            [NO_ANSWER],
+            [NO_ROUTE],
         ),
     ),
-    "an etcd that is not reached": (
+    "unreachable etcd": (
         evidence(
             "error: kube-apiserver check failed at https://172.19.170.183:6443/livez: context deadline exceeded",
             pods={"kube-apiserver": ["I1130 starting", "F1130 17:44:01.1 1 instance.go:232] Error creating leases"]},
         ),
         KubeadmFailure(
-            "kube-apiserver does not run: F1130 17:44:01.1 1 instance.go:232] Error creating leases",
+            "kube-apiserver is not running: F1130 17:44:01.1 1 instance.go:232] Error creating leases",
             "kube-apiserver",
             ["I1130 starting", "F1130 17:44:01.1 1 instance.go:232] Error creating leases"],
         ),
     ),
-    "anything else": (
+    "unknown error": (
         evidence("[init] Using Kubernetes version: v1.37.2", "error: cannot do that", "To see the stack trace …"),
         KubeadmFailure(
-            "kubeadm gave up: error: cannot do that",
+            "kubeadm failed: error: cannot do that",
             "kubeadm",
             ["[init] Using Kubernetes version: v1.37.2", "error: cannot do that", "To see the stack trace …"],
         ),
     ),
-    "nothing at all": (evidence(), KubeadmFailure("kubeadm gave up: nothing", "kubeadm", [])),
+    "no output": (evidence(), KubeadmFailure("kubeadm failed: no output", "kubeadm", [])),
 }
 
 
-@pytest.mark.parametrize(("found", "expected"), CASES.values(), ids=CASES.keys())
-def test_each_failure_has_one_cause_and_its_log(found, expected):
-    assert expected == diagnose(found)
+@pytest.mark.parametrize(("observed", "expected"), CASES.values(), ids=CASES.keys())
+def test_each_failure_has_one_cause_and_its_log(observed, expected):
+    assert expected == diagnose(observed)
 
 
 def test_waiting_ends_when_kubelet_crashes_or_an_image_is_missing():
     crashing = evidence(kubelet=CRASHING, journal=[CGROUP])
     missing = evidence(journal=[PULL])
 
-    assert ["kubelet", "kubelet"] == [hopeless(crashing).log_name, hopeless(missing).log_name]
+    assert ["kubelet", "kubelet"] == [unrecoverable(crashing).log_name, unrecoverable(missing).log_name]
 
 
 @pytest.mark.parametrize(
-    "found",
+    "observed",
     [
         evidence("[certs] Generating"),
         evidence(started=False, kubelet=CRASHING, journal=[CGROUP]),
@@ -173,13 +172,13 @@ def test_waiting_ends_when_kubelet_crashes_or_an_image_is_missing():
         evidence(kubelet={}),
     ],
     ids=[
-        "all is well",
+        "no error",
         "kubeadm has not started kubelet yet",
         "kubelet runs again",
         "one restart",
-        "kubeadm has stopped it and starts it anew",
+        "kubeadm has stopped it and starts it again",
         "no systemd",
     ],
 )
-def test_waiting_goes_on_while_there_is_hope(found):
-    assert hopeless(found) is None
+def test_waiting_continues_while_kubeadm_can_succeed(observed):
+    assert unrecoverable(observed) is None

@@ -1,16 +1,16 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What kubeadm is given."""
+"""The kubeadm configuration."""
 
 from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.kubeadm_config import (
+    deep_merge,
     external_etcd,
-    init_documents,
-    join_documents,
-    merged,
+    init_config,
+    join_config,
     proxy_mode,
     with_secrets,
 )
@@ -19,14 +19,14 @@ SETTINGS = {
     "name": "master-1",
     "address": "172.19.170.183",
     "api_port": 6443,
-    "worker": False,
+    "schedulable": False,
     "cri_socket": "unix:///run/containerd/containerd.sock",
     "endpoint": "api.k8s.example.com",
     "endpoint_port": 8443,
     "timeout": 120,
     "cluster_name": "guide",
     "version": "1.37.2",
-    "names": ["api.k8s.example.com", "172.19.170.100", "master-1", "master-1", ""],
+    "cert_sans": ["api.k8s.example.com", "172.19.170.100", "master-1", "master-1", ""],
     "pod_subnet": "10.244.0.0/16",
     "service_subnet": "10.96.0.0/16",
     "etcd_endpoints": ["https://172.19.170.183:2379"],
@@ -47,7 +47,7 @@ TIMEOUTS = dict.fromkeys(
 )
 
 
-def test_init_is_given_the_host_the_cluster_its_kubelets_and_proxies():
+def test_init_configures_the_node_cluster_kubelet_and_proxy():
     expected = [
         {
             "apiVersion": "kubeadm.k8s.io/v1beta4",
@@ -89,10 +89,10 @@ def test_init_is_given_the_host_the_cluster_its_kubelets_and_proxies():
         },
     ]
 
-    assert expected == init_documents(SETTINGS)
+    assert expected == init_config(SETTINGS)
 
 
-def test_a_worker_is_given_where_to_join_and_no_secret():
+def test_a_worker_join_has_the_endpoint_and_no_secret():
     expected = [
         {
             "apiVersion": "kubeadm.k8s.io/v1beta4",
@@ -103,21 +103,21 @@ def test_a_worker_is_given_where_to_join_and_no_secret():
         }
     ]
 
-    assert expected == join_documents({**SETTINGS, "worker": True}, control_plane=False)
+    assert expected == join_config({**SETTINGS, "schedulable": True}, control_plane=False)
 
 
-def test_a_control_plane_that_joins_listens_on_its_own_address():
-    found = join_documents(SETTINGS, control_plane=True)[0]["controlPlane"]
+def test_a_control_plane_join_advertises_the_node_address():
+    found = join_config(SETTINGS, control_plane=True)[0]["controlPlane"]
 
     assert {"localAPIEndpoint": {"advertiseAddress": "172.19.170.183", "bindPort": 6443}} == found
 
 
-def test_without_members_of_ours_kubeadm_makes_its_own_etcd():
-    assert {"local": {}} == init_documents({**SETTINGS, "etcd_endpoints": []})[1]["etcd"]
+def test_etcd_is_stacked_without_endpoints():
+    assert {"local": {}} == init_config({**SETTINGS, "etcd_endpoints": []})[1]["etcd"]
 
 
 @pytest.mark.parametrize(
-    ("wanted", "kernel", "expected"),
+    ("requested", "kernel", "expected"),
     [
         ("", "6.1.0-18-amd64", "nftables"),
         ("", "5.13.0", "nftables"),
@@ -126,39 +126,39 @@ def test_without_members_of_ours_kubeadm_makes_its_own_etcd():
         ("ipvs", "6.1.0", "ipvs"),
     ],
 )
-def test_kube_proxy_has_the_mode_that_the_kernel_can(wanted, kernel, expected):
-    assert expected == proxy_mode(wanted, kernel)
+def test_the_default_proxy_mode_depends_on_the_kernel(requested, kernel, expected):
+    assert expected == proxy_mode(requested, kernel)
 
 
-def test_a_cluster_of_ipv6_addresses_has_brackets_where_a_port_follows_and_nowhere_else():
+def test_ipv6_addresses_have_brackets_only_before_a_port():
     settings = {
         **SETTINGS,
         "address": "fd77::183",
         "endpoint": "fd77::100",
-        "names": ["fd77::100", "master-1", "fd77::183"],
+        "cert_sans": ["fd77::100", "master-1", "fd77::183"],
         "pod_subnet": "fd00:244::/48",
         "service_subnet": "fd00:96::/112",
         "etcd_endpoints": ["https://[fd77::183]:2379"],
     }
 
-    init, cluster, *dummy = init_documents(settings)
-    [join] = join_documents(settings, control_plane=True)
+    init, cluster, *dummy = init_config(settings)
+    [join] = join_config(settings, control_plane=True)
 
-    own = {"advertiseAddress": "fd77::183", "bindPort": 6443}
-    assert [own, own] == [init["localAPIEndpoint"], join["controlPlane"]["localAPIEndpoint"]]
+    local = {"advertiseAddress": "fd77::183", "bindPort": 6443}
+    assert [local, local] == [init["localAPIEndpoint"], join["controlPlane"]["localAPIEndpoint"]]
     node_ip = [{"name": "node-ip", "value": "fd77::183"}]
     assert [node_ip, node_ip] == [each["nodeRegistration"]["kubeletExtraArgs"] for each in (init, join)]
-    places = [cluster["controlPlaneEndpoint"], join["discovery"]["bootstrapToken"]["apiServerEndpoint"]]
-    assert ["[fd77::100]:8443", "[fd77::100]:8443"] == places
+    endpoints = [cluster["controlPlaneEndpoint"], join["discovery"]["bootstrapToken"]["apiServerEndpoint"]]
+    assert ["[fd77::100]:8443", "[fd77::100]:8443"] == endpoints
     assert ["fd77::100", "master-1", "fd77::183"] == cluster["apiServer"]["certSANs"]
     assert {"podSubnet": "fd00:244::/48", "serviceSubnet": "fd00:96::/112"} == cluster["networking"]
     assert ["https://[fd77::183]:2379"] == cluster["etcd"]["external"]["endpoints"]
 
 
-def test_merging_goes_to_every_depth_and_leaves_the_original():
+def test_deep_merge_preserves_the_original():
     document = {"a": {"b": 1, "c": {"d": 2}}, "e": [1]}
 
-    assert {"a": {"b": 3, "c": {"d": 2, "f": 4}}, "e": [2]} == merged(
+    assert {"a": {"b": 3, "c": {"d": 2, "f": 4}}, "e": [2]} == deep_merge(
         document, {"a": {"b": 3, "c": {"f": 4}}, "e": [2]}
     )
     assert {"a": {"b": 1, "c": {"d": 2}}, "e": [1]} == document
@@ -180,14 +180,14 @@ def test_merging_goes_to_every_depth_and_leaves_the_original():
         ("ClusterConfiguration", {}, {}),
     ],
 )
-def test_secrets_come_into_a_copy_of_the_documents(kind, document, added):
+def test_secrets_are_added_to_a_copy(kind, document, added):
     given = [{"kind": kind, **document}]
 
     assert [{"kind": kind, **document, **added}] == with_secrets(given, "a.b", "sha256:0")
     assert [{"kind": kind, **document}] == given
 
 
-def test_the_external_etcd_is_found_among_the_documents():
+def test_the_external_etcd_is_found_in_any_document():
     external = {"endpoints": ["https://172.19.170.183:2379"]}
 
     assert external == external_etcd([{"kind": "InitConfiguration"}, {"etcd": {"external": external}}])

@@ -1,82 +1,78 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is to be done with a host."""
+"""The next step for each state of a host."""
 
 from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.next_step import ApiServer, HostState, next_step
 
-MASTERS = ["m1", "m2", "m3"]
-OURS = "sha256:aa"
-THEIRS = "sha256:bb"
-MADE = ["/etc/kubernetes/kubelet.conf"]
+CONTROL_PLANE = ["m1", "m2", "m3"]
+CLUSTER_CA = "sha256:aa"
+OTHER_CA = "sha256:bb"
+FILES = ["/etc/kubernetes/kubelet.conf"]
 
 
-def blank():
+def clean():
     return HostState([], "", None)
 
 
-def begun(action):
-    return HostState(MADE, OURS, {"action": action, "done": False})
+def incomplete(action):
+    return HostState(FILES, CLUSTER_CA, {"action": action, "done": False})
 
 
 def done():
-    return HostState(MADE, OURS, {"action": "join", "done": True})
+    return HostState(FILES, CLUSTER_CA, {"action": "join", "done": True})
 
 
-def unrecorded(authority=OURS):
-    return HostState(MADE, authority, None)
+def unrecorded(ca=CLUSTER_CA):
+    return HostState(FILES, ca, None)
 
 
-def serves(*names, authority=OURS):
-    return [ApiServer(name, "v1.37.2", authority) for name in names]
+def ready(*names, ca=CLUSTER_CA):
+    return [ApiServer(name, "v1.37.2", ca) for name in names]
 
 
 @pytest.mark.parametrize(
-    ("name", "found", "serving", "expected"),
+    ("name", "state", "servers", "expected"),
     [
-        pytest.param("m1", blank(), [], ("init", "blank", ""), id="the first control plane makes the cluster"),
-        pytest.param("m2", blank(), [], ("wait", "blank", ""), id="another one waits, under --limit too"),
-        pytest.param("n1", blank(), [], ("wait", "blank", ""), id="a worker waits"),
+        pytest.param("m1", clean(), [], ("init", "clean", ""), id="the first control plane node initializes"),
+        pytest.param("m2", clean(), [], ("wait", "clean", ""), id="another one waits, even with --limit"),
+        pytest.param("n1", clean(), [], ("wait", "clean", ""), id="a worker waits"),
+        pytest.param("n1", clean(), ready("m2", "m3", ""), ("join", "clean", "m2"), id="a worker uses a ready server"),
+        pytest.param("m1", clean(), ready("m2", ""), ("join", "clean", "m2"), id="a reinstalled first node joins"),
+        pytest.param("m1", clean(), ready(""), ("wait", "clean", ""), id="no second cluster behind the endpoint"),
+        pytest.param("m1", incomplete("init"), [], ("init", "incomplete", ""), id="an incomplete init is repeated"),
         pytest.param(
-            "n1", blank(), serves("m2", "m3", ""), ("join", "blank", "m2"), id="a worker joins through who serves"
+            "m1", incomplete("init"), ready("m1", ""), ("init", "incomplete", ""), id="even if its API server is ready"
         ),
         pytest.param(
-            "m1", blank(), serves("m2", ""), ("join", "blank", "m2"), id="a first control plane made anew joins"
+            "m2",
+            incomplete("join"),
+            ready("m1", "m2"),
+            ("join", "incomplete", "m1"),
+            id="an incomplete join is repeated",
         ),
+        pytest.param("m1", incomplete("join"), [], ("wait", "incomplete", ""), id="a join never becomes an init"),
+        pytest.param("m1", done(), ready("m1", "m2"), ("none", "joined", "m2"), id="a joined node is unchanged"),
+        pytest.param("m1", done(), [], ("none", "joined", "m1"), id="even without an API server"),
+        pytest.param("n1", unrecorded(), ready("m1"), ("none", "joined", "m1"), id="unmanaged node of this cluster"),
+        pytest.param("n1", unrecorded(OTHER_CA), ready("m1"), ("fail", "foreign", ""), id="node of another cluster"),
+        pytest.param("m1", unrecorded(), [], ("fail", "foreign", ""), id="node of an unknown cluster"),
         pytest.param(
-            "m1", blank(), serves(""), ("wait", "blank", ""), id="no second cluster while the endpoint answers"
+            "m1", done(), ready("m2", ca=OTHER_CA), ("fail", "joined", ""), id="two clusters in one inventory"
         ),
-        pytest.param("m1", begun("init"), [], ("init", "half", ""), id="an init that was killed is gone through again"),
-        pytest.param("m1", begun("init"), serves("m1", ""), ("init", "half", ""), id="also when its API server is up"),
-        pytest.param(
-            "m2", begun("join"), serves("m1", "m2"), ("join", "half", "m1"), id="a join that was killed is redone"
-        ),
-        pytest.param("m1", begun("join"), [], ("wait", "half", ""), id="a half done join never becomes an init"),
-        pytest.param("m1", done(), serves("m1", "m2"), ("nothing", "member", "m2"), id="a member stays as it is"),
-        pytest.param("m1", done(), [], ("nothing", "member", "m1"), id="also while nobody serves"),
-        pytest.param(
-            "n1", unrecorded(), serves("m1"), ("nothing", "member", "m1"), id="a member that others have made"
-        ),
-        pytest.param("n1", unrecorded(THEIRS), serves("m1"), ("refuse", "foreign", ""), id="another cluster's node"),
-        pytest.param("m1", unrecorded(), [], ("refuse", "foreign", ""), id="nobody tells whose node it is"),
-        pytest.param(
-            "m1", done(), serves("m2", authority=THEIRS), ("refuse", "member", ""), id="two clusters in one inventory"
-        ),
-        pytest.param(
-            "m1", done(), serves("m2", authority=""), ("nothing", "member", "m2"), id="an authority that is untold"
-        ),
+        pytest.param("m1", done(), ready("m2", ca=""), ("none", "joined", "m2"), id="the CA is not published"),
     ],
 )
-def test_the_next_step_of_a_host(name, found, serving, expected):
-    step = next_step(name, MASTERS, found, serving)
+def test_the_next_step_of_a_host(name, state, servers, expected):
+    step = next_step(name, CONTROL_PLANE, state, servers)
 
-    assert expected == (step.action, step.stage, step.through)
+    assert expected == (step.next_step, step.state, step.control_plane_host)
 
 
-def test_a_foreign_host_is_told_by_what_is_on_it():
-    text = "has /etc/kubernetes/kubelet.conf, which is not of this cluster as far as can be told"
+def test_the_reason_lists_the_files_of_a_foreign_host():
+    reason = "has /etc/kubernetes/kubelet.conf of an unknown cluster"
 
-    assert text == next_step("n1", MASTERS, unrecorded(THEIRS), serves("m1")).text
+    assert reason == next_step("n1", CONTROL_PLANE, unrecorded(OTHER_CA), ready("m1")).reason

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.routed import Node, nodes_of, routed_network
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.routed import Node, parse_nodes, routed_network
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 NODES = [
@@ -20,7 +20,7 @@ NODES = [
 
 def test_nodes_are_read_by_name_also_before_they_have_a_subnet():
     addresses = [{"type": "Hostname", "address": "node-1"}, {"type": "InternalIP", "address": "172.19.170.186"}]
-    listed = {
+    node_list = {
         "items": [
             {"metadata": {"name": "node-2"}, "spec": {}, "status": {}},
             {
@@ -31,7 +31,7 @@ def test_nodes_are_read_by_name_also_before_they_have_a_subnet():
         ]
     }
 
-    assert [NODES[1], Node("node-2", "", "")] == nodes_of(listed)
+    assert [NODES[1], Node("node-2", "", "")] == parse_nodes(node_list)
 
 
 def test_a_host_routes_to_the_pods_of_every_other():
@@ -64,8 +64,8 @@ def test_rules_of_ipv6_name_their_family():
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
-        ("node-2", "node-2: no subnet for its pods yet (expected a node with spec.podCIDR)"),
-        ("node-3", "node-3: no node of this name (expected a node with spec.podCIDR)"),
+        ("node-2", "node-2: no pod subnet yet (expected a node with spec.podCIDR)"),
+        ("node-3", "node-3: no such node (expected a node with spec.podCIDR)"),
     ],
 )
 def test_a_node_without_a_subnet_has_no_network(name, expected):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Certificates, compared with what openssl says of them."""
+"""Certificate parsing, compared with the output of openssl."""
 
 from __future__ import annotations
 
@@ -24,10 +24,10 @@ IQCuoZiqLgfhrD5EmtyBWkekXcrmZJMJpoGnk7pwFc5W4A==
 """
 
 
-def test_the_pin_is_the_hash_of_the_public_key():
-    pin = "sha256:6bf2008af32e01a8135db19ec976a8c6c959deeb866197bbab2cd15930b00982"
+def test_the_hash_covers_the_public_key():
+    expected = "sha256:6bf2008af32e01a8135db19ec976a8c6c959deeb866197bbab2cd15930b00982"
 
-    assert pin == public_key_hash("text before\n" + CERTIFICATE)
+    assert expected == public_key_hash("text before\n" + CERTIFICATE)
 
 
 def test_names_and_addresses_of_both_families_are_read():
@@ -36,6 +36,6 @@ def test_names_and_addresses_of_both_families_are_read():
     assert expected == alternative_names(CERTIFICATE)
 
 
-def test_what_is_no_certificate_is_refused():
+def test_other_pem_data_is_rejected():
     with pytest.raises(ValueError, match="no certificate in PEM"):
         public_key_hash("-----BEGIN PRIVATE KEY-----")
