@@ -33,7 +33,7 @@ RETURN = r"""
 name: {type: str, returned: success, description: Name of the current host.}
 logins: {type: dict, returned: success, description: V(ok) or the error of ssh for each target.}
 rejected: {type: list, elements: str, returned: success, description: Hosts in O(identities) whose login failed.}
-unreachable: {type: list, elements: str, returned: success, description: Other hosts whose login failed.}
+unreachable_hosts: {type: list, elements: str, returned: success, description: Other hosts whose login failed.}
 """
 
 from concurrent.futures import ThreadPoolExecutor
@@ -112,7 +112,8 @@ def work(host: Host, params: Params) -> Result:
         "name": trust.hostname,
         "logins": logins,
         "rejected": [name for name in failed if name in options.identities],
-        "unreachable": [name for name in failed if name not in options.identities],
+        # Ansible reserves the key `unreachable` for a failed connection to the current host.
+        "unreachable_hosts": [name for name in failed if name not in options.identities],
     }
 
 

@@ -20,7 +20,7 @@
 
 - name: Fail if a login with the new key fails
   ansible.builtin.assert:
-    that: __ssh_trust_next_logins.rejected + __ssh_trust_next_logins.unreachable == []
+    that: __ssh_trust_next_logins.rejected + __ssh_trust_next_logins.unreachable_hosts == []
     fail_msg: "{{ [__ssh_trust_text] + [__ssh_trust_next_logins] | quorum.kube.login_matrix }}"
     quiet: true
   vars:
