@@ -187,8 +187,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, connect
-from ..module_utils._clients.nodes import NodeLabelsOptions, NodeReconciler, NodeResult
 from ..module_utils._host.host import Host
+from ..module_utils._host.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._kube.api.versions import default_feature_gates
 from ..module_utils._kube.nodes.declarations import DeclarationParser, DesiredNode

@@ -34,7 +34,7 @@ try:
     TransportError: Any = urllib3.exceptions.HTTPError
 except ImportError:
     HAS_LIBRARY = False
-    ApiError = TransportError = OSError  # placeholders: `connect` fails first
+    ApiError, TransportError = LookupError, ConnectionError  # placeholders: `connect` fails first
 
 ACCESS_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "kubeconfig": {"type": "raw"},

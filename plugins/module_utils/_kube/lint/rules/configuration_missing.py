@@ -35,7 +35,7 @@ def check(context: CheckContext) -> Diagnostics:
                 users.setdefault((kind, workload.namespace, name), {}).setdefault(str(workload), (workload, field))
     for (kind, namespace, name), workloads in users.items():
         if (namespace in namespaces or context.is_complete(kind)) and not context.exists(kind, namespace, name):
-            workload, field = next(iter(workloads.values()))
+            (workload, field), *dummy = workloads.values()
             message = f"{kind} {name} is not in the manifests; without it, {first_and_more([*workloads])} cannot start"
             fix = "add the object, correct the name, or set optional: true"
             yield Diagnostic(workload, BLOCKED, field, message, fix, note=True)

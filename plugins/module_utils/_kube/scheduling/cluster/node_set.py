@@ -62,3 +62,8 @@ def node_names(nodes: NodeSet, names: Sequence[str]) -> list[str]:
 def node_count(nodes: NodeSet) -> int:
     """Return the size of the set."""
     return bin(nodes).count("1")
+
+
+def first_node(nodes: NodeSet) -> int:
+    """Return the lowest node number of a set that is not empty."""
+    return next(node_numbers(nodes))

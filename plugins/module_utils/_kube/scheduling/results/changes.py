@@ -11,7 +11,7 @@ from typing import Any, Callable, NamedTuple, Optional, Union
 from ...api.objects import int_or_default, mapping, mappings
 from ...resources.resource_names import EPHEMERAL_STORAGE, MEMORY
 from ..cluster.node import parse_amounts
-from ..cluster.node_set import NodeSet, node_numbers
+from ..cluster.node_set import NodeSet, first_node, node_numbers
 from ..cluster.pod import AFFINITY, ANTI_AFFINITY
 from ..cluster.terms import PREFERRED, REQUIRED, affinity_of
 from ..framework import CycleState
@@ -50,13 +50,13 @@ def patched(value: Any, path: Path, new: Any) -> Any:
 
 
 def _uncordon(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
-    name = cycle.cluster.names[next(node_numbers(nodes))]
+    name = cycle.cluster.names[first_node(nodes)]
     yield SuggestedChange(f"uncordon {name}", "spec.unschedulable", True, False, uncordon=name)
 
 
 def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
     tolerations = list(mappings(cycle.pod_info.spec.get("tolerations")))
-    for taint in untolerated_taints(cycle, next(node_numbers(nodes))):
+    for taint in untolerated_taints(cycle, first_node(nodes)):
         operator = {"operator": "Equal", "value": taint.value} if taint.value else {"operator": "Exists"}
         toleration = {"key": taint.key, **operator, "effect": taint.effect}
         tolerations = [*tolerations, toleration]
@@ -65,7 +65,7 @@ def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
 
 
 def _drop_node_selection(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
-    number = next(node_numbers(nodes))
+    number = first_node(nodes)
     for key, value in cycle.pod_info.node_selector.items():
         if cycle.cluster.nodes[number].labels.get(key) != value:
             text = f"drop the nodeSelector {key}={value}"
@@ -78,7 +78,7 @@ def _drop_node_selection(cycle: CycleState, nodes: NodeSet) -> Iterator[Suggeste
 
 
 def _drop_host_ports(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
-    node = 1 << next(node_numbers(nodes))
+    node = 1 << first_node(nodes)
     in_use = {(port.protocol, port.number) for port in cycle.pod_info.ports if cycle.cluster.using_port(port) & node}
     for index, container in enumerate(mappings(cycle.pod_info.spec.get("containers"))):
         for position, port in enumerate(mappings(container.get("ports"))):

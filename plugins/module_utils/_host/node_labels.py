@@ -10,13 +10,13 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, Optional
 
-from .._host.host import Host
+from .._clients.kube_api import ApiError, TransportError, list_objects
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import Object, mapping, text
 from .._kube.nodes.declarations import DesiredNode
 from .._kube.nodes.missing import find_missing
 from .._kube.nodes.ownership import Plan, apply_patch, has_record, plan_patch
-from .kube_api import ApiError, TransportError, list_objects
+from .host import Host
 
 _ATTEMPTS = 10
 _MAX_BACKOFF_SECONDS = 2.0
