@@ -50,12 +50,12 @@ _value:
   elements: str
 """
 
-from ..module_utils._etcd.declared import keeper_problems
+from ..module_utils._etcd.declared import ca_host_problems
 from ..plugin_utils.plain import plain
 
 
 def etcd_ca_host_problems(members, keeper, address, hosts):
-    return [str(problem) for problem in keeper_problems(plain(members), str(keeper), str(address), plain(hosts))]
+    return [str(problem) for problem in ca_host_problems(plain(members), str(keeper), str(address), plain(hosts))]
 
 
 class FilterModule:

@@ -109,12 +109,12 @@ def key_problems(place: str, key: str, unread: str, certificate: Path, passphras
     if not key:
         if not certificate.exists():
             return []
-        found = f"{certificate} is there, and of {place}: {unread or 'it is empty'}"
+        found = f"{certificate} exists, but cannot read {place}: {unread or 'it is empty'}"
         return [Problem("etcd_ca_dir", found, "both, from a backup or moved from where the key was, or neither")]
     try:
         _opened(key, passphrase)
     except (ValueError, TypeError, UnsupportedAlgorithm):
-        found = f"{place} does not open {'with it' if passphrase else 'without one'}"
+        found = f"{place} cannot be decrypted {'with it' if passphrase else 'without one'}"
         return [Problem("etcd_ca_passphrase", found, f"the passphrase of {place}, or none when the key has none")]
     return []
 

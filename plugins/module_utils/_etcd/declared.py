@@ -16,7 +16,7 @@ from .urls import peer_url
 from .versions import parse_version, run_problems
 
 _NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?")
-MOST = 7  # more members make writes slower and survive what seldom happens (etcd v3.6 documentation, faq.md)
+MAX_MEMBERS = 7  # more members make writes slower and survive what seldom happens (etcd v3.6 documentation, faq.md)
 
 
 def problems(
@@ -44,13 +44,13 @@ def problems(
         found.append(
             Problem("etcd_member_name", repr(own), f"one of etcd_members ({', '.join(names) or 'which is empty'})")
         )
-    return found + size_problems(len(set(names)), even_members) + release_problems(version, extra_flags or {})
+    return found + size_problems(len(set(names)), even_members) + version_problems(version, extra_flags or {})
 
 
 def size_problems(count: int, even_members: bool) -> list[Problem]:
     """Why so many members are refused: too many, or an even number, which survives no more losses than one less."""
-    if count > MOST:
-        return [Problem("etcd_members", f"{count} members", f"at most {MOST}")]
+    if count > MAX_MEMBERS:
+        return [Problem("etcd_members", f"{count} members", f"at most {MAX_MEMBERS}")]
     if count and count % 2 == 0 and not even_members:
         survives = (count - 1) // 2
         expected = f"an odd number: {count} members survive the loss of {survives}, as {count - 1} do"
@@ -58,13 +58,13 @@ def size_problems(count: int, even_members: bool) -> list[Problem]:
     return []
 
 
-def release_problems(version: str, extra_flags: Mapping[str, Any]) -> list[Problem]:
+def version_problems(version: str, extra_flags: Mapping[str, Any]) -> list[Problem]:
     """Why no member may run this release with these flags."""
     known = parse_version(version)
     return run_problems(version) + unfit(extra_flags, known.line if known else (0, 0))
 
 
-def keeper_problems(
+def ca_host_problems(
     members: Sequence[Mapping[str, Any]], keeper: str, address: str, hosts: Container[str]
 ) -> list[Problem]:
     """Why this host may not keep the authority's key: it is unknown, or a member, by its name or by its address."""
@@ -73,7 +73,7 @@ def keeper_problems(
             Problem(
                 "etcd_ca_host",
                 f"{keeper} is not in the inventory",
-                "localhost, or a host of the inventory that is no member",
+                "localhost, or a host of the inventory that is not a member",
             )
         ]
     if any(keeper == member["name"] or address == member["address"] for member in members):

@@ -41,7 +41,7 @@ def unfit(extra: Mapping[str, Any], line: tuple[int, int]) -> list[Problem]:
     problems = []
     for name in map(_bare, extra):
         if name.startswith(RESERVED[0]) or name in RESERVED[1:]:
-            problems.append(Problem("etcd_extra_flags", f"--{name}", "no flag that decides which cluster this is"))
+            problems.append(Problem("etcd_extra_flags", f"--{name}", "no flag that sets the cluster identity"))
         elif name.startswith("experimental-") and line >= (3, 6):
             expected = f"the name that etcd {line[0]}.{line[1]} has for it"
             problems.append(Problem("etcd_extra_flags", f"--{name}", expected))

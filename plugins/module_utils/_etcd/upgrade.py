@@ -45,7 +45,7 @@ def plan(running: Mapping[str, str], target: str, announced: str = "", place: st
     problems = run_problems(target, place)
     versions = {name: parse_version(text) for name, text in running.items()}
     problems += [
-        Problem(name, f'"{running[name]}" is no release of etcd', "a member that tells its release")
+        Problem(name, f'"{running[name]}" is not an etcd version', "a member that tells its release")
         for name, version in versions.items()
         if version is None
     ]

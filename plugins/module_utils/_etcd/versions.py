@@ -98,7 +98,7 @@ def run_problems(text: str, place: str = "etcd_version") -> list[Problem]:
     """Why no member may be made to run this release: it is none, its line is not known here, or it loses data."""
     version = parse_version(text)
     if version is None:
-        return [Problem(place, f'"{text}" is no release of etcd', f"three numbers such as {DEFAULT}")]
+        return [Problem(place, f'"{text}" is not an etcd version', f"three numbers such as {DEFAULT}")]
     newest = NEWEST.get(version.line)
     if newest is None:
         return [

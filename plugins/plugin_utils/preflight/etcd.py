@@ -11,7 +11,7 @@ from typing import Any
 
 from jinja2 import Template
 
-from ...module_utils._etcd.declared import keeper_problems, release_problems
+from ...module_utils._etcd.declared import ca_host_problems, version_problems
 from ...module_utils._kube.api.errors import Problem
 from ..ca import key_problems
 from ..inventory.findings import INVENTORY, PreflightFinding, merge_duplicates
@@ -29,7 +29,7 @@ def unfit_releases(view: PreflightContext) -> Findings:
         _finding(host.name, problem)
         for host in _members(view)
         for values in _values(host, RELEASE, {})
-        for problem in release_problems(str(values["etcd_version"]), values["etcd_extra_flags"])
+        for problem in version_problems(str(values["etcd_version"]), values["etcd_extra_flags"])
     ]
     yield from merge_duplicates(findings, len(view.site.etcd))
 
@@ -56,7 +56,7 @@ def _keeper(view: PreflightContext, keeper: str) -> list[Problem]:
     ]
     host = next((host for host in view.site.inventory.hosts if host.name == keeper), None)
     address = str(host.variables.get("ansible_host", "")) if host else ""
-    return keeper_problems(members, keeper, address, view.site.inventory.groups.get("all", ()))
+    return ca_host_problems(members, keeper, address, view.site.inventory.groups.get("all", ()))
 
 
 def _key(values: Mapping[str, Any]) -> list[Problem]:

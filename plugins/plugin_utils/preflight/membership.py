@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import difflib
 
-from ...module_utils._etcd.declared import MOST, size_problems
+from ...module_utils._etcd.declared import MAX_MEMBERS, size_problems
 from ..inventory.findings import INVENTORY, WARNING, PreflightFinding
 from ..inventory.hostvars import GROUPS
 from .context import Findings, PreflightContext
@@ -62,7 +62,7 @@ def etcd_size(view: PreflightContext) -> Findings:
     count = len(view.site.etcd)
     own_group = "etcd" in view.site.inventory.groups
     for problem in size_problems(count, bool(view.site.settings["kube_etcd_allow_even_members"])):
-        even = count % 2 == 0 and count <= MOST
+        even = count % 2 == 0 and count <= MAX_MEMBERS
         yield PreflightFinding(
             "even-members" if even else "groups",
             INVENTORY,
@@ -73,7 +73,7 @@ def etcd_size(view: PreflightContext) -> Findings:
             if even
             else "take hosts out of the group"
             if own_group
-            else f"make a group etcd of {MOST} hosts or fewer",
+            else f"make a group etcd of {MAX_MEMBERS} hosts or fewer",
         )
 
 

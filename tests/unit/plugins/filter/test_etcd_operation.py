@@ -55,7 +55,7 @@ def test_a_way_that_is_refused_has_its_reasons_and_nothing_else():
         "settle_log": False,
         "announcements": [],
         "problems": [
-            'm1: "" is no release of etcd (expected a member that tells its release)',
+            'm1: "" is not an etcd version (expected a member that tells its release)',
             "members: none tells its release (expected running members; without any, restore first)",
         ],
     }
@@ -99,13 +99,13 @@ def test_why_the_authority_cannot_sign_is_told_as_a_sentence(tmp_path):
     certificate.touch()
     assert [
         (
-            f"etcd_ca_dir: {certificate} is there, and of safe:/ca.key: it is empty "
+            f"etcd_ca_dir: {certificate} exists, but cannot read safe:/ca.key: it is empty "
             "(expected both, from a backup or moved from where the key was, or neither)"
         )
     ] == etcd_ca_key_problems("", "", "safe:/ca.key", str(certificate))
     assert [
         (
-            "etcd_ca_passphrase: safe:/ca.key does not open with it "
+            "etcd_ca_passphrase: safe:/ca.key cannot be decrypted with it "
             "(expected the passphrase of safe:/ca.key, or none when the key has none)"
         )
     ] == etcd_ca_key_problems("no key", "secret", "safe:/ca.key", str(certificate))

@@ -102,20 +102,20 @@ def test_further_flags_win_and_add():
             id="a release of the past",
         ),
         pytest.param(
-            ['etcd_version: "3.6" is no release of etcd (expected three numbers such as 3.6.14)'],
+            ['etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.14)'],
             "3.6",
             {"name": "x"},
             id="no release",
         ),
         pytest.param(
-            ["etcd_extra_flags: --initial-cluster (expected no flag that decides which cluster this is)"],
+            ["etcd_extra_flags: --initial-cluster (expected no flag that sets the cluster identity)"],
             "3.6.14",
             {"initial-cluster": "m1=http://10.77.0.1:2380"},
             id="a flag of the first start",
         ),
         pytest.param(
             [
-                "etcd_extra_flags: --name (expected no flag that decides which cluster this is)",
+                "etcd_extra_flags: --name (expected no flag that sets the cluster identity)",
                 "etcd_extra_flags: --experimental-max-learners (expected the name that etcd 3.7 has for it)",
             ],
             "3.7.3",

@@ -111,7 +111,7 @@ def test_a_downgrade_is_announced_once_and_taken_back_when_it_is_not_wanted(runn
         pytest.param(
             {"m1": ""},
             "3.6.14",
-            'm1: "" is no release of etcd (expected a member that tells its release)\n'
+            'm1: "" is not an etcd version (expected a member that tells its release)\n'
             "members: none tells its release (expected running members; without any, restore first)",
             id="a member that says nothing",
         ),

@@ -71,7 +71,7 @@ def test_the_newest_of_each_line_may_run_and_nothing_is_said_against_it(text):
             id="a distribution's",
         ),
         pytest.param(
-            "3.6", 'etcd_version: "3.6" is no release of etcd (expected three numbers such as 3.6.14)', id="a line"
+            "3.6", 'etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.14)', id="a line"
         ),
     ],
 )

@@ -17,7 +17,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import t
 SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan", "kube_cluster_name": "guide"}
 HOSTS = {"m1": "10.77.0.11", "m2": "10.77.0.12", "m3": "10.77.0.13", "n1": "10.77.0.21"}
 GROUPS = {"all": [*HOSTS, "safe"], "kube_control_plane": ["m1", "m2", "m3"], "kube_node": ["n1"]}
-KEEPERS = "localhost, or a host of the inventory that is no member"
+KEEPERS = "localhost, or a host of the inventory that is not a member"
 
 
 @pytest.fixture(scope="module")
@@ -51,7 +51,7 @@ def told(hostvars, groups=None, more=None):
                 (
                     "inventory",
                     "etcd_version",
-                    '"3.6.99.1" is no release of etcd',
+                    '"3.6.99.1" is not an etcd version',
                     "three numbers such as 3.6.14",
                 )
             ],
@@ -60,14 +60,14 @@ def told(hostvars, groups=None, more=None):
         pytest.param(
             {"etcd_version": 3.6, "etcd_extra_flags": {"initial-cluster": "", "experimental-old": 1}},
             [
-                ("inventory", "etcd_version", '"3.6" is no release of etcd', "three numbers such as 3.6.14"),
-                ("inventory", "etcd_extra_flags", "--initial-cluster", "no flag that decides which cluster this is"),
+                ("inventory", "etcd_version", '"3.6" is not an etcd version', "three numbers such as 3.6.14"),
+                ("inventory", "etcd_extra_flags", "--initial-cluster", "no flag that sets the cluster identity"),
             ],
             id="a number for a version",
         ),
         pytest.param(
             {"etcd_extra_flags": {"name": "m9"}},
-            [("inventory", "etcd_extra_flags", "--name", "no flag that decides which cluster this is")],
+            [("inventory", "etcd_extra_flags", "--name", "no flag that sets the cluster identity")],
             id="a flag of the role's own",
         ),
         pytest.param(
@@ -104,10 +104,10 @@ def test_a_key_that_does_not_open_is_told(folder):
     place = folder / ".etcd-ca" / "guide" / "ca.key"
     expected = f"the passphrase of {place}, or none when the key has none"
 
-    assert [("inventory", "etcd_ca_passphrase", f"{place} does not open without one", expected)] == told(
+    assert [("inventory", "etcd_ca_passphrase", f"{place} cannot be decrypted without one", expected)] == told(
         hostvars(folder)
     )
-    assert [("inventory", "etcd_ca_passphrase", f"{place} does not open with it", expected)] == told(
+    assert [("inventory", "etcd_ca_passphrase", f"{place} cannot be decrypted with it", expected)] == told(
         hostvars(folder, etcd_ca_passphrase="wrong")
     )
 
@@ -118,7 +118,7 @@ def test_a_certificate_without_its_key_is_told(tmp_path):
     (row,) = told(hostvars(tmp_path, etcd_ca_dir=str(tmp_path)))
 
     assert ("inventory", "etcd_ca_dir") == row[:2]
-    assert row[2].startswith(f"{tmp_path / 'ca.crt'} is there, and of {tmp_path / 'ca.key'}: ")
+    assert row[2].startswith(f"{tmp_path / 'ca.crt'} exists, but cannot read {tmp_path / 'ca.key'}: ")
 
 
 def test_a_passphrase_that_only_a_later_task_knows_is_left_to_the_role(folder):
@@ -155,8 +155,8 @@ def test_the_inventory_and_the_role_are_refused_in_one_run(folder):
         "inventory: etcd: 2 members",
         "m2: kube_node_ip: 10.77.0.11, which is m1's",
         "inventory: etcd_quota_bytes: 'much'",
-        'inventory: etcd_version: "3.6" is no release of etcd',
-        f"inventory: etcd_ca_passphrase: {folder}/.etcd-ca/guide/ca.key does not open with it",
+        'inventory: etcd_version: "3.6" is not an etcd version',
+        f"inventory: etcd_ca_passphrase: {folder}/.etcd-ca/guide/ca.key cannot be decrypted with it",
     ] == [line.split(" (expected")[0] for line in str(caught.value).splitlines()]
 
 
