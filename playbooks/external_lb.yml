@@ -19,7 +19,7 @@
     __proxy: "{{ (__settings | quorum.kube.external_lb_plan(inventory_hostname)).proxy if __external else none }}"
     __balancing: "{{ inventory_hostname in __topology.load_balancers }}"
     # What preflight has seen in the same run, so that a host which has nothing is not asked again.
-    __set_up: "{{ __preflight_probe.set_up | default(['external_lb', 'haproxy', 'keepalived']) }}"
+    __set_up: "{{ __preflight_probe.installed_roles | default(['external_lb', 'haproxy', 'keepalived']) }}"
     __unneeded: "{{ __set_up | difference(['haproxy', 'keepalived'] if __balancing else []) }}"
     external_lb_method: "{{ __settings.method }}"
     external_lb_name: "{{ __settings.name }}"

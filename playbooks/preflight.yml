@@ -1,37 +1,37 @@
 ---
-# Finds every mistake of the inventory and of its hosts, and changes none. The inventory is judged whole under --limit;
-# a host that is down is told, and the others go on. An inventory without hosts of ours is judged as well.
-- name: Find every mistake before any host is changed
+# Checks the inventory and the hosts, and changes nothing. See docs/preflight.md.
+# Without cluster groups, the play runs on any host so that it can report them as missing.
+- name: Check the inventory and the hosts
   hosts: "{{ groups | quorum.kube.cluster_hosts | default(['all', 'localhost'], true) }}"
   gather_facts: false
   tags: [always, preflight]
   tasks:
-    - name: Decide what to ask the hosts
+    - name: Get the network probes of each host
       ansible.builtin.set_fact:
-        __preflight_questions: "{{ hostvars | quorum.kube.preflight_host_options(groups) }}"
+        __preflight_options: "{{ hostvars | quorum.kube.preflight_host_options(groups) }}"
       run_once: true
       connection: local
 
-    - name: Ask every host what only it knows
+    - name: Get the state of the host
       quorum.kube.host_info:
-        neighbours: "{{ __preflight_questions[inventory_hostname].neighbours }}"
-        vrrp_seconds: "{{ __preflight_questions[inventory_hostname].vrrp_seconds }}"
-        vrrp_own: "{{ __preflight_questions[inventory_hostname].vrrp_own | default(omit) }}"
-        connect: "{{ __preflight_questions[inventory_hostname].connect }}"
+        neighbors: "{{ __preflight_options[inventory_hostname].neighbors }}"
+        vrrp_seconds: "{{ __preflight_options[inventory_hostname].vrrp_seconds }}"
+        vrrp_router: "{{ __preflight_options[inventory_hostname].vrrp_router | default(omit) }}"
+        connect: "{{ __preflight_options[inventory_hostname].connect }}"
       become: true
-      when: inventory_hostname in __preflight_questions
+      when: inventory_hostname in __preflight_options
       register: __preflight_probe
       failed_when: false
       ignore_unreachable: true
 
-    - name: Judge the inventory and its hosts
+    - name: Run the preflight checks
       quorum.kube.preflight:
         probe: __preflight_probe
       run_once: true
       connection: local
       register: __preflight
 
-    - name: Stop before any host is changed
+    - name: Fail if a check found an error
       ansible.builtin.assert:
         that: __preflight.error_count == 0
         fail_msg: "{{ __preflight.msg }}"

@@ -1,12 +1,16 @@
 ---
-# Takes back what site did, in the opposite order: each host is as it was before.
-- name: Remove what quorum.kube set up
+# Uninstalls everything that site has set up, in reverse order.
+# It must work with an inventory that preflight rejects, so it does not load the topology.
+- name: Reset the hosts
   hosts: kube_control_plane:kube_node:kube_load_balancer:etcd
   gather_facts: false
   become: true
   any_errors_fatal: false
+  vars:
+    __cluster_name: "{{ kube_cluster_name | default('kubernetes') }}"
+    __source: "{{ kube_source | default('urls') }}"
   tasks:
-    - name: Ask for the confirmation
+    - name: Fail if the reset is not confirmed
       ansible.builtin.assert:
         that: kube_reset_confirm | default(false) | bool
         fail_msg: >-
@@ -15,16 +19,17 @@
         quiet: true
       tags: always
 
-    # A cluster of our own goes with its nodes; one that others made keeps them.
-    - name: Take the labels of the nodes back
+    # The Node objects of a managed cluster disappear with it.
+    - name: Reset the nodes of an unmanaged cluster
       when: kube_bootstrap | default('kubeadm') == 'none' and __kubeconfig is exists
       run_once: true
       tags: node_labels
       vars:
-        __kubeconfig: "{{ kube_admin_kubeconfig | default(inventory_dir ~ '/.kube/' ~ kube_cluster_name | default('kubernetes') ~ '.conf', true) }}"
+        __default_kubeconfig: "{{ inventory_dir }}/.kube/{{ __cluster_name }}.conf"
+        __kubeconfig: "{{ kube_admin_kubeconfig | default(__default_kubeconfig, true) }}"
         __declared: "{{ hostvars | quorum.kube.declared_nodes(groups, ansible_play_hosts_all) }}"
       block:
-        - name: Remove what is recorded as ours
+        - name: Remove the managed labels, annotations and taints
           ansible.builtin.include_role:
             name: quorum.kube.node_labels
             tasks_from: uninstall
@@ -35,18 +40,18 @@
             node_labels_kubeconfig: "{{ __kubeconfig }}"
           when: __declared | length > 0
       rescue:
-        - name: Say that they stay
+        - name: Warn about labels that remain
           ansible.builtin.debug:
-            msg: "The labels of the nodes stay: {{ ansible_failed_result.msg }}"
+            msg: "Cannot remove the node labels: {{ ansible_failed_result.msg }}"
 
-    - name: Remove the node and the cluster's files
+    - name: Reset the node
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
         tasks_from: uninstall
         apply:
           tags: kubeadm
       vars:
-        kubeadm_source: "{{ kube_source | default('urls') }}"
+        kubeadm_source: "{{ __source }}"
       tags: kubeadm
 
     - name: Remove containerd
@@ -56,11 +61,11 @@
         apply:
           tags: container_runtime
       vars:
-        container_runtime_source: "{{ kube_source | default('urls') }}"
+        container_runtime_source: "{{ __source }}"
         container_runtime_remove_images: "{{ kube_reset_images | default(false) | bool }}"
       tags: container_runtime
 
-    - name: Remove the way through the provider's balancer
+    - name: Remove the hairpin workaround
       ansible.builtin.include_role:
         name: quorum.kube.external_lb
         tasks_from: uninstall
@@ -91,8 +96,8 @@
         apply:
           tags: etcd
       vars:
-        etcd_source: "{{ kube_source | default('urls') }}"
-        etcd_cluster_name: "{{ kube_cluster_name | default('kubernetes') }}"
+        etcd_source: "{{ __source }}"
+        etcd_cluster_name: "{{ __cluster_name }}"
       tags: etcd
 
     - name: Remove the SSH trust

@@ -1,39 +1,39 @@
 ---
-# From blank hosts to a highly available Kubernetes; with kube_bootstrap: none to the endpoint alone, for API servers that others make.
-# Every part is a playbook of its own and can be run alone.
-- name: Find every mistake of the inventory and the hosts before anything changes
+# Sets up a highly available Kubernetes cluster; with kube_bootstrap: none, only its API endpoint.
+# You can also run each of these playbooks separately.
+- name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Name every host on every host
+- name: Set up /etc/hosts
   ansible.builtin.import_playbook: hosts.yml
 
-- name: Let the hosts log in to each other
+- name: Set up SSH trust
   ansible.builtin.import_playbook: ssh_trust.yml
 
-- name: Keep the cluster's state
+- name: Set up etcd
   ansible.builtin.import_playbook: etcd.yml
 
-- name: Serve the API under one address
+- name: Set up the API endpoint
   ansible.builtin.import_playbook: load_balancer.yml
 
-- name: Run containers
+- name: Set up the container runtime
   ansible.builtin.import_playbook: container_runtime.yml
 
-- name: Make the cluster
+- name: Set up the cluster
   ansible.builtin.import_playbook: kubeadm.yml
 
-# Balancers verify the API servers' certificates as soon as the authority is there, which a host has since it became a member.
-- name: Let the balancers verify the API servers
+# haproxy needs the cluster CA to verify the API servers, and a host has it only after it has joined.
+- name: Enable certificate verification on the load balancers
   ansible.builtin.import_playbook: load_balancer.yml
   when: kubeadm_made is defined and kubeadm_made is changed
 
-- name: Label the nodes
+- name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml
 
-- name: Say what stands now
+- name: Show the state of the cluster
   ansible.builtin.import_playbook: status.yml
 
-- name: Judge a release against the cluster, and apply it where that is asked for
+- name: Run the gate against the cluster
   ansible.builtin.import_playbook: gate.yml
   when: kube_gate_src is defined
   vars:

@@ -1,59 +1,60 @@
 ---
-# Says what stands now and changes nothing: who holds the address, each backend's state, whether the endpoint answers from each host, who can log in where,
-# and the nodes of the cluster.
-# At the end of site it shows what the roles have registered, and asks only for the rest.
-- name: Say what stands now
+# Shows the VIP, the haproxy backends, the API endpoint, the SSH logins and the nodes. Changes nothing.
+# At the end of site, it reuses the results that the roles have registered.
+- name: Show the state of the cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
   tags: [always, status]
   vars:
-    __asked: "{{ not (__status_host.unreachable | default(false)) }}"
-    __masters: >-
-      {{ ansible_play_hosts | intersect(__topology.control_plane) | map('extract', hostvars) | rejectattr('__status_host.unreachable', 'defined')
-      | map(attribute='inventory_hostname') }}
+    __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
+    __reachable_control_plane: >-
+      {{ ansible_play_hosts | intersect(__topology.control_plane) | map('extract', hostvars)
+      | rejectattr('__status_host.unreachable', 'defined') | map(attribute='inventory_hostname') }}
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
-    - name: Ask who holds the address and which services run
+    - name: Get the load balancer services and the VIP
       quorum.kube.load_balancer_info:
         address: "{{ __topology.address }}"
       register: __status_host
       ignore_unreachable: true
       failed_when: false
 
-    - name: Ask haproxy for its API servers
+    - name: Get the backends of haproxy
       quorum.kube.haproxy_info:
         backends: [kube_api]
       register: __status_haproxy
-      when: __asked and haproxy_state is not defined and (inventory_hostname in __topology.load_balancers or __topology.mode == 'external')
+      when:
+        - __reachable and haproxy_state is not defined
+        - inventory_hostname in __topology.load_balancers or __topology.mode == 'external'
       failed_when: false
 
-    - name: Count the connections to the endpoint that answer
+    - name: Test the API endpoint
       quorum.kube.endpoint_probe:
-        host: "{{ __topology.name or __topology.address }}"
+        host: "{{ __topology.name }}"
         port: "{{ __topology.port }}"
         attempts: 6
         timeout: 2
         ca_cert: /etc/kubernetes/pki/ca.crt
         backends: "{{ __topology.api_servers }}"
       register: __status_endpoint
-      when: __asked
+      when: __reachable
       failed_when: false
 
-    - name: Try the logins
+    - name: Test the SSH logins
       quorum.kube.ssh_trust_logins_info:
         cluster: "{{ __topology.cluster_name }}"
         hostname: "{{ inventory_hostname }}"
         hosts: "{{ __topology.ssh_trust_hosts }}"
       register: __status_logins
-      when: __asked and ssh_trust_logins is not defined
+      when: __reachable and ssh_trust_logins is not defined
       failed_when: false
 
-    - name: Ask the cluster for its nodes
+    - name: Get the nodes
       ansible.builtin.command:
         argv:
           - kubectl
@@ -65,12 +66,12 @@
           - --request-timeout=5s
         removes: /etc/kubernetes/admin.conf
       register: __status_nodes
-      when: inventory_hostname == __masters | first | default('')
+      when: inventory_hostname == __reachable_control_plane | first | default('')
       check_mode: false
       changed_when: false
       failed_when: false
 
-    - name: Show it
+    - name: Show the status
       quorum.kube.status:
         host: [__status_host]
         haproxy: [haproxy_state, __status_haproxy]

@@ -1,3 +1,3 @@
 ---
-- name: Bring the hosts to a highly available Kubernetes
+- name: Set up a highly available Kubernetes cluster
   ansible.builtin.import_playbook: quorum.kube.site

@@ -1,8 +1,7 @@
-"""Runs a playbook and kills it, with all its workers, in a task: kill_at.py TASK COMMAND…
+"""Run a playbook and kill it and its workers during a task: kill_at.py TASK COMMAND...
 
-TASK is the task's number, and the moment is drawn from the two seconds after its beginning; or its name, and the moment
-is when the first host has ended it with a change. Ends with 0 when the playbook was killed there, and with 1 when it
-ended before.
+If TASK is a number, kill at a random moment in the two seconds after that task starts. If it is a name, kill when the
+first host reports a change. Exit with 0 after the kill, or with 1 if the playbook ended first.
 """
 
 from __future__ import annotations
@@ -16,32 +15,32 @@ import sys
 import time
 
 
-def family(pid: int) -> list[int]:
-    """The process with all that it has started: ansible-core gives each worker a session of its own."""
-    told = subprocess.run(["ps", "-o", "pid=", "--ppid", str(pid)], stdout=subprocess.PIPE, text=True, check=False)
-    return [pid, *(member for child in told.stdout.split() for member in family(int(child)))]
+def process_tree(pid: int) -> list[int]:
+    """Return the process and its descendants. ansible-core starts each worker in a separate session."""
+    children = subprocess.run(["ps", "-o", "pid=", "--ppid", str(pid)], stdout=subprocess.PIPE, text=True, check=False)
+    return [pid, *(descendant for child in children.stdout.split() for descendant in process_tree(int(child)))]
 
 
 def main() -> int:
-    wanted, command = sys.argv[1], sys.argv[2:]
+    target, command = sys.argv[1], sys.argv[2:]
     process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
     name, tasks = "", 0
     for line in process.stdout or ():
         sys.stdout.write(line)
-        place = ""
+        position = ""
         if line.startswith("TASK ["):
             name, tasks = line[len("TASK [") : line.rindex("]")], tasks + 1
-            place = str(tasks)
+            position = str(tasks)
         elif line.startswith("changed: ["):
-            place = name
-        if place == wanted:
-            if wanted.isdigit():
-                time.sleep(random.Random(wanted).uniform(0, 2))
+            position = name
+        if position == target:
+            if target.isdigit():
+                time.sleep(random.Random(target).uniform(0, 2))
             os.kill(process.pid, signal.SIGSTOP)
-            for pid in family(process.pid):
+            for pid in process_tree(process.pid):
                 with contextlib.suppress(ProcessLookupError):
                     os.kill(pid, signal.SIGKILL)
-            print(f"killed in task {wanted}")
+            print(f"killed in task {target}")
             return 0
     return 1
 

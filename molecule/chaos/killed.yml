@@ -1,6 +1,6 @@
 ---
-# The seed is printed: the same one kills at the same places again (QUORUM_SEED).
-- name: A run that is killed can be run again
+# To kill at the same tasks again, set QUORUM_SEED to the printed seed.
+- name: Test that an interrupted run can be repeated
   hosts: localhost
   connection: local
   gather_facts: false
@@ -12,7 +12,7 @@
       ansible.builtin.set_fact:
         seed: "{{ lookup('env', 'QUORUM_SEED') or lookup('pipe', 'date +%s') }}"
 
-    - name: "Kill site at places drawn with the seed {{ seed }}"
+    - name: "Kill site at random tasks with the seed {{ seed }}"
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
         prefix: ["{{ ansible_playbook_python }}", "{{ kill_at }}", "{{ range(5, 85) | random(seed=seed ~ ' ' ~ count) }}"]
@@ -21,19 +21,19 @@
       loop_control:
         loop_var: count
 
-    - name: Run it to the end
+    - name: Run site to the end
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
         arguments: [quorum.kube.site]
 
-    - name: All is well
+    - name: Verify that the cluster is healthy
       ansible.builtin.assert:
         that:
           - ran.rc == 0
-          - ran.stdout is search('all is well')
+          - ran.stdout is search('everything is healthy')
         fail_msg: "{{ ran.stdout }}"
 
-    - name: Run it once more, and nothing was left half done
+    - name: Verify that another run changes nothing
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
         arguments: [quorum.kube.site]

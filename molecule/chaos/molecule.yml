@@ -1,6 +1,6 @@
 ---
-# Runs that are killed in drawn tasks. It takes long, so it is run by hand
-# (make scenario NAME=chaos), with QUORUM_KILLS for their number and QUORUM_SEED to draw the same tasks again.
+# Kills site at random tasks. It is slow, so run it manually: make scenario NAME=chaos
+# QUORUM_KILLS sets the number of kills, and QUORUM_SEED repeats an earlier choice of tasks.
 ansible:
   playbooks:
     prepare: ../site/prepare.yml
@@ -15,6 +15,6 @@ scenario:
     - prepare
     - side_effect killed.yml
     - verify
-    - side_effect taken_back.yml
+    - side_effect reset_after_kill.yml
     - cleanup
     - destroy

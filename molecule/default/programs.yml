@@ -1,10 +1,10 @@
 ---
-- name: Have the programs and images of a cluster
+- name: Set up the binaries and images of a cluster
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Fetch or build what is not there yet
+    - name: Download or build what is missing
       ansible.builtin.command:
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", programs]
       changed_when: false

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Makes a repository of packages in /srv/packages from the lab's programs, with the names, relations, files and services of the real ones:
+# Builds an apt repository in /srv/packages from the lab's binaries, with the names, relations, files and services of the real ones:
 # repository.sh etcd VERSION, or repository.sh cluster KUBERNETES CONTAINERD PLUGINS
 set -euo pipefail
 source=/opt/lab/programs
 
-# programs PACKAGE FOLDER FILE…
-programs() { install -D --target-directory="$1/$2" "${@:3}"; }
+# binaries PACKAGE DIRECTORY FILE…
+binaries() { install -D --target-directory="$1/$2" "${@:3}"; }
 
 # file PACKAGE PATH LINE…
 file() {
@@ -22,9 +22,9 @@ service() {
     chmod 755 "$1"/DEBIAN/p*
 }
 
-# package NAME VERSION [RELATION]…: with what lies in the folder of its name
+# package NAME VERSION [RELATION]…: builds it from the directory NAME
 package() {
-    file "$1" DEBIAN/control "Package: $1" "Version: $2" 'Architecture: amd64' 'Maintainer: Nobody <nobody@example.com>' "Description: $1" "${@:3}"
+    file "$1" DEBIAN/control "Package: $1" "Version: $2" 'Architecture: amd64' 'Maintainer: Lab <lab@example.com>' "Description: $1" "${@:3}"
     (cd "$1" && find etc -type f ! -name '.*' -printf '/%p\n' 2>&-) >"$1/DEBIAN/conffiles" || true
     dpkg-deb -Znone --build "$1" >/dev/null
     cat "$1/DEBIAN/control" >>Packages
@@ -33,23 +33,23 @@ package() {
 }
 
 etcd() {
-    programs etcd-server usr/bin "$source/etcd-v$1/etcd"
+    binaries etcd-server usr/bin "$source/etcd-v$1/etcd"
     service etcd-server etcd 'ExecStart=/usr/bin/etcd --data-dir /var/lib/etcd/default'
     package etcd-server "$1-1"
-    programs etcd-client usr/bin "$source/etcd-v$1"/etcd{ctl,utl}
+    binaries etcd-client usr/bin "$source/etcd-v$1"/etcd{ctl,utl}
     package etcd-client "$1-1"
 }
 
-# As pkgs.k8s.io and Docker have them. crictl is none of the lab's programs, and runc is the distribution's.
+# Mirrors the packages of pkgs.k8s.io and Docker. The lab has no crictl, and runc comes from the distribution.
 cluster() {
-    programs kubelet usr/bin "$source/kubernetes-v$1/kubelet"
+    binaries kubelet usr/bin "$source/kubernetes-v$1/kubelet"
     service kubelet kubelet ExecStart=/usr/bin/kubelet Restart=always RestartSec=10
     file kubelet etc/default/kubelet KUBELET_EXTRA_ARGS=
     file kubelet etc/kubernetes/manifests/.kubelet-keep
     file kubelet var/lib/kubelet/.kubelet-keep
     package kubelet "$1-1.1" 'Depends: iptables (>= 1.4.21), kubernetes-cni (>= 1.2.0), mount, util-linux'
 
-    programs kubeadm usr/bin "$source/kubernetes-v$1/kubeadm"
+    binaries kubeadm usr/bin "$source/kubernetes-v$1/kubeadm"
     file kubeadm lib/systemd/system/kubelet.service.d/10-kubeadm.conf '[Service]' \
         'Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"' \
         'Environment=KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml' \
@@ -57,16 +57,16 @@ cluster() {
         'ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS'
     package kubeadm "$1-1.1" 'Depends: kubelet (>= 1.19.0), kubectl (>= 1.19.0), kubernetes-cni (>= 1.2.0), cri-tools (>= 1.28.0)'
 
-    programs kubectl usr/bin "$source/kubernetes-v$1/kubectl"
+    binaries kubectl usr/bin "$source/kubernetes-v$1/kubectl"
     package kubectl "$1-1.1"
     package cri-tools "$1-1.1"
 
-    programs kubernetes-cni opt/cni/bin "$source/cni-plugins-v$3"/*
+    binaries kubernetes-cni opt/cni/bin "$source/cni-plugins-v$3"/*
     file kubernetes-cni etc/cni/net.d/.kubernetes-cni-keep
     package kubernetes-cni "$3-1.1"
 
     dpkg-deb --extract /var/cache/apt/archives/runc_*.deb runc
-    programs containerd.io usr/bin "$source/containerd-v$2"/{containerd,containerd-shim-runc-v2,ctr} runc/usr/sbin/runc
+    binaries containerd.io usr/bin "$source/containerd-v$2"/{containerd,containerd-shim-runc-v2,ctr} runc/usr/sbin/runc
     rm -r runc
     service containerd.io containerd ExecStart=/usr/bin/containerd Type=notify Delegate=yes KillMode=process Restart=always
     file containerd.io etc/containerd/config.toml 'disabled_plugins = ["cri"]'

@@ -1,5 +1,5 @@
 ---
-# `check` before `converge` proves that check mode works on blank hosts; this proves that it tells the truth afterwards.
+# Verifies that check mode reports no change after converge. The step `check` covers only blank hosts.
 - name: Run the scenario's converge in check mode and expect no change
   hosts: localhost
   connection: local

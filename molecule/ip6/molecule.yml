@@ -1,5 +1,5 @@
 ---
-# The whole of site over IPv6: the hosts' addresses of the cluster, the API servers behind haproxy, and the address that keepalived moves.
+# Runs site with IPv6 for the hosts, the API servers and the VIP.
 ansible:
   env:
     QUORUM_LAB_IPV6: "yes"

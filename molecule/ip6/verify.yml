@@ -1,5 +1,5 @@
 ---
-- name: Balancers and API servers know each other by IPv6 addresses alone
+- name: Verify that the cluster uses only IPv6
   hosts: kube_control_plane
   gather_facts: false
   become: true
@@ -7,37 +7,37 @@
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     addresses: "{{ site.hosts | items2dict('name', 'address') }}"
   tasks:
-    - name: All API servers are ready behind every balancer, and each balancer sees the others
+    - name: Wait for all backends of haproxy
       quorum.kube.haproxy_info:
         backends: [kube_api, other_balancers]
-      register: balancer
-      until: balancer.servers | selectattr('up') | selectattr('check_code', 'equalto', 200) | length == 5
+      register: load_balancer
+      until: load_balancer.servers | selectattr('up') | selectattr('check_code', 'equalto', 200) | length == 5
       retries: 20
       delay: 1
 
-    - name: "L7: the cluster's addresses, and those of haproxy's servers, are IPv6"
+    - name: "L7: all host and backend addresses are IPv6"
       ansible.builtin.assert:
         that:
           - site.address is search(':')
           - addresses.values() | reject('search', ':') | length == 0
-          - balancer.servers | map(attribute='address') | reject('match', '[[]') | length == 0
-        fail_msg: "{{ balancer.servers | string }}"
+          - load_balancer.servers | map(attribute='address') | reject('match', '[[]') | length == 0
+        fail_msg: "{{ load_balancer.servers | string }}"
         quiet: true
 
-    - name: "L7: haproxy and keepalived were told no IPv4 address but loopback's"
+    - name: "L7: the only configured IPv4 address is 127.0.0.1"
       ansible.builtin.command:
         cmd: grep -nE '\b[0-9]+(\.[0-9]+){3}\b' /etc/haproxy/haproxy.cfg /etc/keepalived/keepalived.conf
-      register: told
+      register: ipv4_lines
       changed_when: false
-      failed_when: told.stdout_lines | reject('search', '127[.]0[.]0[.]1') | length > 0
+      failed_when: ipv4_lines.stdout_lines | reject('search', '127[.]0[.]0[.]1') | length > 0
 
-    - name: "K10: the address answers a ping"
+    - name: "K10: the VIP responds to ping"
       ansible.builtin.command:
         cmd: ping -6 -c 1 -W 2 {{ site.address }}
       changed_when: false
 
 # The bound is that of a busy machine; `make bench NAME=failover` with QUORUM_LAB_IPV6=yes measures.
-- name: Kill keepalived and haproxy of the holder
+- name: Kill keepalived and haproxy on the active host
   ansible.builtin.import_playbook: quorum.kube.failover_test
   vars:
     kube_failover_test_hard: true

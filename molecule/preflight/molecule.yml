@@ -1,5 +1,5 @@
 ---
-# Preflight changes nothing, so there is nothing to converge twice: the faults are in verify.
+# Preflight changes nothing, so there is no idempotence step. verify.yml injects the faults.
 scenario:
   test_sequence:
     - destroy

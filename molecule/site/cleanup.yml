@@ -1,15 +1,15 @@
 ---
-- name: Take everything back
+- name: Reset the hosts
   ansible.builtin.import_playbook: quorum.kube.reset
   vars:
     kube_reset_confirm: true
 
-- name: The hosts are as they were
+- name: Verify that the hosts are restored
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: "H5: compare with the list of before"
+    - name: "H5: compare with the initial state"
       ansible.builtin.shell:
         cmd: |
           set -o pipefail

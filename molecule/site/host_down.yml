@@ -1,5 +1,5 @@
 ---
-- name: A host that is down
+- name: Test a host that is down
   hosts: localhost
   connection: local
   gather_facts: false
@@ -16,15 +16,15 @@
       vars:
         arguments: [quorum.kube.site, -e, ansible_ssh_timeout=4]
 
-    - name: The host is named, and the others are complete
+    - name: Verify that only this host is reported
       ansible.builtin.assert:
         that:
-          - ran.stdout is search('node-2 is not asked.* unreachable earlier in this run')
+          - ran.stdout is search('node-2 is not checked.* unreachable earlier in this run')
           - ran.stdout is search('held by master-')
           - ran.stdout is not search('(master-.|node-1) .*(failed|unreachable)=[1-9]')
         fail_msg: "{{ ran.stdout }}"
 
-    - name: Start it again
+    - name: Start the worker
       ansible.builtin.command:
         argv: ["{{ lab }}", start, node-2]
       changed_when: true

@@ -1,5 +1,5 @@
 ---
-# The whole of site on the private cloud's example, and what real sites do to it. Check mode on the finished site is in limits.yml.
+# Runs site on the private cloud example, then with --limit, --check, an invalid inventory and a host that is down.
 ansible:
   playbooks:
     side_effect: limits.yml
@@ -13,9 +13,9 @@ scenario:
     - idempotence
     - verify
     - side_effect limits.yml
-    - side_effect mistakes.yml
+    - side_effect invalid_inventory.yml
     - side_effect host_down.yml
-    - side_effect back.yml
+    - side_effect host_recovered.yml
     - verify
     - cleanup
     - destroy

@@ -1,5 +1,5 @@
 ---
-- name: Run real API servers on the masters
+- name: Set up real API servers on the control plane
   hosts: localhost
   connection: local
   gather_facts: false
@@ -9,12 +9,12 @@
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", apiservers]
       changed_when: true
 
-- name: Remember how the hosts were
+- name: Save the initial state of the hosts
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Write the list of what site touches
+    - name: Save the files, users and units that site changes
       ansible.builtin.shell:
         cmd: |
           set -o pipefail

@@ -1,5 +1,5 @@
 ---
-- name: Every host reaches everything that site promises
+- name: Verify the result of site
   hosts: all
   gather_facts: false
   become: true
@@ -19,22 +19,22 @@
       changed_when: false
       failed_when: unresolved.stdout | length > 0
 
-    - name: The API answers under the endpoint's name with a certificate of its authority
+    - name: Verify the API endpoint by name, with the cluster CA
       ansible.builtin.uri:
         url: https://{{ site.name }}:{{ site.port }}/readyz
         ca_path: /etc/kubernetes/pki/ca.crt
 
-    - name: Ask who holds the address
+    - name: Get the state of the VIP
       quorum.kube.load_balancer_info:
         address: "{{ site.address }}"
-      register: balancer
+      register: load_balancer
 
-    - name: "K11 K12: exactly one host holds the address"
+    - name: "K11 K12: exactly one host holds the VIP"
       ansible.builtin.assert:
-        that: ansible_play_hosts | map('extract', hostvars, ['balancer', 'holds_vip']) | select | length == 1
+        that: ansible_play_hosts | map('extract', hostvars, ['load_balancer', 'holds_vip']) | select | length == 1
       run_once: true
 
-    - name: Every host logs in to every other one
+    - name: Test the SSH logins between all hosts
       quorum.kube.ssh_trust_logins_info:
         cluster: "{{ site.cluster_name }}"
         hostname: "{{ inventory_hostname }}"

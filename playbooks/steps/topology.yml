@@ -1,7 +1,7 @@
 ---
-# Computes the site once for all hosts and plays of a run, and again where a play has hosts that no play before it had:
-# the topology filter reads the variables of every host. Those of the roles in __roles are judged in the same run as the inventory.
-- name: Read the site from the inventory
+# The filter reads the variables of every host, so it runs only if a host of the play does not have the fact yet.
+# It also validates the variables of the roles in __roles.
+- name: Load the topology from the inventory
   ansible.builtin.set_fact:
     __topology: "{{ hostvars | quorum.kube.topology(groups, __roles | default([])) }}"
   run_once: true

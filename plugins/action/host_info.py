@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the module `host_info` and adds when, by the controller's clock, it was sent off and had answered."""
+"""The action `host_info`, which adds the controller's time so that preflight can detect clock skew."""
 
 from __future__ import annotations
 
@@ -13,11 +13,7 @@ from ansible.plugins.action import ActionBase
 
 
 class ActionModule(ActionBase):
-    """The two times bound the difference between the clocks, however long the host was busy with the module.
-
-    A host on which nothing can be run (a wrong sudo password) is an ordinary failure of the task, which `failed_when`
-    can take back; a host without a connection stays unreachable.
-    """
+    """Turns errors such as a wrong sudo password into task failures, which `failed_when` can override."""
 
     _supports_check_mode = True
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judges the inventory and the probes of its hosts on the controller, and shows one table."""
+"""The action `preflight`."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from ansible import constants
 from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.inventory.findings import ERROR
-from ..plugin_utils.inventory.hostvars import read
+from ..plugin_utils.inventory.hostvars import read_inventory
 from ..plugin_utils.plain import plain
-from ..plugin_utils.preflight import judge
+from ..plugin_utils.preflight import run_checks
 from ..plugin_utils.preflight.role_options import role_options
 from ..plugin_utils.preflight.table import summary, table
 
 
 class ActionModule(ActionBase):
-    """Contacts no host; the same for every host of a play, so it is run once."""
+    """Runs the checks on the controller and shows their findings."""
 
     _supports_check_mode = True
     _requires_connection = False
@@ -29,16 +29,16 @@ class ActionModule(ActionBase):
         dummy, options = self.validate_argument_spec({"probe": {"type": "str", "default": ""}})
         variables = task_vars or {}
         hostvars, groups = variables["hostvars"], variables["groups"]
-        inventory = read(hostvars, groups, more=role_options())
+        inventory = read_inventory(hostvars, groups, extra=role_options())
         probes = {
             host.name: plain(hostvars[host.name][options["probe"]])
             for host in inventory.hosts
             if options["probe"] and options["probe"] in hostvars[host.name]
         }
-        findings = judge(inventory, {name: probe for name, probe in probes.items() if not probe.get("skipped")})
+        findings = run_checks(inventory, {name: probe for name, probe in probes.items() if not probe.get("skipped")})
         errors = sum(finding.severity == ERROR for finding in findings)
-        colour = constants.COLOR_ERROR if errors else constants.COLOR_WARN if findings else constants.COLOR_OK
-        self._display.display(table(findings), color=colour)
+        color = constants.COLOR_ERROR if errors else constants.COLOR_WARN if findings else constants.COLOR_OK
+        self._display.display(table(findings), color=color)
         return {
             **result,
             "changed": False,

@@ -1,17 +1,15 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Says at the end of a run what it changed, task by task."""
+"""The callback `changes`."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: changes
 type: aggregate
-short_description: Says at the end what changed, and on which hosts
-description:
-  - Lists every task that changed something with its hosts, in the order of the run.
-  - In check mode the list is what would change.
+short_description: Show the changed tasks and their hosts at the end of a run
+description: Lists the tasks that changed a host, or would change it in check mode, in the order of the run.
 requirements:
   - Enabled by C(callbacks_enabled = quorum.kube.changes) in C(ansible.cfg), as in the collection's example projects.
 author:
@@ -36,15 +34,15 @@ class CallbackModule(CallbackBase):
     def __init__(self, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, **options)
         self._changes = Changes()
-        self._checking = False
+        self._check_mode = False
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
-        self._checking = bool(getattr(play, "check_mode", False))
+        self._check_mode = bool(getattr(play, "check_mode", False))
 
     def v2_runner_on_ok(self, result: Any) -> None:
         if result.is_changed():
             self._changes.add(result.task.get_name(), result.host.get_name())
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
-        self._display.banner("WOULD CHANGE" if self._checking else "CHANGED")
+        self._display.banner("WOULD CHANGE" if self._check_mode else "CHANGED")
         self._display.display(self._changes.text())

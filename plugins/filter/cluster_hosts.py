@@ -7,20 +7,19 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: cluster_hosts
-short_description: The names of the hosts of the cluster's groups
+short_description: Get the hosts of the cluster's inventory groups
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Names each host of the wanted groups once, in the order of the groups and of the inventory.
-  - An absent group C(etcd) or C(kube_load_balancer) stands for the control plane; another absent group has no hosts.
-  - Made for C(hosts) of a play, where a pattern with an absent group is warned about in every run.
-positional: wanted
+  - Returns each host once, group by group. C(etcd) and C(kube_load_balancer) default to the control plane.
+  - Use it for C(hosts) of a play. Unlike a host pattern, it causes no warning about a missing group.
+positional: names
 options:
   _input:
     description: The variable C(groups).
     type: dict
     required: true
-  wanted:
+  names:
     description: Names of groups.
     type: list
     elements: str
@@ -28,11 +27,11 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Ask every host that carries haproxy
+- name: Test the load balancers
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   gather_facts: false
   tasks:
-    - name: Reach the host
+    - name: Test the connection
       ansible.builtin.ping:
 """
 
@@ -47,5 +46,5 @@ from ..plugin_utils.inventory.hostvars import cluster_hosts
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"cluster_hosts": cluster_hosts}

@@ -7,15 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: declared_nodes
-short_description: What the inventory declares of each node
+short_description: Get the labels, annotations and taints that the inventory declares for each node
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Gives for each host of C(kube_control_plane) and C(kube_node) what C(kube_node_labels), C(kube_node_annotations) and
-    C(kube_node_taints) declare, in the form of the option O(quorum.kube.node_labels#module:nodes).
-  - Where workloads may run on a host of the control plane (C(kube_control_plane_schedulable), or the host is in
-    C(kube_node) as well), its taint is declared absent.
-  - Fails with every mistake at once.
+  - Converts the C(kube_node_*) variables of the hosts in C(kube_control_plane) and C(kube_node).
+  - Declares the control plane taint absent if C(kube_control_plane_schedulable) is true, which is the default for a
+    host in both groups.
+  - Fails with all invalid values at once.
 positional: groups, hosts
 options:
   _input:
@@ -27,7 +26,7 @@ options:
     type: dict
     required: true
   hosts:
-    description: Names of hosts in the inventory. The others are judged, too, but left out. Without it none is left out.
+    description: Hosts to return, by default all. The other hosts are still validated.
     type: list
     elements: str
 seealso:
@@ -35,7 +34,7 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Label the nodes as the inventory declares
+- name: Update the nodes from the inventory
   quorum.kube.node_labels:
     nodes: "{{ hostvars | quorum.kube.declared_nodes(groups) }}"
     kubeconfig: "{{ kube_admin_kubeconfig }}"
@@ -43,35 +42,14 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The nodes, in the order of the groups and of the inventory.
+  description: Value for O(quorum.kube.node_labels#module:nodes), in inventory order.
   type: list
   elements: dict
-  contains:
-    name:
-      description: C(kube_node_name), or the name in the inventory.
-      type: str
-    address:
-      description: The host's address, where it is known.
-      type: str
-    labels:
-      description: C(kube_node_labels).
-      type: dict
-    annotations:
-      description: C(kube_node_annotations).
-      type: dict
-    taints:
-      description: C(kube_node_taints), each with C(key), C(value) and C(effect).
-      type: list
-      elements: dict
-    absent_taints:
-      description: Taints that must not be there.
-      type: list
-      elements: dict
 """
 
 from ..plugin_utils.inventory.nodes import declared_nodes
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"declared_nodes": declared_nodes}

@@ -7,15 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: inventory_nodes
-short_description: The inventory's hosts as Node objects
+short_description: Convert inventory hosts to Node objects
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Gives a Node object for each host of C(kube_control_plane) and C(kube_node), with the labels and taints that
-    kubeadm, the kubelet and C(kube_node_labels) and C(kube_node_taints) will give it.
-  - With it, M(quorum.kube.schedule_info) can tell which pods will fit before the cluster exists.
-  - What a node offers is read from C(kube_node_capacity) and C(kube_node_allocatable), else from gathered facts. The
-    architecture is read from facts alone. Nodes of which neither is known are named in a warning.
+  - Returns a Node for each host in C(kube_control_plane) and C(kube_node), with the labels and taints from kubeadm, the
+    kubelet and the inventory. M(quorum.kube.schedule_info) can use them before the cluster exists.
+  - Resources come from C(kube_node_capacity) and C(kube_node_allocatable), or else from facts. Warns about nodes with
+    neither. The architecture always comes from facts.
 positional: groups
 options:
   _input:
@@ -23,14 +22,14 @@ options:
     type: dict
     required: true
   groups:
-    description: The variable C(groups). If this is not set, the C(group_names) of each host tell the groups.
+    description: The variable C(groups). By default, the filter uses the C(group_names) of each host.
     type: dict
 seealso:
   - module: quorum.kube.schedule_info
 """
 
 EXAMPLES = r"""
-- name: Ask whether the workloads will fit the hosts, before there is a cluster
+- name: Check whether the workloads fit on the hosts
   quorum.kube.schedule_info:
     src: ["{{ playbook_dir }}/manifests"]
     cluster_objects: "{{ hostvars | quorum.kube.inventory_nodes(groups) }}"
@@ -38,27 +37,25 @@ EXAMPLES = r"""
 
 RETURN = r"""
 _value:
-  description: The nodes, in the order of the groups and of the inventory.
+  description: Node objects, in inventory order.
   type: list
   elements: dict
 """
 
+from typing import Any
+
 from ansible.utils.display import Display
 
-from ..plugin_utils.inventory import node_objects as nodes
+from ..plugin_utils.inventory import node_objects
 
 
-def inventory_nodes(hostvars, groups=None):
-    found = nodes.inventory_nodes(hostvars, groups)
-    unknown = nodes.without_capacity(found)
-    if unknown:
-        Display().warning(
-            f"What {', '.join(unknown)} can offer is unknown, and no pod fits there; "
-            "set kube_node_capacity or gather facts"
-        )
-    return found
+def inventory_nodes(hostvars: dict[str, Any], groups: dict[str, list[str]] | None = None) -> list[dict[str, Any]]:
+    nodes = node_objects.inventory_nodes(hostvars, groups)
+    if names := ", ".join(node_objects.without_capacity(nodes)):
+        Display().warning(f"No pod fits on {names}: the capacity is unknown; set kube_node_capacity or gather facts")
+    return nodes
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"inventory_nodes": inventory_nodes}

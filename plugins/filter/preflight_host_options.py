@@ -7,15 +7,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: preflight_host_options
-short_description: What preflight asks each host
+short_description: "Internal: get the host_info options that preflight uses for each host"
 author:
   - The quorum.kube authors (@quorum-kube)
-description:
-  - Gives for each host of the cluster the options of M(quorum.kube.host_info) that preflight wants to be asked.
-  - Every host tries the ports of other hosts that it will connect to.
-  - Where C(kube_ha_mode) is V(keepalived), the balancers ask who holds C(kube_ha_address),
-    and listen for other VRRP routers.
-  - Works with a wrong inventory too; what cannot be read is not asked about.
+description: Plans the network probes of M(quorum.kube.host_info). Works with an invalid inventory too.
 positional: groups
 options:
   _input:
@@ -26,30 +21,30 @@ options:
     description: The variable C(groups).
     type: dict
     required: true
-seealso:
-  - module: quorum.kube.preflight
 """
 
 EXAMPLES = r"""
-- name: Show what preflight asks this host
+- name: Show the probes of this host
   ansible.builtin.debug:
     msg: "{{ (hostvars | quorum.kube.preflight_host_options(groups))[inventory_hostname] }}"
 """
 
 RETURN = r"""
 _value:
-  description: Each host's name with a mapping of options.
+  description: Options by host name.
   type: dict
 """
 
-from ..plugin_utils.inventory.hostvars import read
-from ..plugin_utils.preflight import questions
+from typing import Any
+
+from ..plugin_utils.inventory.hostvars import read_inventory
+from ..plugin_utils.preflight.probes import host_options
 
 
-def preflight_host_options(hostvars, groups):
-    return questions(read(hostvars, groups))
+def preflight_host_options(hostvars: dict[str, Any], groups: dict[str, list[str]]) -> dict[str, dict[str, Any]]:
+    return host_options(read_inventory(hostvars, groups))
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"preflight_host_options": preflight_host_options}

@@ -8,71 +8,61 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_info
-short_description: Facts that only the host and its wire know
+short_description: Get the network, system and clock data of a host
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Tells in one call what decides whether a host can serve a Kubernetes API. That is interfaces and addresses,
-    who listens where, the system, memory and clock, how names resolve, and whether root may log in.
-  - On request it also asks the wire around the host which machine answers for an address, which VRRP routers are heard,
-    and whether TCP ports answer.
-  - Needs nothing on the host but Python, and changes nothing.
+  - Returns the data that M(quorum.kube.preflight) checks. Needs only Python on the host.
+  - Optionally probes the network for the owners of addresses, for VRRP routers and for open TCP ports.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
 options:
-  neighbours:
-    description:
-      - IPv4 or IPv6 addresses to ask for on the wire, by ARP probes or neighbour solicitations.
-      - Needs root. An address outside the subnets of the host is not asked for.
+  neighbors:
+    description: IP addresses to look up with ARP or Neighbor Discovery. Addresses in other subnets are skipped.
     type: list
     elements: str
     default: []
   vrrp_seconds:
-    description:
-      - How long to listen for VRRP routers, in seconds; V(0) does not listen.
-      - A router is heard when it sends to the multicast group, or to this host.
-      - Needs root.
+    description: Seconds to listen for multicast and unicast VRRP advertisements. V(0) disables listening.
     type: float
     default: 0
-  vrrp_own:
-    description:
-      - The virtual router of this collection that the host may be already. Where its keepalived runs with that number
-        and that address, the time to listen is the one said here.
+  vrrp_router:
+    description: The cluster's VRRP router. If the host already runs it, its time replaces O(vrrp_seconds).
     type: dict
     suboptions:
       vrid:
-        description: Its number.
+        description: Router ID.
         type: int
         required: true
       address:
-        description: Its virtual address.
+        description: Virtual IP.
         type: str
         required: true
       seconds:
-        description: How long to listen then.
+        description: Seconds to listen.
         type: float
         required: true
   connect:
-    description: TCP ports to connect to, and to hang up at once.
+    description: TCP ports to test.
     type: list
     elements: dict
     default: []
     suboptions:
       address:
-        description: An IPv4 or IPv6 address.
+        description: IPv4 or IPv6 address.
         type: str
         required: true
       port:
-        description: A port.
+        description: Port number.
         type: int
         required: true
   connect_seconds:
-    description: How long a port may take to answer.
+    description: Connection timeout in seconds.
     type: float
     default: 1.5
 notes:
-  - Without root the processes of other users, sshd's settings and the wire stay unknown.
+  - O(neighbors), O(vrrp_seconds), RV(sshd) and the processes of other users require root.
 seealso:
   - module: quorum.kube.preflight
   - plugin: quorum.kube.interface_for
@@ -80,83 +70,72 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Ask a host for its interfaces, listeners and clock
+- name: Get the interfaces, sockets and clock
   quorum.kube.host_info:
   register: probe
 
-- name: Ask who holds an address, and which VRRP routers there are
+- name: Get the owner of an address and the VRRP routers
   quorum.kube.host_info:
-    neighbours: [172.19.170.100]
+    neighbors: [172.19.170.100]
     vrrp_seconds: 3
   become: true
-  register: wire
+  register: network
 """
 
 RETURN = r"""
 hostname:
-  description: The host's own name.
+  description: Hostname.
   returned: success
   type: str
   sample: master-1
 os:
-  description: The distribution, from os-release.
+  description: Distribution, from os-release.
   returned: success
   type: dict
   sample: {id: debian, version: "12", name: "Debian GNU/Linux 12 (bookworm)", family: debian}
 python:
-  description: The version of the Python that ran this module.
+  description: Version of the Python that ran the module.
   returned: success
   type: str
   sample: 3.11.2
 memory_bytes:
-  description: All memory of the host.
+  description: Total memory.
   returned: success
   type: int
   sample: 4105146368
 processors:
-  description: Number of processors that the module may use.
+  description: Number of usable processors.
   returned: success
   type: int
   sample: 2
 swap:
-  description: Whether the host swaps.
+  description: Whether swap is enabled.
   returned: success
   type: bool
   sample: false
 cgroup:
-  description: V(v1), V(v2), V(hybrid), or empty.
+  description: Mounted cgroup version, V(v1), V(v2), V(hybrid) or empty.
   returned: success
   type: str
   sample: v2
 cgroup_controllers:
-  description: The controllers of cgroup v2; none where v1 or hybrid is mounted.
+  description: Controllers of cgroup v2. Empty with V(v1) and V(hybrid).
   returned: success
   type: list
   elements: str
   sample: [cpuset, cpu, io, memory, hugetlb, pids]
 clock:
-  description: The host's clock.
+  description: Unix time at which the module started and ended, and whether the clock is synchronized (null if unknown).
   returned: success
   type: dict
-  contains:
-    started:
-      description: Seconds since 1970 when the module began.
-      type: float
-      sample: 1796047200.25
-    ended:
-      description: Seconds since 1970 when the module ended.
-      type: float
-      sample: 1796047203.75
-    synchronised:
-      description: Whether the kernel's clock follows a time source; null when the kernel does not say.
-      type: bool
+  sample: {started: 1796047200.25, ended: 1796047203.75, synchronized: true}
 controller_clock:
-  description: When the controller sent the module off and had its answer, by the controller's clock.
+  description: Unix time on the Ansible controller before and after the module ran.
   returned: success
   type: dict
   sample: {started: 1796047200.05, ended: 1796047203.95}
 interfaces:
-  description: The network interfaces, in the kernel's order.
+  description: Network interfaces, in the kernel's order.
   returned: success
   type: list
   elements: dict
@@ -171,46 +150,46 @@ interfaces:
       loopback: false
       addresses: [{address: 172.19.170.183, prefix: 24, family: ipv4, secondary: false}]
 listening:
-  description: TCP sockets that listen and UDP sockets without a peer; process and pid are empty where they are hidden.
+  description: Listening TCP and unconnected UDP sockets. C(process) and C(pid) are empty if they are not visible.
   returned: success
   type: list
   elements: dict
   sample: [{protocol: tcp, address: "0.0.0.0", port: 22, process: sshd, pid: 412}]
 resolution:
-  description: The addresses of the host's own name and of C(localhost); null when no answer comes in time.
+  description: Addresses of the hostname and of C(localhost). Null if the lookup times out.
   returned: success
   type: dict
   sample: {hostname: [172.19.170.183], localhost: [127.0.0.1, "::1"]}
-set_up:
-  description: The roles of the endpoint that have set something up on the host and have not taken it back.
+installed_roles:
+  description: Load balancer roles of this collection that are installed on the host.
   returned: success
   type: list
   elements: str
   sample: [haproxy, keepalived]
 sshd:
-  description: What sshd says of the login of root; null when it cannot be asked.
+  description: Effective sshd settings for root. Null if they cannot be read.
   returned: success
   type: dict
   sample: {permit_root_login: "no", pubkey_authentication: true, ports: [22], allow_users: [], deny_users: []}
 manage_etc_hosts:
-  description: cloud-init's C(manage_etc_hosts), or null.
+  description: Value of cloud-init's C(manage_etc_hosts), or null.
   returned: success
   type: str
   sample: localhost
-neighbours:
-  description: For each address asked for, the interface it was asked on, and the MACs that answered.
+neighbors:
+  description: For each of O(neighbors), the probed interface and the MAC addresses that replied.
   returned: success
   type: list
   elements: dict
-  sample: [{address: 172.19.170.100, interface: eth0, own: false, macs: ["0a:1b:2c:3d:4e:5f"]}]
+  sample: [{address: 172.19.170.100, interface: eth0, local: false, macs: ["0a:1b:2c:3d:4e:5f"]}]
 vrrp:
-  description: The VRRP routers that were heard, each with its last advertisement.
+  description: Last advertisement of each VRRP router.
   returned: success
   type: list
   elements: dict
   sample: [{source: 172.19.170.9, vrid: 51, version: 2, priority: 150, addresses: [172.19.170.90], interface: eth0}]
 connections:
-  description: How each port answered, V(open), V(refused), V(timeout) or V(unreachable).
+  description: Result for each of O(connect), V(open), V(refused), V(timeout) or V(unreachable).
   returned: success
   type: list
   elements: dict
@@ -219,6 +198,7 @@ connections:
 
 import socket
 import threading
+from typing import Any
 
 from ..module_utils._host import info, network_probe
 from ..module_utils._host.host import Host
@@ -236,63 +216,58 @@ ROUTER = {
 TARGET = {"address": {"type": "str", "required": True}, "port": {"type": "int", "required": True}}
 
 ARGUMENT_SPEC = {
-    "neighbours": {"type": "list", "elements": "str", "default": []},
+    "neighbors": {"type": "list", "elements": "str", "default": []},
     "vrrp_seconds": {"type": "float", "default": 0},
-    "vrrp_own": {"type": "dict", "options": ROUTER},
+    "vrrp_router": {"type": "dict", "options": ROUTER},
     "connect": {"type": "list", "elements": "dict", "default": [], "options": TARGET},
     "connect_seconds": {"type": "float", "default": 1.5},
 }
 
 
-def check(params):
-    """Raises InputError with everything that cannot be asked."""
-    problems = not_addresses({f"neighbours[{number}]": text for number, text in enumerate(params["neighbours"])})
-    for number, target in enumerate(params["connect"]):
-        problems += not_addresses({f"connect[{number}].address": target["address"]})
-        problems += out_of_range({f"connect[{number}].port": target["port"]}, {f"connect[{number}].port": PORTS})
+def validate(neighbors: list[str], targets: list[dict[str, Any]]) -> None:
+    """Raise InputError with all invalid addresses and ports."""
+    problems = not_addresses({f"neighbors[{index}]": text for index, text in enumerate(neighbors)})
+    for index, target in enumerate(targets):
+        problems += not_addresses({f"connect[{index}].address": target["address"]})
+        problems += out_of_range({f"connect[{index}].port": target["port"]}, {f"connect[{index}].port": PORTS})
     if problems:
         raise InputError(problems)
 
 
 def work(host: Host, params: Params) -> Result:
     started = host.clock.time()
-    check(params)
+    validate(params["neighbors"], params["connect"])
     interfaces = info.interfaces()
-    heard = []
-    seconds = listening_seconds(host, params)
-    listening = threading.Thread(
-        target=lambda: heard.extend(network_probe.adverts_heard(interfaces, seconds)), daemon=True
+    seconds, router = params["vrrp_seconds"], params["vrrp_router"]
+    if router and info.runs_router(host, router["vrid"], router["address"]):
+        seconds = router["seconds"]  # An earlier run found the router ID unused.
+    routers: list[dict[str, Any]] = []
+    listener = threading.Thread(
+        target=lambda: routers.extend(network_probe.listen_for_vrrp(interfaces, seconds)), daemon=True
     )
     if seconds > 0:
-        listening.start()
+        listener.start()
     hostname = socket.gethostname()
-    resolved = info.resolved([hostname, "localhost"], RESOLVE_SECONDS)
+    resolved = info.resolve_names([hostname, "localhost"], RESOLVE_SECONDS)
     result = {
         "hostname": hostname,
         **info.system(host),
         "interfaces": interfaces,
         "listening": info.listening(host),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
-        "set_up": info.set_up(host),
+        "installed_roles": info.installed_roles(host),
         "sshd": info.sshd(host),
-        "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_texts(host)),
-        "neighbours": network_probe.neighbours_of(params["neighbours"], interfaces),
-        "connections": network_probe.connected(params["connect"], params["connect_seconds"]),
+        "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_configs(host)),
+        "neighbors": network_probe.probe_neighbors(params["neighbors"], interfaces),
+        "connections": network_probe.probe_ports(params["connect"], params["connect_seconds"]),
     }
     if seconds > 0:
-        listening.join()
-    clock = {"started": started, "ended": host.clock.time(), "synchronised": info.clock_synchronised()}
-    return {**result, "vrrp": heard, "clock": clock}
+        listener.join()
+    clock = {"started": started, "ended": host.clock.time(), "synchronized": info.clock_synchronized()}
+    return {**result, "vrrp": routers, "clock": clock}
 
 
-def listening_seconds(host: Host, params: Params):
-    """How long to listen for routers: where our keepalived is that router already, its number was heard to be free."""
-    own = params["vrrp_own"]
-    known = own is not None and info.runs_router(host, own["vrid"], own["address"])
-    return own["seconds"] if known else params["vrrp_seconds"]
-
-
-def main():
+def main() -> None:
     run(work, ARGUMENT_SPEC)
 
 

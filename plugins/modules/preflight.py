@@ -8,26 +8,21 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: preflight
-short_description: Every mistake of the inventory and of the hosts, in one table
+short_description: Check the inventory and the hosts before anything changes
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Judges the groups C(kube_control_plane), C(kube_node), C(etcd), C(kube_load_balancer),
-    the variables C(kube_*) of their hosts and those of the roles of this collection, together with what
-    M(quorum.kube.host_info) told of each host.
-  - Shows one table of what is wrong, what is expected, and how to mend it, and returns the same as data.
-  - Runs on the controller and contacts no host. One run judges the whole inventory, whatever C(--limit) says;
-    of hosts without a probe only the inventory is judged.
-  - Never fails because of what it finds; RV(error_count) tells whether the site can be set up.
-  - An error of a check that C(kube_preflight_ignore) names becomes a warning, and a warning of it is left out.
+  - Checks the cluster's groups, the C(kube_*) and role variables, and each host's result of M(quorum.kube.host_info).
+    Shows the findings as a table and returns them.
+  - Runs on the Ansible controller and checks the entire inventory, also with C(--limit).
+  - Never fails because of a finding. Use RV(error_count) to stop the run.
+  - For the checks in C(kube_preflight_ignore), errors become warnings and warnings are omitted.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
 options:
   probe:
-    description:
-      - The name of the variable in which each host's result of M(quorum.kube.host_info) is registered.
-      - Without it, only the inventory is judged.
+    description: Variable with the result of M(quorum.kube.host_info). If empty, only the inventory is checked.
     type: str
     default: ""
 notes:
@@ -39,12 +34,12 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Judge the inventory alone
+- name: Check the inventory
   quorum.kube.preflight:
   run_once: true
   register: preflight
 
-- name: Stop before any host is changed
+- name: Fail if there are errors
   ansible.builtin.assert:
     that: preflight.error_count == 0
     fail_msg: "{{ preflight.msg }}"
@@ -53,28 +48,28 @@ EXAMPLES = r"""
 
 RETURN = r"""
 msg:
-  description: How many errors and warnings there are.
+  description: Summary line.
   returned: success
   type: str
   sample: "preflight: 1 error; no host has been changed"
 error_count:
-  description: The number of errors.
+  description: Number of errors.
   returned: success
   type: int
   sample: 1
 warning_count:
-  description: The number of warnings.
+  description: Number of warnings.
   returned: success
   type: int
   sample: 0
 findings:
-  description: What is wrong, errors first.
+  description: All findings, errors first.
   returned: success
   type: list
   elements: dict
   contains:
     check:
-      description: The name of the check.
+      description: ID of the check.
       type: str
       sample: duplicate-address
     severity:
@@ -82,23 +77,23 @@ findings:
       type: str
       sample: error
     host:
-      description: The host, or V(inventory).
+      description: Name of the host, or V(inventory).
       type: str
       sample: node-2
     variable:
-      description: The variable to look at.
+      description: Variable or group that the finding concerns.
       type: str
       sample: kube_node_ip
     found:
       description: What was found.
       type: str
-      sample: 172.19.170.183, which is master-1's
+      sample: 172.19.170.183, also used by master-1
     expected:
       description: What is expected.
       type: str
-      sample: an address of its own for each host
-    mend:
-      description: What to do about it.
+      sample: a unique address
+    fix:
+      description: How to fix it.
       type: str
-      sample: correct kube_node_ip or ansible_host of one of the two
+      sample: correct kube_node_ip or ansible_host of either host
 """

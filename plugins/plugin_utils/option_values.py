@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Values that an option of a role or an action would refuse, each with what is expected instead."""
+"""Validation of a value against the argument spec of a role or action."""
 
 from __future__ import annotations
 
@@ -11,68 +11,59 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-LONGEST = 120
-"""How much of a value is shown."""
-
-_FORMS = {
+MAX_SHOWN_LENGTH = 120
+_TYPE_NAMES = {
     "bool": "true or false",
     "dict": "a mapping",
     "float": "a number",
-    "int": "a whole number",
+    "int": "an integer",
     "list": "a list",
     "path": "a path",
-    "str": "a text",
+    "str": "a string",
 }
 
 
-def value_mistakes(name: str, spec: Mapping[str, Any], value: Any) -> Iterator[tuple[str, str]]:
-    """What was found and what is expected; of a list, for each of its items."""
+def value_errors(name: str, spec: Mapping[str, Any], value: Any) -> Iterator[tuple[str, str]]:
+    """Yield what was found and what is expected, for an invalid value or each invalid item of a list."""
     if spec.get("type") == "list" and isinstance(value, list):
-        item_spec = _item(spec)
+        item_spec = _item_spec(spec)
         for index, item in enumerate(value):
-            reason = _refusal(name, item_spec, item)
-            if reason:
+            if reason := _validate(name, item_spec, item):
                 yield f"[{index}]: {reason}", _expected(item_spec)
-    else:
-        reason = _refusal(name, spec, value)
-        if reason:
-            yield reason, _expected(spec)
+    elif reason := _validate(name, spec, value):
+        yield reason, _expected(spec)
 
 
-def _refusal(name: str, spec: Mapping[str, Any], value: Any) -> str:
-    """What Ansible's own validator would find wrong, or an empty text.
-
-    That one makes a text of anything; a list or a mapping in place of a text is refused here, as the role's tasks do.
-    """
+def _validate(name: str, spec: Mapping[str, Any], value: Any) -> str:
+    """Return a description of an invalid value, or "" if it is valid."""
     reasons = ArgumentSpecValidator({name: spec}).validate({name: value}).error_messages
-    if not reasons and not _has_container_for_text(spec, value):
+    if not reasons and not _has_non_scalar_string(spec, value):
         return ""
     if spec.get("no_log"):
-        return "a value that is kept secret"
+        return "a secret value"
     shown = "; ".join(reasons) if reasons and "options" in spec and isinstance(value, Mapping) else repr(value)
-    return shorten(shown, LONGEST, placeholder=" ...")
+    return shorten(shown, MAX_SHOWN_LENGTH, placeholder=" ...")
 
 
-def _has_container_for_text(spec: Mapping[str, Any], value: Any) -> bool:
+def _has_non_scalar_string(spec: Mapping[str, Any], value: Any) -> bool:
+    """Return whether a string option has a list or mapping, which Ansible's validator would silently convert."""
     kind = spec.get("type", "str")
     if kind == "list" and isinstance(value, list):
-        return any(_has_container_for_text(_item(spec), item) for item in value)
+        return any(_has_non_scalar_string(_item_spec(spec), item) for item in value)
     if kind == "dict" and isinstance(value, Mapping):
         options = spec.get("options") or {}
-        return any(_has_container_for_text(options[key], item) for key, item in value.items() if key in options)
+        return any(_has_non_scalar_string(options[key], item) for key, item in value.items() if key in options)
     return kind in ("str", "path") and isinstance(value, (list, Mapping))
 
 
-def _item(spec: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The option that an item of a list would be by itself."""
+def _item_spec(spec: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**spec, "type": spec.get("elements", "raw"), "elements": None}
 
 
 def _expected(spec: Mapping[str, Any]) -> str:
-    """The form of an option in words."""
     if spec.get("choices"):
         return " or ".join(str(choice) for choice in spec["choices"])
-    form = _FORMS.get(spec.get("type", "str"), "another value")
+    type_name = _TYPE_NAMES.get(spec.get("type", "str"), "another value")
     if spec.get("options"):
-        return f"{form} of {', '.join(f'{key} ({_expected(sub)})' for key, sub in spec['options'].items())}"
-    return form
+        return f"{type_name} of {', '.join(f'{key} ({_expected(sub)})' for key, sub in spec['options'].items())}"
+    return type_name

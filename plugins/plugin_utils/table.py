@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 
 def table(headings: Sequence[str], rows: Sequence[Sequence[str]]) -> list[str]:
-    """Aligned columns, indented by two. A short row's last cell may run over the columns that it leaves out."""
+    """Return aligned lines, indented by two spaces. The last cell of a short row spans the remaining columns."""
     full = [row for row in [headings, *rows] if len(row) == len(headings)]
     widths = [max(len(row[column]) for row in full) for column in range(len(headings))]
     widths[0] = max(len(row[0]) for row in [headings, *rows])

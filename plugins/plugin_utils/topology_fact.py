@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventory as one mapping for playbooks and templates."""
+"""The topology as the dictionary that playbooks store in the fact `__topology`."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from typing import Any
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._net.urls import url
 from .inventory.findings import ERROR
-from .inventory.hostvars import read
+from .inventory.hostvars import read_inventory
 from .inventory.topology import API_PORT, ClusterHost, Topology
-from .preflight import judge_inventory
+from .preflight import check_inventory
 from .preflight.role_options import role_options
 
 _PLAIN_SETTINGS = (
@@ -36,21 +36,17 @@ _PLAIN_SETTINGS = (
 def topology(
     hostvars: Mapping[str, Any], groups: Mapping[str, Iterable[str]], roles: Collection[str] = ()
 ) -> dict[str, Any]:
-    """The site and its hosts, from inventory variables alone: the same under --limit, and with hosts that are down.
-
-    Raises:
-        InputError: With every mistake of the inventory and of these roles' variables, as preflight's table names them.
-    """
+    """Return the topology, or raise InputError with all errors in the inventory and in the variables of `roles`."""
     options = (name for name, option in role_options().items() if option.role in roles) if roles else ()
-    site, findings = judge_inventory(read(hostvars, groups, more=options))
+    parsed, findings = check_inventory(read_inventory(hostvars, groups, extra=options))
     problems = [
-        Problem(f"{finding.host}: {finding.variable}", finding.found, f"{finding.expected}; {finding.mend}")
+        Problem(f"{finding.host}: {finding.variable}", finding.found, f"{finding.expected}; {finding.fix}")
         for finding in findings
         if finding.severity == ERROR
     ]
     if problems:
         raise InputError(problems)
-    return _as_dict(site)
+    return _as_dict(parsed)
 
 
 def _as_dict(topology: Topology) -> dict[str, Any]:
@@ -83,7 +79,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
 
 def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:
     """Return the hosts in the formats that the roles take."""
-    hosts = {host.name: _host(topology, host) for host in topology.members}
+    hosts = {host.name: _host(topology, host) for host in topology.hosts}
     targets = [{"name": name, "address": host["address"]} for name, host in hosts.items()]
     entries = [{"name": name, "addresses": host["addresses"]} for name, host in hosts.items()]
     if topology.settings["kube_ha_mode"] == "keepalived":  # Otherwise the role external_lb maps the endpoint's name.

@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How long a second run of site takes, in runs of a bare ping task on the same hosts.
+"""Compare the time of a second run of site with that of ping tasks on the same hosts.
 
-Runs against a lab on which quorum.kube.site has been run, with API servers behind it. Named by QUORUM_LAB_NAME and
-QUORUM_LAB_SUBNET, like for the lab itself; the number of pairs by QUORUM_BENCH_ROUNDS.
+Needs a lab with API servers on which quorum.kube.site has run. QUORUM_LAB_NAME and QUORUM_LAB_SUBNET select the lab,
+and QUORUM_BENCH_ROUNDS sets the number of rounds.
 """
 
 from __future__ import annotations
@@ -24,8 +24,8 @@ ROUNDS = int(os.environ.get("QUORUM_BENCH_ROUNDS", "3"))
 PING = "- hosts: all\n  gather_facts: false\n  tasks:\n" + "    - ansible.builtin.ping:\n" * PINGS
 
 
-def seconds(playbook: str, connection: str) -> tuple[float, str]:
-    """How long a playbook runs on the lab's hosts, and what it printed; it must end well."""
+def time_playbook(playbook: str, connection: str) -> tuple[float, str]:
+    """Return the run time and the output of a playbook, which must succeed."""
     started = time.monotonic()
     command = ["ansible-playbook", "-i", "inventory", "-i", connection, playbook]
     run = subprocess.run(command, cwd=PROJECT, check=True, capture_output=True, text=True)
@@ -39,10 +39,10 @@ def main() -> int:
         ping.write(PING)
         ping.flush()
         for number in range(1, ROUNDS + 1):
-            site, text = seconds("site.yml", lab.stdout.strip())
+            site, text = time_playbook("site.yml", lab.stdout.strip())
             if "changed=0" not in text or any(f"changed={digit}" in text for digit in "123456789"):
                 raise SystemExit("site changed something (expected a lab on which quorum.kube.site has been run)")
-            pings, _text = seconds(ping.name, lab.stdout.strip())
+            pings, _text = time_playbook(ping.name, lab.stdout.strip())
             ratios.append(site / pings)
             print(f"{number}: site {site:5.1f} s, {PINGS} pings {pings:5.1f} s, ratio {ratios[-1]:.2f}")
     median = statistics.median(ratios)

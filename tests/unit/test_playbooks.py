@@ -11,6 +11,7 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
 
 PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
 
@@ -31,7 +32,7 @@ def templated(text, variables):
         ("keepalived", "kube_load_balancer_serial"),
     ],
 )
-def test_the_inventory_says_how_many_hosts_go_at_a_time(playbook, variable):
+def test_the_inventory_sets_the_batch_size(playbook, variable):
     first, second = plays(playbook)[:2]
     site = {"groups": {"kube_control_plane": ["m1"]}, "hostvars": {"m1": {}}}
 
@@ -63,12 +64,18 @@ def test_the_failover_test_tells_what_its_client_saw(seen, expected):
     )
 
 
-def test_reset_takes_the_record_of_this_cluster_away():
-    """The role etcd keeps a record for each cluster's name, and makes no second cluster while there is one."""
+def test_reset_removes_the_etcd_record_of_this_cluster():
+    """The role etcd does not create a cluster while a record with its name exists."""
     role = next(
         task
         for task in plays("reset")[0]["tasks"]
         if task.get("ansible.builtin.include_role", {}).get("name") == "quorum.kube.etcd"
     )
+    play_vars = {name: trust_as_template(text) for name, text in plays("reset")[0]["vars"].items()}
 
-    assert "guide" == templated(role["vars"]["etcd_cluster_name"], {"kube_cluster_name": "guide"})
+    assert "guide" == templated(role["vars"]["etcd_cluster_name"], {**play_vars, "kube_cluster_name": "guide"})
+
+
+@pytest.mark.parametrize("setting", ["cluster_name", "source"])
+def test_reset_has_the_defaults_of_the_topology(setting):
+    assert VARIABLES[f"kube_{setting}"].default == templated(plays("reset")[0]["vars"][f"__{setting}"], {})

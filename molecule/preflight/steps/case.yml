@@ -1,9 +1,9 @@
 ---
-# Makes one fault, runs preflight as a person would, takes the fault back, and compares the exit code and the table.
-# `rows` is what the table must hold: severity, host and variable of each line, all of them and in order.
-- name: "Judge {{ case }}"
+# Injects `fault`, runs preflight, and reverts the fault with `repair`.
+# `rows` lists the severity, host and variable of all expected findings, in order.
+- name: "Test {{ case }}"
   block:
-    - name: "Make the fault of {{ case }}"
+    - name: "Create the fault of {{ case }}"
       ansible.builtin.command:
         argv: "{{ shell + ['--args=' ~ fault] }}"
       changed_when: true
@@ -19,7 +19,7 @@
       changed_when: false
       failed_when: false
 
-    - name: "See the right table and exit code, and no change, for {{ case }}"
+    - name: "Verify the findings and the exit code of {{ case }}"
       ansible.builtin.assert:
         that:
           - found == rows
@@ -33,8 +33,8 @@
           {{ run.stdout_lines | select('match', '(error|warning) ')
              | map('regex_replace', '^(\S+) +(\S+) +(\S+).*', '\1 \2 \3') }}
   always:
-    - name: "Take back the fault of {{ case }}"
+    - name: "Remove the fault of {{ case }}"
       ansible.builtin.command:
-        argv: "{{ shell + ['--args=' ~ mend] }}"
+        argv: "{{ shell + ['--args=' ~ repair] }}"
       changed_when: true
-      when: mend | length > 0
+      when: repair | length > 0

@@ -1,5 +1,5 @@
 ---
-# Runs a playbook as a person would, on the scenario's inventory, with `arguments`; the result is in `ran`.
+# Runs ansible-playbook with `arguments` on the scenario's inventory, and registers the result as `ran`.
 - name: "Run the playbook: {{ arguments | join(' ') }}"
   ansible.builtin.command:
     argv: "{{ prefix | default([]) + ['ansible-playbook'] + inventories + arguments }}"
@@ -14,12 +14,12 @@
   changed_when: false
   failed_when: false
 
-- name: It ended well, changed nothing, and its summary says so
+- name: Verify that the run succeeded and changed nothing
   ansible.builtin.assert:
     that:
       - ran.rc == 0
       - ran.stdout is not search('changed=[1-9]')
-      - ran.stdout is search('all is well')
+      - ran.stdout is search('everything is healthy')
     fail_msg: "{{ ran.stdout }}"
     quiet: true
   when: unchanged | default(false)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads this host: interfaces, listeners, clock, name service. Changes nothing."""
+"""Read-only queries of the host: system, interfaces, sockets, clock and name resolution."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ import re
 import socket
 import struct
 import threading
+from operator import attrgetter
 from typing import Any, Optional
 
 from .._net import host_facts, netlink
@@ -20,36 +21,36 @@ from .._net.listeners import Listener, listeners
 from .._net.vrrp import is_configured
 from .host import Host
 
-_SET_UP = {
+_ROLE_UNIT_FILES = {
     "external_lb": "quorum-kube-lb-*.service",
     "haproxy": "haproxy.service.d/quorum-kube.conf",
     "keepalived": "keepalived.service.d/quorum-kube.conf",
 }
-_ROUTER = "/etc/keepalived/keepalived.conf"
-_WAY_BY_NAME = "# BEGIN quorum.kube external_lb"
-_UNSYNCHRONISED = 0x40
-_CLOCK_ERROR = 5
-_STATUS_OFFSET = 5 * ctypes.sizeof(ctypes.c_long)
+_KEEPALIVED_CONFIG = "/etc/keepalived/keepalived.conf"
+_EXTERNAL_LB_MARKER = "# BEGIN quorum.kube external_lb"
+_STA_UNSYNC = 0x40
+_TIME_ERROR = 5
+_TIMEX_STATUS_OFFSET = 5 * ctypes.sizeof(ctypes.c_long)
 
 
-def set_up(host: Host) -> list[str]:
-    """The roles of the endpoint that have something on the host; one way of external_lb is in /etc/hosts alone."""
-    by_name = _WAY_BY_NAME in host.read("/etc/hosts")
+def installed_roles(host: Host) -> list[str]:
+    """Return the load balancer roles with files on the host. One method of external_lb only edits /etc/hosts."""
+    has_hosts_block = _EXTERNAL_LB_MARKER in host.read("/etc/hosts")
     return [
         name
-        for name, files in _SET_UP.items()
-        if host.glob(f"/etc/systemd/system/{files}") or (by_name and name == "external_lb")
+        for name, files in _ROLE_UNIT_FILES.items()
+        if host.glob(f"/etc/systemd/system/{files}") or (has_hosts_block and name == "external_lb")
     ]
 
 
 def runs_router(host: Host, vrid: int, address: str) -> bool:
-    """Whether keepalived runs here, set up by this collection as that virtual router with that address."""
-    ours = "keepalived" in set_up(host) and is_configured(host.read(_ROUTER), vrid, address)
-    return ours and host.run(["systemctl", "is-active", "--quiet", "keepalived"])[0] == 0
+    """Return whether a managed keepalived runs with this router ID and VIP."""
+    configured = "keepalived" in installed_roles(host) and is_configured(host.read(_KEEPALIVED_CONFIG), vrid, address)
+    return configured and host.run(["systemctl", "is-active", "--quiet", "keepalived"]).rc == 0
 
 
 def system(host: Host) -> dict[str, Any]:
-    """The distribution, Python, memory and processors, and what kubelet asks of a host."""
+    """Return the distribution, Python version, memory, processors, swap and cgroups."""
     return {
         "os": host_facts.os_release(host.read("/etc/os-release") or host.read("/usr/lib/os-release")),
         "python": platform.python_version(),
@@ -62,16 +63,16 @@ def system(host: Host) -> dict[str, Any]:
 
 
 def sshd(host: Host) -> Optional[dict[str, Any]]:
-    """What the running configuration says of root; None without sshd, or without the right to read its keys."""
-    program = host.which("sshd", prefer=["/usr/sbin", "/usr/local/sbin"])
-    if program is None or os.geteuid() != 0:
+    """Return sshd's effective settings for root, or None without sshd or root privileges."""
+    binary = host.which("sshd", prefer=["/usr/sbin", "/usr/local/sbin"])
+    if binary is None or os.geteuid() != 0:
         return None
-    code, text, dummy = host.run([program, "-T", "-C", "user=root,host=localhost,addr=127.0.0.1"])
-    return host_facts.sshd_settings(text) if code == 0 else None
+    result = host.run([binary, "-T", "-C", "user=root,host=localhost,addr=127.0.0.1"])
+    return host_facts.sshd_settings(result.stdout) if result.rc == 0 else None
 
 
 def interfaces() -> list[dict[str, Any]]:
-    """All interfaces with their addresses, asked of the kernel."""
+    """Return all network interfaces with their addresses."""
     with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, 0) as kernel:
         kernel.settimeout(5)
         return netlink.interfaces(*(_dump(kernel, kind) for kind in (netlink.DUMP_LINKS, netlink.DUMP_ADDRESSES)))
@@ -88,20 +89,20 @@ def _dump(kernel: socket.socket, kind: int) -> bytes:
 
 
 def listening(host: Host) -> list[dict[str, Any]]:
-    """Every waiting socket, with its process where this user may see it."""
-    found = _waiting(host)
-    owners = _owners(host, {listener.inode for listener in found})
-    # Such as kubeadm's, which tries a port by taking it for a moment.
-    closed = {listener for listener in found if listener.inode not in owners} - _waiting(host)
+    """Return all listening sockets, each with its process if the current user may see it."""
+    found = _read_listeners(host)
+    owners = _socket_owners(host, {listener.inode for listener in found})
+    # Drop sockets that have closed in the meantime: kubeadm tests a port by binding it briefly.
+    closed = {listener for listener in found if listener.inode not in owners} - _read_listeners(host)
     sockets = []
-    for protocol, address, port, inode in sorted(found - closed, key=lambda one: (one.protocol, one.port, one.address)):
+    for protocol, address, port, inode in sorted(found - closed, key=attrgetter("protocol", "port", "address")):
         pid = owners.get(inode)
         process = host.read(f"/proc/{pid}/comm").strip() if pid else ""
         sockets.append({"protocol": protocol, "address": address, "port": port, "process": process, "pid": pid})
     return sockets
 
 
-def _waiting(host: Host) -> set[Listener]:
+def _read_listeners(host: Host) -> set[Listener]:
     return {
         listener
         for protocol in ("tcp", "udp")
@@ -110,40 +111,33 @@ def _waiting(host: Host) -> set[Listener]:
     }
 
 
-def _owners(host: Host, inodes: set[int]) -> dict[int, int]:
-    """The process that holds each socket: the one with the lowest number, which is the oldest in general."""
+def _socket_owners(host: Host, inodes: set[int]) -> dict[int, int]:
+    """Return the lowest PID that has each socket open, which is usually the parent process."""
     found: dict[int, int] = {}
     for pid in sorted(int(name) for name in os.listdir(host.path("/proc")) if name.isdecimal()):
-        try:
-            entries = os.listdir(host.path(f"/proc/{pid}/fd"))
-        except OSError:
-            continue
-        for entry in entries:
-            try:
-                target = os.readlink(host.path(f"/proc/{pid}/fd/{entry}"))
-            except OSError:
-                continue
-            held = re.fullmatch(r"socket:\[(\d+)\]", target)
-            if held and int(held.group(1)) in inodes:
-                found.setdefault(int(held.group(1)), pid)
+        for descriptor in host.glob(f"/proc/{pid}/fd/*"):
+            with contextlib.suppress(OSError):
+                match = re.fullmatch(r"socket:\[(\d+)\]", os.readlink(host.path(descriptor)))
+                if match and int(match[1]) in inodes:
+                    found.setdefault(int(match[1]), pid)
     return found
 
 
-def clock_synchronised() -> Optional[bool]:
-    """Whether the kernel's clock follows a time source (man 2 adjtimex); None when the kernel does not say."""
-    state = ctypes.create_string_buffer(512)
+def clock_synchronized() -> Optional[bool]:
+    """Return whether the kernel clock is synchronized (man 2 adjtimex), or None if that is unknown."""
+    timex = ctypes.create_string_buffer(512)
     try:
-        answer = ctypes.CDLL(None).adjtimex(state)
+        clock_state = ctypes.CDLL(None).adjtimex(timex)
     except (AttributeError, OSError):
         return None
-    if answer < 0:
+    if clock_state < 0:
         return None
-    status = struct.unpack_from("=i", state.raw, _STATUS_OFFSET)[0]
-    return answer != _CLOCK_ERROR and not status & _UNSYNCHRONISED
+    status = struct.unpack_from("=i", timex.raw, _TIMEX_STATUS_OFFSET)[0]
+    return clock_state != _TIME_ERROR and not status & _STA_UNSYNC
 
 
-def resolved(names: list[str], seconds: float) -> dict[str, Optional[list[str]]]:
-    """The addresses of each name as programs of this host see them; None when no answer comes in time."""
+def resolve_names(names: list[str], seconds: float) -> dict[str, Optional[list[str]]]:
+    """Return the addresses of each name, or None for a name whose lookup times out."""
     found: dict[str, Optional[list[str]]] = dict.fromkeys(names)
 
     def resolve(name: str) -> None:
@@ -160,6 +154,6 @@ def resolved(names: list[str], seconds: float) -> dict[str, Optional[list[str]]]
     return dict(found)
 
 
-def cloud_init_texts(host: Host) -> list[str]:
-    """cloud-init's configuration in the order in which it is read; a later file wins."""
+def cloud_init_configs(host: Host) -> list[str]:
+    """Return the contents of cloud-init's configuration files, in the order in which it reads them."""
     return [host.read(path) for path in ("/etc/cloud/cloud.cfg", *host.glob("/etc/cloud/cloud.cfg.d/*.cfg"))]

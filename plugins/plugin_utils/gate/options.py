@@ -17,7 +17,7 @@ from ...module_utils._input.snapshot import ClusterOptions
 from ...module_utils._kube.api.errors import Problem
 from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.results.schedule import ScheduleOptions
-from ..option_values import value_mistakes
+from ..option_values import value_errors
 
 _K8S_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "apply": {"type": "bool", "default": False},
@@ -79,4 +79,4 @@ def type_problems(arguments: Mapping[str, Any]) -> Iterator[Problem]:
     for name, value in arguments.items():
         spec = GATE_ARGUMENT_SPEC.get(name, {})
         if "options" not in spec and ArgumentSpecValidator({name: spec}).validate({name: value}).errors:
-            yield from (Problem(name, *problem) for problem in value_mistakes(name, spec, value))
+            yield from (Problem(name, *problem) for problem in value_errors(name, spec, value))

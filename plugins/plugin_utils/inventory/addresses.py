@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Addresses by netaddr: one parser for all, which takes an address only in its full form."""
+"""Strict parsing of IP addresses."""
 
 from __future__ import annotations
 
@@ -12,13 +12,11 @@ try:
 except ImportError:
     netaddr = None
 
-MISSING = "the Python package netaddr is missing on the controller (pip install netaddr)"
-
 
 def parse_address(value: Any) -> Any:
-    """The address as a `netaddr.IPAddress`; None when the value is none, or has a prefix length or a zone."""
+    """Return a `netaddr.IPAddress`, or None if the value is not an address or has a prefix length or zone."""
     if netaddr is None:
-        raise RuntimeError(MISSING)
+        raise RuntimeError("the Python package netaddr is missing on the controller (pip install netaddr)")
     if not isinstance(value, str):
         return None
     try:
@@ -27,8 +25,8 @@ def parse_address(value: Any) -> Any:
         return None
 
 
-def unfit(address: Any) -> str:
-    """Why no other host can reach this address over the network, or an empty text when it can."""
+def unroutable_reason(address: Any) -> str:
+    """Return why other hosts cannot reach the address, or "" if they can."""
     if address.is_loopback():
         return "a loopback address"
     if address.is_link_local():

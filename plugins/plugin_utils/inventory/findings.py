@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One mistake that preflight found, on its way from a check to the table."""
+"""The result of a preflight check."""
 
 from __future__ import annotations
 
@@ -12,65 +12,42 @@ ERROR = "error"
 WARNING = "warning"
 
 INVENTORY = "inventory"
-"""What the column `host` says of a mistake that belongs to no single host."""
-
-VAULTED = "a vaulted value"
-"""What is shown in place of a value that a vault keeps: it is there decrypted."""
-
-ACCEPTABLE = (
-    "cgroup",
-    "clock",
-    "even-members",
-    "local-names",
-    "machine",
-    "memory",
-    "port-blocked",
-    "port-taken",
-    "processors",
-    "root-login",
-    "shared-port",
-    "spelling",
-    "swap",
-    "two-holders",
-    "vrrp-heard",
-)
-"""The checks whose errors a site may turn into warnings; without the others nothing can work."""
+"""The `host` of a finding that concerns no single host."""
 
 
 class PreflightFinding(NamedTuple):
-    """Where it stands, what was found, what is expected, and what the reader can do about it.
-
-    `check` names the check, so that a site can accept its findings by `kube_preflight_ignore`.
-    """
+    """A row of the preflight table. `check` is the ID that `kube_preflight_ignore` takes."""
 
     check: str
     host: str
     variable: str
     found: str
     expected: str
-    mend: str
+    fix: str
     severity: str = ERROR
 
 
-def some_of(names: Sequence[str]) -> str:
-    """The first three names, and how many more there are."""
-    shown = ", ".join(names[:3])
-    return shown if len(names) <= 3 else f"{shown} and {len(names) - 3} more"
+def invalid_value(host: str, variable: str, found: str, expected: str, check: str = "value") -> PreflightFinding:
+    """Return an error whose fix is to correct the variable."""
+    return PreflightFinding(check, host, variable, found, expected, f"correct {variable}")
 
 
-def merge_duplicates(findings: Iterable[PreflightFinding], everywhere: int) -> list[PreflightFinding]:
-    """A mistake that several of the hosts share is told once, since it mostly stands in the variables of a group.
+def abbreviate(names: Sequence[str]) -> str:
+    """Return the first three names and the number of the others."""
+    first = ", ".join(names[:3])
+    return first if len(names) <= 3 else f"{first} and {len(names) - 3} more"
 
-    `everywhere` is how many hosts there are: what all of them have is the inventory's.
-    """
-    holders: dict[PreflightFinding, list[str]] = {}
+
+def merge_duplicates(findings: Iterable[PreflightFinding], host_count: int) -> list[PreflightFinding]:
+    """Merge findings that differ only in their host, because they usually come from one group variable."""
+    hosts_by_finding: dict[PreflightFinding, list[str]] = {}
     for finding in findings:
-        holders.setdefault(finding._replace(host=INVENTORY), []).append(finding.host)
-    return [_on_hosts(finding, hosts, everywhere) for finding, hosts in holders.items()]
+        hosts_by_finding.setdefault(finding._replace(host=INVENTORY), []).append(finding.host)
+    return [_merge(finding, hosts, host_count) for finding, hosts in hosts_by_finding.items()]
 
 
-def _on_hosts(finding: PreflightFinding, hosts: Sequence[str], everywhere: int) -> PreflightFinding:
-    if len(hosts) == everywhere > 1:
+def _merge(finding: PreflightFinding, hosts: Sequence[str], host_count: int) -> PreflightFinding:
+    if len(hosts) == host_count > 1:
         return finding
-    more = f" (as on {len(hosts) - 1} more)" if len(hosts) > 1 else ""
-    return finding._replace(host=hosts[0], found=finding.found + more)
+    suffix = f" (also on {len(hosts) - 1} more)" if len(hosts) > 1 else ""
+    return finding._replace(host=hosts[0], found=finding.found + suffix)

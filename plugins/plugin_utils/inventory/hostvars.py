@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the inventory says, as plain values: hosts, their groups and their variables, complete under --limit."""
+"""Ansible's `hostvars` and `groups` as plain values. The result does not depend on --limit."""
 
 from __future__ import annotations
 
@@ -13,92 +13,86 @@ from ansible.parsing.vault import VaultHelper
 from jinja2.exceptions import UndefinedError
 
 from ..plain import plain
-from .findings import INVENTORY
+from .findings import INVENTORY, PreflightFinding
 
 GROUPS = ("kube_control_plane", "kube_node", "etcd", "kube_load_balancer")
-CONNECTION = ("ansible_connection", "ansible_host", "ansible_port")
-FOLDER = "inventory_dir"
+OPTIONAL_GROUPS = ("etcd", "kube_load_balancer")
+"""Groups that default to the control plane."""
+_ANSIBLE_VARIABLES = ("ansible_connection", "ansible_host", "ansible_port", "inventory_dir")
 
 
-class Unreadable(NamedTuple):
-    """A variable whose value cannot be computed from the inventory alone, and why; a broken one never can be."""
+class Unresolved(NamedTuple):
+    """The value of a variable whose template cannot be rendered from the inventory alone."""
 
     reason: str
-    is_broken: bool = False
+    is_syntax_error: bool = False
 
 
-class Host(NamedTuple):
-    """A host of the four groups: its name, which of them it is in, and those of its variables that are read here.
-
-    `vaulted` names those whose value a vault keeps, and `others` the variables that are not read.
-    """
+class InventoryHost(NamedTuple):
+    """A host of GROUPS. `vaulted` names the variables from Ansible Vault, `unread` those not in `variables`."""
 
     name: str
     groups: tuple[str, ...]
     variables: Mapping[str, Any]
-    vaulted: frozenset[str] = frozenset()
-    others: tuple[str, ...] = ()
+    vaulted: frozenset[str]
+    unread: tuple[str, ...]
 
 
 class Inventory(NamedTuple):
-    """The hosts in the order of the inventory, and every group with its members (also groups that are not ours).
+    """The cluster's hosts and all groups. `requested` names the variables that were read besides `kube_*`."""
 
-    `named` holds the variables that were looked for besides our own.
-    """
-
-    hosts: tuple[Host, ...]
+    hosts: tuple[InventoryHost, ...]
     groups: Mapping[str, tuple[str, ...]]
-    named: frozenset[str] = frozenset()
+    requested: frozenset[str]
 
-    def vaulted(self) -> set[tuple[str, str]]:
-        """Host and variable of each value that a vault keeps; what all hosts have is the inventory's."""
-        return {(place, name) for host in self.hosts for place in (host.name, INVENTORY) for name in host.vaulted}
-
-
-def cluster_hosts(groups: Mapping[str, Iterable[str]], wanted: Iterable[str] = GROUPS) -> list[str]:
-    """The members of the wanted groups, each once, in the order of the groups and of the inventory.
-
-    An absent `etcd` or `kube_load_balancer` stands for the control plane; an absent other group has no members.
-    """
-    names: dict[str, None] = {}
-    for group in wanted:
-        if group in groups or group not in ("etcd", "kube_load_balancer"):
-            members = groups.get(group, ())
-        else:
-            members = groups.get("kube_control_plane", ())
-        names.update((str(name), None) for name in members)
-    return list(names)
+    def redact(self, findings: Iterable[PreflightFinding]) -> list[PreflightFinding]:
+        """Return the findings without the decrypted values of vaulted variables."""
+        vaulted = {(place, name) for host in self.hosts for place in (host.name, INVENTORY) for name in host.vaulted}
+        return [
+            finding._replace(found="a vaulted value") if (finding.host, finding.variable) in vaulted else finding
+            for finding in findings
+        ]
 
 
-def read(hostvars: Mapping[str, Any], groups: Mapping[str, Iterable[str]], more: Iterable[str] = ()) -> Inventory:
-    """The four groups' hosts with their variables `kube_*`, their connection and folder, and those named in `more`."""
+def cluster_hosts(groups: Mapping[str, Iterable[str]], names: Iterable[str] = GROUPS) -> list[str]:
+    """Return the hosts of the named groups without duplicates, group by group in inventory order."""
+    members = {**dict.fromkeys(OPTIONAL_GROUPS, groups.get("kube_control_plane", ())), **groups}
+    return list(dict.fromkeys(str(host) for name in names for host in members.get(name, ())))
+
+
+def read_inventory(
+    hostvars: Mapping[str, Any], groups: Mapping[str, Iterable[str]], extra: Iterable[str] = ()
+) -> Inventory:
+    """Read the `kube_*`, connection and `extra` variables of the cluster's hosts."""
     plain_groups = {str(group): tuple(str(name) for name in members) for group, members in groups.items()}
-    named = frozenset((*CONNECTION, FOLDER, *more))
-    hosts = tuple(_host(name, hostvars[name], named, plain_groups) for name in cluster_hosts(plain_groups))
-    return Inventory(hosts, plain_groups, named)
+    requested = frozenset((*_ANSIBLE_VARIABLES, *extra))
+    hosts = tuple(_read_host(name, hostvars[name], requested, plain_groups) for name in cluster_hosts(plain_groups))
+    return Inventory(hosts, plain_groups, requested)
 
 
-def _host(name: str, variables: Mapping[str, Any], named: Container[str], groups: Mapping[str, Container[str]]) -> Host:
-    found: dict[str, Any] = {}
-    vaulted, others = set(), []
+def _read_host(
+    name: str, variables: Mapping[str, Any], requested: Container[str], groups: Mapping[str, Container[str]]
+) -> InventoryHost:
+    values: dict[str, Any] = {}
+    vaulted, unread = set(), []
     for key in map(str, variables):
-        if not key.startswith("kube_") and key not in named:
-            others.append(key)
+        if not key.startswith("kube_") and key not in requested:
+            unread.append(key)
             continue
         try:
             value = variables[key]
-            found[key] = plain(value)
+            values[key] = plain(value)
         except (AnsibleError, UndefinedError) as error:
-            found[key] = Unreadable(str(error), isinstance(error, AnsibleTemplateSyntaxError))
+            values[key] = Unresolved(str(error), isinstance(error, AnsibleTemplateSyntaxError))
         else:
             if _is_vaulted(value):
                 vaulted.add(key)
-    ours = tuple(group for group in GROUPS if name in groups.get(group, ()))
-    return Host(name, ours, found, frozenset(vaulted), tuple(others))
+    host_groups = tuple(group for group in GROUPS if name in groups.get(group, ()))
+    return InventoryHost(name, host_groups, values, frozenset(vaulted), tuple(unread))
 
 
 def _is_vaulted(value: Any) -> bool:
-    """Whether it or a part of it comes out of a vault. A longer text that a template makes of it does not tell."""
+    """Return whether any part is vaulted. Ansible drops the mark if a template embeds the value in a string."""
     if isinstance(value, Mapping):
         return any(map(_is_vaulted, value.values()))
     if isinstance(value, (list, tuple)):

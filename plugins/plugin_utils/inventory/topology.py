@@ -1,26 +1,26 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventory, read once into values that cannot be wrong: the site's settings and its hosts."""
+"""The parsed inventory: the cluster's settings and hosts."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from ...module_utils._etcd.urls import client_url
 from ...module_utils._net.vrrp import default_vrid
-from .addresses import parse_address, unfit
-from .findings import INVENTORY, PreflightFinding, merge_duplicates, some_of
-from .hostvars import FOLDER, Host, Inventory, Unreadable, cluster_hosts
-from .variables import VARIABLES, WrongValueError
+from .addresses import parse_address, unroutable_reason
+from .findings import INVENTORY, PreflightFinding, abbreviate, invalid_value, merge_duplicates
+from .hostvars import GROUPS, Inventory, InventoryHost, Unresolved, cluster_hosts
+from .variables import VARIABLES, parse_variable
 
 API_PORT = 6443
-SHARED_PORT = 8443
+COLOCATED_HAPROXY_PORT = 8443
 
 
 class ClusterHost(NamedTuple):
-    """A host with its addresses parsed; `addresses` is empty when the inventory gives it none that can be used."""
+    """A host with its parsed `settings` and raw `variables`. `addresses` is empty if it has no valid address."""
 
     name: str
     groups: tuple[str, ...]
@@ -28,182 +28,158 @@ class ClusterHost(NamedTuple):
     ssh_address: str
     ssh_port: int
     settings: Mapping[str, Any]
+    variables: Mapping[str, Any]
+
+    def variable(self, name: str) -> Any:
+        """Return the raw value of a variable, or None if it is undefined or unresolved."""
+        value = self.variables.get(name)
+        return None if isinstance(value, Unresolved) else value
 
 
 class Topology(NamedTuple):
-    """The hosts in the order of the inventory, the members of each role, and one value for each setting.
-
-    A setting that the inventory gets wrong is None, and has a finding; checks pass over it.
-    """
+    """The hosts, the cluster-wide settings and the host names of each group. An invalid setting is None."""
 
     inventory: Inventory
-    members: tuple[ClusterHost, ...]
+    hosts: tuple[ClusterHost, ...]
     settings: Mapping[str, Any]
     control_plane: tuple[str, ...]
-    load_balancers: tuple[str, ...]
-    etcd: tuple[str, ...]
     nodes: tuple[str, ...]
+    etcd: tuple[str, ...]
+    load_balancers: tuple[str, ...]
 
-    def member(self, name: str) -> ClusterHost:
-        return next(member for member in self.members if member.name == name)
+    @property
+    def uses_kubeadm(self) -> bool:
+        """Whether the collection creates the cluster."""
+        return bool(self.settings["kube_bootstrap"] == "kubeadm")
+
+    @property
+    def uses_keepalived(self) -> bool:
+        """Whether the collection runs the load balancers."""
+        return bool(self.settings["kube_ha_mode"] == "keepalived")
+
+    @property
+    def kubeadm_nodes(self) -> tuple[str, ...]:
+        """The hosts that the collection joins to the cluster."""
+        return tuple(dict.fromkeys(self.control_plane + self.nodes)) if self.uses_kubeadm else ()
+
+    @property
+    def vip(self) -> str:
+        """The virtual IP; empty if it is invalid or the load balancer is external."""
+        return str(self.settings["kube_ha_address"] or "") if self.uses_keepalived else ""
 
     @property
     def port(self) -> int:
-        """The endpoint's port; haproxy needs one of its own where it shares hosts with kube-apiserver."""
-        if self.settings["kube_ha_port"]:
-            return int(self.settings["kube_ha_port"])
-        shared = self.settings["kube_ha_mode"] == "keepalived" and set(self.load_balancers) & set(self.control_plane)
-        return SHARED_PORT if shared else API_PORT
+        """The port of the API endpoint."""
+        colocated = self.uses_keepalived and set(self.load_balancers) & set(self.control_plane)
+        return self.settings["kube_ha_port"] or (COLOCATED_HAPROXY_PORT if colocated else API_PORT)
 
     @property
     def vrid(self) -> int:
-        """The virtual router's number: the inventory's, else from the cluster's name and the virtual address."""
-        return self.settings["kube_ha_vrid"] or default_vrid(
-            str(self.settings["kube_cluster_name"]), str(self.settings["kube_ha_address"])
-        )
+        """The VRRP router ID."""
+        default = default_vrid(str(self.settings["kube_cluster_name"]), str(self.settings["kube_ha_address"]))
+        return self.settings["kube_ha_vrid"] or default
 
     @property
     def etcd_mode(self) -> str:
-        """Who makes etcd: `external` the role etcd, `stacked` kubeadm, `none` nobody of this collection."""
-        if self.settings["kube_bootstrap"] == "kubeadm":
+        """What manages etcd: the role etcd (`external`), kubeadm (`stacked`) or neither (`none`)."""
+        if self.uses_kubeadm:
             return str(self.settings["kube_etcd"])
         return "external" if "etcd" in self.inventory.groups else "none"
 
     @property
     def etcd_endpoints(self) -> list[str]:
-        """Where API servers ask the etcd that kubeadm does not make.
+        """The URLs at which the API servers reach an external etcd.
 
-        Each asks the member on its own host, where every master has one. Of several it would ask each in turn, also one
-        that has died with its host, until that connection is given up: for ten seconds a request in three would hang.
+        If every control plane node has a member, each API server uses only its local one. With several URLs it would
+        keep sending to the member on a dead host, and one request in three would hang for ten seconds.
         """
         if self.etcd_mode != "external":
             return []
         if set(self.control_plane) <= set(self.etcd):
             return [client_url("127.0.0.1")]
-        return [client_url(str(self.member(name).addresses[0])) for name in self.etcd]
+        addresses = self.primary_addresses()
+        return [client_url(addresses[name]) for name in self.etcd]
 
     @property
     def kubeconfig(self) -> str:
-        """The administrator's, on the controller: where the inventory says, else beside the inventory."""
-        beside = f"{self.inventory.hosts[0].variables.get(FOLDER)}/.kube/{self.settings['kube_cluster_name']}.conf"
-        return self.settings["kube_admin_kubeconfig"] or beside
+        """The path of the admin kubeconfig on the controller."""
+        default = f"{self.hosts[0].variable('inventory_dir')}/.kube/{self.settings['kube_cluster_name']}.conf"
+        return self.settings["kube_admin_kubeconfig"] or default
 
     def fqdn(self, name: str) -> str:
-        """The host's full name: the inventory's when it has a dot, else with the site's domain."""
+        """Return the host name with `kube_domain`, unless it already has a domain."""
         domain = self.settings["kube_domain"]
         return f"{name}.{domain}" if domain and "." not in name else name
 
+    def primary_addresses(self) -> dict[str, str]:
+        """Return the first address of each host that has one."""
+        return {host.name: str(host.addresses[0]) for host in self.hosts if host.addresses}
 
-def parse(inventory: Inventory) -> tuple[Topology, list[PreflightFinding]]:
-    """The site, and a finding for each value that could not be read, has a wrong form, or differs between hosts."""
+    def address_owners(self) -> dict[str, str]:
+        """Return the host name of each address."""
+        return {str(address): host.name for host in self.hosts for address in host.addresses}
+
+
+def parse_topology(inventory: Inventory) -> tuple[Topology, list[PreflightFinding]]:
+    """Return the topology, and a finding for each value that is missing, invalid or differs between hosts."""
     findings: list[PreflightFinding] = []
-    members = []
-    for host in inventory.hosts:
-        settings = {name: _parsed(host, name, findings) for name in VARIABLES if VARIABLES[name].of_host}
-        members.append(_member(host, settings, findings))
-    findings = merge_duplicates(findings, len(members))
-    settings = {
-        name: _common(inventory, name, findings) for name, variable in VARIABLES.items() if not variable.of_host
-    }
-    roles = [
-        tuple(cluster_hosts(inventory.groups, [group]))
-        for group in ("kube_control_plane", "kube_load_balancer", "etcd", "kube_node")
-    ]
-    return Topology(inventory, tuple(members), settings, *roles), findings
+    hosts = tuple(_parse_host(host, findings) for host in inventory.hosts)
+    findings = merge_duplicates(findings, len(hosts))
+    settings = {name: _cluster_setting(inventory, name, findings) for name in VARIABLES if not VARIABLES[name].per_host}
+    members = (tuple(cluster_hosts(inventory.groups, [group])) for group in GROUPS)
+    return Topology(inventory, hosts, settings, *members), findings
 
 
-def _parsed(host: Host, name: str, findings: list[PreflightFinding]) -> Any:
-    if name not in host.variables:
-        return VARIABLES[name].default
-    value = host.variables[name]
-    try:
-        if isinstance(value, Unreadable):
-            raise WrongValueError(value.reason, "a value that the inventory alone gives")
-        return VARIABLES[name].parse(value)
-    except WrongValueError as mistake:
-        findings.append(PreflightFinding("value", host.name, name, mistake.found, mistake.expected, f"correct {name}"))
-        return None
-
-
-def _common(inventory: Inventory, name: str, findings: list[PreflightFinding]) -> Any:
-    """The one value that all hosts share. A mistake that many hosts share is told once."""
+def _cluster_setting(inventory: Inventory, name: str, findings: list[PreflightFinding]) -> Any:
+    """Return the value that all hosts share, or add one finding for all of them."""
+    fix = f"set {name} once, in group_vars/all.yml"
     values = {host.name: host.variables[name] for host in inventory.hosts if name in host.variables}
     if not values:
         if VARIABLES[name].required and inventory.hosts:
-            findings.append(_of_site(name, "nothing", "a value"))
+            findings.append(PreflightFinding("value", INVENTORY, name, "not set", "a value", fix))
         return VARIABLES[name].default
-    unreadable = {host: value for host, value in values.items() if isinstance(value, Unreadable)}
+    unresolved = [host for host, value in values.items() if isinstance(value, Unresolved)]
     distinct = {repr(value): host for host, value in reversed(values.items())}
-    without = [host.name for host in inventory.hosts if host.name not in values]
-    if len(distinct) > 1 and not unreadable:
+    unset = [host.name for host in inventory.hosts if host.name not in values]
+    if unresolved or (len(distinct) == 1 and not unset):
+        source = next(iter(unresolved or values))
+        return parse_variable(INVENTORY if len(distinct) == 1 else source, {name: values[source]}, name, findings)
+    if len(distinct) > 1:
         found = ", ".join(f"{value} on {host}" for value, host in reversed(distinct.items()))
-        findings.append(_of_site(name, found, "one value for all hosts"))
-        return None
-    if without and not unreadable:
-        found = f"set for some hosts, but not for {some_of(without)}"
-        findings.append(_of_site(name, found, "one value for all hosts"))
-        return None
-    shared = next(iter(unreadable or values))
-    place = INVENTORY if len(distinct) == 1 else shared
-    return _parsed(Host(place, (), {name: values[shared]}), name, findings)
+    else:
+        found = f"set for some hosts, but not for {abbreviate(unset)}"
+    findings.append(PreflightFinding("value", INVENTORY, name, found, "one value for all hosts", fix))
+    return None
 
 
-def _of_site(name: str, found: str, expected: str) -> PreflightFinding:
-    return PreflightFinding("value", INVENTORY, name, found, expected, f"set {name} once, in group_vars/all.yml")
-
-
-def _member(host: Host, settings: Mapping[str, Any], findings: list[PreflightFinding]) -> ClusterHost:
-    ssh_address = host.variables.get("ansible_host", host.name)
-    if isinstance(ssh_address, Unreadable) or ssh_address in (None, ""):
+def _parse_host(host: InventoryHost, findings: list[PreflightFinding]) -> ClusterHost:
+    per_host = (name for name, variable in VARIABLES.items() if variable.per_host)
+    settings = {name: parse_variable(host.name, host.variables, name, findings) for name in per_host}
+    addresses = tuple(settings["kube_node_ip"] or ())
+    ssh_address = host.variables.get("ansible_host")
+    if isinstance(ssh_address, Unresolved) or ssh_address in (None, ""):
         ssh_address = host.name
-    addresses = settings["kube_node_ip"]
-    if not is_place(ssh_address):
-        findings.append(
-            PreflightFinding(
-                "value", host.name, "ansible_host", repr(ssh_address), "one name or address", "correct ansible_host"
-            )
-        )
+    if isinstance(ssh_address, (list, Mapping)):
+        findings.append(invalid_value(host.name, "ansible_host", repr(ssh_address), "one name or address"))
         ssh_address = host.name
-    elif addresses is None and "kube_node_ip" not in host.variables:
-        addresses = list(_address_of_connection(host, str(ssh_address), findings))
+    elif "kube_node_ip" not in host.variables:
+        addresses = _default_addresses(host, str(ssh_address), findings)
     port = str(host.variables.get("ansible_port") or 22)
     if not port.isdecimal() or not 1 <= int(port) <= 65535:
-        findings.append(
-            PreflightFinding(
-                "value",
-                host.name,
-                "ansible_port",
-                repr(port),
-                "a port from 1 to 65535",
-                "set ansible_port to sshd's port",
-            )
-        )
+        findings.append(invalid_value(host.name, "ansible_port", repr(port), "a port from 1 to 65535"))
         port = "22"
-    return ClusterHost(host.name, host.groups, tuple(addresses or ()), str(ssh_address), int(port), settings)
+    return ClusterHost(host.name, host.groups, addresses, str(ssh_address), int(port), settings, host.variables)
 
 
-def is_place(value: Any) -> bool:
-    """Whether Ansible can take the value for the place where a host is."""
-    return not isinstance(value, (list, Mapping))
-
-
-def _address_of_connection(host: Host, ssh_address: str, findings: list[PreflightFinding]) -> Iterator[Any]:
-    """The address under which Ansible reaches the host, when that is an address and no name."""
+def _default_addresses(host: InventoryHost, ssh_address: str, findings: list[PreflightFinding]) -> tuple[Any, ...]:
     address = parse_address(ssh_address)
     if address is None:
         found = f"no address; ansible_host is {ssh_address!r}" if "ansible_host" in host.variables else "no address"
-    elif unfit(address):
-        found = f"{ssh_address}, {unfit(address)}"
+    elif reason := unroutable_reason(address):
+        found = f"{ssh_address}, {reason}"
     else:
-        yield address
-        return
-    findings.append(
-        PreflightFinding(
-            "node-address",
-            host.name,
-            "kube_node_ip",
-            found,
-            "the address under which the other hosts reach it",
-            "set kube_node_ip (or an address as ansible_host) for this host",
-        )
-    )
+        return (address,)
+    expected = "an address that the other hosts can reach"
+    fix = "set kube_node_ip, or set ansible_host to an IP address"
+    findings.append(PreflightFinding("node-address", host.name, "kube_node_ip", found, expected, fix))
+    return ()

@@ -1,35 +1,54 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What every check is asked against."""
+"""The input and output types of the checks."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ..inventory.findings import PreflightFinding
-from ..inventory.hostvars import Unreadable
 from ..inventory.topology import ClusterHost, Topology
 
 Findings = Iterator[PreflightFinding]
+HostInfo = Mapping[str, Any]
+"""The result of the module host_info."""
+
+IGNORABLE_CHECKS = (
+    "cgroup",
+    "clock",
+    "even-members",
+    "local-names",
+    "machine",
+    "memory",
+    "port-blocked",
+    "port-taken",
+    "processors",
+    "root-login",
+    "shared-port",
+    "spelling",
+    "swap",
+    "two-holders",
+    "vrrp-heard",
+)
+"""The values of `kube_preflight_ignore`. No cluster can work with an error of another check."""
 
 
 class PreflightContext(NamedTuple):
-    """The site, and what the hosts told: for each host that was asked, the result of its probe."""
+    """The topology, and the result of host_info for each host of the run."""
 
-    site: Topology
-    probes: Mapping[str, Mapping[str, Any]]
+    topology: Topology
+    host_info: Mapping[str, HostInfo]
 
-    def answered(self) -> Iterator[tuple[ClusterHost, Mapping[str, Any]]]:
-        """The hosts whose probe came back whole, in the order of the inventory."""
-        for member in self.site.members:
-            probe = self.probes.get(member.name)
-            if probe is not None and "interfaces" in probe:
-                yield member, probe
+    def inspected_hosts(self, only: Container[str] | None = None) -> Iterator[tuple[ClusterHost, HostInfo]]:
+        """Yield the hosts on which host_info succeeded, in inventory order."""
+        for host in self.topology.hosts:
+            info = self.host_info.get(host.name, {})
+            if "interfaces" in info and (only is None or host.name in only):
+                yield host, info
 
-    def variable(self, name: str, variable: str) -> Any:
-        """A variable of the host as the inventory has it; None when it has none, or one that cannot be read."""
-        host = next(host for host in self.site.inventory.hosts if host.name == name)
-        value = host.variables.get(variable)
-        return None if isinstance(value, Unreadable) else value
+
+def assigned_addresses(info: HostInfo) -> set[str]:
+    """Return the addresses on all interfaces of a host."""
+    return {entry["address"] for interface in info["interfaces"] for entry in interface["addresses"]}

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The variables of the roles, as the argument_specs.yml of each tells them."""
+"""The options of all roles, from their argument_specs.yml."""
 
 from __future__ import annotations
 
@@ -12,12 +12,11 @@ from typing import Any, NamedTuple
 
 from ansible.module_utils.common.yaml import yaml_load
 
-COLLECTION = "quorum.kube"
-_FOLDER = Path(__file__).resolve().parents[3] / "roles"
+_ROLES_DIR = Path(__file__).resolve().parents[3] / "roles"
 
 
 class Option(NamedTuple):
-    """A variable of a role: which role's, and what it may hold, in the words of an argument_specs.yml."""
+    """The role of an option, and its argument spec."""
 
     role: str
     spec: Mapping[str, Any]
@@ -25,9 +24,9 @@ class Option(NamedTuple):
 
 @cache
 def role_options() -> Mapping[str, Option]:
-    """The options of every entry point of the roles by their names, read once; what `main` says goes first."""
+    """Return the options of all entry points by name. The definition in `main` takes precedence."""
     options: dict[str, Option] = {}
-    for path in sorted(_FOLDER.glob("*/meta/argument_specs.yml")):
+    for path in sorted(_ROLES_DIR.glob("*/meta/argument_specs.yml")):
         entries = yaml_load(path.read_text(encoding="utf-8"))["argument_specs"]
         for entry in sorted(entries, key=lambda name: name != "main"):
             for name, spec in (entries[entry].get("options") or {}).items():
@@ -37,5 +36,5 @@ def role_options() -> Mapping[str, Option]:
 
 @cache
 def role_prefixes() -> tuple[str, ...]:
-    """What the names of the roles' variables begin with."""
+    """Return the prefixes of the roles' variables."""
     return tuple(sorted({f"{option.role}_" for option in role_options().values()}))

@@ -1,201 +1,152 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What stands now, as text for a person: who holds the address, what each host sees, and what is not well."""
+"""The output of the playbook status: the VIP, the state of each host, and all problems."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ..table import table
-from .nodes import HEADINGS, Nodes, node_problems, node_rows
+from .nodes import NodeList, node_problems, node_table
 
-OK = "ok"
 API_BACKEND = "kube_api"
-NOTHING = "-"
-LEFT_OUT = "left out of this run"
-NO_NODES = Nodes()
+EXCLUDED = "excluded from this run"
+NO_NODES = NodeList()
 
 
 class HostStatus(NamedTuple):
-    """What one host said; each part is empty when the host could not be asked or has nothing to say."""
+    """The state of a host. `unknown_reason` is empty if the host was inspected."""
 
     name: str
-    reason: str
-    held: bool
+    unknown_reason: str
+    holds_vip: bool
     units: Mapping[str, str]
-    backends: Mapping[str, tuple[bool, str]]
+    backends: Mapping[str, Mapping[str, Any]]
     endpoint: Mapping[str, Any]
     logins: Mapping[str, str]
 
-    @property
-    def reachable(self) -> bool:
-        return not self.reason
 
-    @property
-    def left_out(self) -> bool:
-        """Nobody wanted to ask it (--limit), so that its silence says nothing."""
-        return self.reason == LEFT_OUT
-
-
-def host_report(name: str, results: Mapping[str, Any], lost: bool = False) -> HostStatus:
-    """The report of a host from the modules' results `host`, `haproxy`, `endpoint`, `logins`, any of them absent.
-
-    `lost` says that the host has dropped out of the run before it could be asked.
-    """
+def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = False) -> HostStatus:
+    """Combine the module results `host`, `haproxy`, `endpoint` and `logins`, each of which may be missing."""
     host = results.get("host", {})
-    haproxy = results.get("haproxy", {})
+    servers = results.get("haproxy", {}).get("servers", [])
     return HostStatus(
         name=name,
-        reason=_reason(host, lost),
-        held=bool(host.get("holds_vip")),
+        unknown_reason=_unknown_reason(host, failed_earlier),
+        holds_vip=bool(host.get("holds_vip")),
         units={unit: state["text"] for unit, state in host.get("units", {}).items()},
-        backends={
-            server["name"]: (bool(server["up"]), f"{server['status']}, {server['check']}")
-            for server in haproxy.get("servers", [])
-            if server["backend"] == API_BACKEND
-        },
+        backends={server["name"]: server for server in servers if server["backend"] == API_BACKEND},
         endpoint=results.get("endpoint", {}),
         logins=results.get("logins", {}).get("logins", {}),
     )
 
 
-def _reason(host: Mapping[str, Any], lost: bool) -> str:
-    """Why nothing is known of a host: empty when it answered."""
-    if host.get("unreachable"):
-        return f"unreachable: {_first_line(host.get('msg', '')).rpartition('over ssh: ')[2]}"
-    if "holds_vip" in host:
+def _unknown_reason(result: Mapping[str, Any], failed_earlier: bool) -> str:
+    message = " ".join(str(result.get("msg", "")).partition("\n")[0].split())
+    if result.get("unreachable"):
+        return f"unreachable: {message.rpartition('over ssh: ')[2]}"
+    if "holds_vip" in result:
         return ""
-    if why := _first_line(host.get("msg", "")) or ("failed or unreachable earlier in this run" if lost else ""):
-        return f"not asked: {why}"
-    return LEFT_OUT
+    if message or failed_earlier:
+        return f"not checked: {message or 'failed or unreachable earlier in this run'}"
+    return EXCLUDED
 
 
-def _first_line(text: Any) -> str:
-    return " ".join(str(text).split("\n", maxsplit=1)[0].split())
-
-
-def problems(site: Mapping[str, Any], reports: Sequence[HostStatus], nodes: Nodes = NO_NODES) -> list[str]:
-    """Everything that is not well, one line each; what several hosts say alike is one line. Empty when all is well."""
-    found = [f"{report.name} is {report.reason}" for report in reports if not (report.reachable or report.left_out)]
-    found += _holder_problems(site, reports)
-    for report in reports:
-        found += _unit_problems(site, report)
-    found += _alike(
-        ((text, report.name) for report in reports for text in _backend_problems(report)),
-        "{text}, says haproxy on {names}",
+def problems(topology: Mapping[str, Any], hosts: Sequence[HostStatus], nodes: NodeList = NO_NODES) -> list[str]:
+    """Return one line for each problem, even if several hosts report it."""
+    lines = [f"{host.name} is {host.unknown_reason}" for host in hosts if host.unknown_reason not in ("", EXCLUDED)]
+    if topology["mode"] == "keepalived":
+        lines += _vip_problems(topology["address"], [host for host in hosts if host.name in topology["load_balancers"]])
+    for host in hosts:
+        lines += _unit_problems(topology, host)
+    backend_errors = (
+        (f"{name} is {server['status']}, {server['check']}", host.name)
+        for host in hosts
+        for name, server in host.backends.items()
+        if not server["up"]
     )
-    found += _alike(
-        (
-            (_endpoint_text(report), report.name)
-            for report in reports
-            if report.endpoint.get("state", "healthy") != "healthy"
-        ),
-        "the endpoint from {names}: {text}",
-    )
-    for report in reports:
-        failed = ((text, target) for target, text in report.logins.items() if text != OK)
-        found += _alike(failed, report.name + " cannot log in to {names}: {text}")
-    return [*found, *node_problems(site, nodes)]
+    lines += [f"{error}, reported by haproxy on {names}" for error, names in _group_by_error(backend_errors)]
+    unhealthy = (host for host in hosts if host.endpoint.get("state", "healthy") != "healthy")
+    endpoint_errors = ((host.endpoint["message"], host.name) for host in unhealthy)
+    lines += [f"API endpoint from {names}: {error}" for error, names in _group_by_error(endpoint_errors)]
+    for host in hosts:
+        login_errors = ((result, target) for target, result in host.logins.items() if result != "ok")
+        lines += [f"{host.name} cannot log in to {names}: {error}" for error, names in _group_by_error(login_errors)]
+    return [*lines, *node_problems(topology, nodes)]
 
 
-def _alike(told: Iterable[tuple[str, str]], sentence: str) -> list[str]:
-    """A sentence for each text, with everyone of whom it is said."""
-    names: dict[str, list[str]] = {}
-    for text, name in told:
-        names.setdefault(text, []).append(name)
-    return [sentence.format(text=text, names=", ".join(those)) for text, those in names.items()]
+def _group_by_error(errors: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
+    hosts: dict[str, list[str]] = {}
+    for error, host in errors:
+        hosts.setdefault(error, []).append(host)
+    return [(error, ", ".join(names)) for error, names in hosts.items()]
 
 
-def _unit_problems(site: Mapping[str, Any], report: HostStatus) -> list[str]:
-    wanted = ("haproxy", "keepalived") if site["mode"] == "keepalived" and report.name in site["load_balancers"] else ()
-    missing = [f"{unit} is not on {report.name}" for unit in wanted if report.reachable and unit not in report.units]
-    return missing + [
-        f"{unit} on {report.name} is {text}"
-        for unit, text in report.units.items()
-        if not text.startswith("active (") and (unit in wanted or (site["mode"] == "external" and unit == "haproxy"))
-    ]
+def _unit_problems(topology: Mapping[str, Any], host: HostStatus) -> Iterator[str]:
+    is_load_balancer = topology["mode"] == "keepalived" and host.name in topology["load_balancers"]
+    required = ("haproxy", "keepalived") if is_load_balancer and not host.unknown_reason else ()
+    yield from (f"{unit} is not installed on {host.name}" for unit in required if unit not in host.units)
+    for unit, state in host.units.items():
+        is_local_proxy = topology["mode"] == "external" and unit == "haproxy"
+        if (unit in required or is_local_proxy) and not state.startswith("active ("):
+            yield f"{unit} on {host.name} is {state}"
 
 
-def _backend_problems(report: HostStatus) -> list[str]:
-    return [f"{backend} is {text}" for backend, (up, text) in report.backends.items() if not up]
+def _vip_problems(vip: str, load_balancers: Sequence[HostStatus]) -> Iterator[str]:
+    active = [host.name for host in load_balancers if host.holds_vip]
+    unknown = {host.name: host.unknown_reason for host in load_balancers if host.unknown_reason}
+    if len(active) > 1:
+        yield f"{vip} is held by {' and '.join(active)} at once; allow IP protocol 112 (VRRP) between them"
+    elif not active and len(unknown) < len(load_balancers) and EXCLUDED not in unknown.values():
+        yield f"{vip} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
 
 
-def _answers(report: HostStatus) -> bool:
-    return report.endpoint.get("state") == "healthy"
-
-
-def _endpoint_text(report: HostStatus) -> str:
-    return str(report.endpoint.get("message", "not counted"))
-
-
-def _holder_problems(site: Mapping[str, Any], reports: Sequence[HostStatus]) -> list[str]:
-    if site["mode"] != "keepalived":
-        return []
-    balancers = [report for report in reports if report.name in site["load_balancers"]]
-    asked = [report for report in balancers if report.reachable]
-    holders = [report.name for report in asked if report.held]
-    if len(holders) > 1:
-        return [f"{site['address']} is held by {' and '.join(holders)} at once; does something drop IP protocol 112?"]
-    if not holders and asked and not any(report.left_out for report in balancers):
-        beyond = [report.name for report in balancers if not report.reachable]
-        return [
-            f"{site['address']} is held by no host that was asked"
-            + (f" ({', '.join(beyond)} could not be)" if beyond else "")
-        ]
-    return []
-
-
-def render(site: Mapping[str, Any], reports: Sequence[HostStatus], nodes: Nodes = NO_NODES) -> str:
-    """The whole summary."""
-    told = problems(site, reports, nodes)
-    well = "all is well" + (" on the hosts of this run" if any(report.left_out for report in reports) else "")
-    ways = {"keepalived": "keepalived", "external": f"the provider's balancer, {site['external_lb_method']}"}
-    place = f"{site['name'] or site['address']} ({site['address']}) port {site['port']}"
-    head = f"{site['cluster_name']}: {place}, {ways[site['mode']]}"
+def render(topology: Mapping[str, Any], hosts: Sequence[HostStatus], nodes: NodeList = NO_NODES) -> str:
+    """Return the complete status text."""
+    lines = [f"  {problem}" for problem in problems(topology, hosts, nodes)]
+    scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in hosts) else ""
     sections = [
-        [head, *_holder(site, reports)],
-        table(["host", "haproxy", "keepalived", "the endpoint from there"], [_row(report) for report in reports]),
-        _matrix("API servers as each haproxy sees them", {report.name: _states(report) for report in reports}),
-        _matrix("logins, from the left to the top", {report.name: _logins(report) for report in reports}),
-        table(HEADINGS, node_rows(nodes)) if nodes.states else [],
-        [well] if not told else [f"not well ({len(told)}):", *(f"  {line}" for line in told)],
+        _header(topology, hosts),
+        table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(host) for host in hosts]),
+        _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in hosts}),
+        _matrix("SSH logins, from row to column", {host.name: _login_cells(host) for host in hosts}),
+        node_table(nodes),
+        [f"problems ({len(lines)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]
-    return "\n\n".join("\n".join(lines) for lines in sections if lines)
+    return "\n\n".join("\n".join(section) for section in sections if section)
 
 
-def _holder(site: Mapping[str, Any], reports: Sequence[HostStatus]) -> list[str]:
-    if site["mode"] != "keepalived":
-        return []
-    holders = [report.name for report in reports if report.held and report.name in site["load_balancers"]]
-    return [f"held by {' and '.join(holders) if holders else 'nobody that was asked'}"]
+def _header(topology: Mapping[str, Any], hosts: Sequence[HostStatus]) -> list[str]:
+    endpoint = f"{topology['cluster_name']}: {topology['name']} ({topology['address']}) port {topology['port']}"
+    if topology["mode"] == "external":
+        return [f"{endpoint}, external load balancer, {topology['external_lb_method']}"]
+    active = [host.name for host in hosts if host.holds_vip and host.name in topology["load_balancers"]]
+    return [f"{endpoint}, keepalived", f"VIP held by {' and '.join(active) or 'no checked host'}"]
 
 
-def _row(report: HostStatus) -> list[str]:
-    if not report.reachable:
-        return [report.name, report.reason]
-    median = report.endpoint.get("latency_ms", {}).get("median")
-    counted = re.split(r"\. | \(|;", report.endpoint.get("message", NOTHING))[0]
-    answers = f"{counted}, {median:.0f} ms" if median is not None else counted
-    return [report.name, report.units.get("haproxy", NOTHING), report.units.get("keepalived", NOTHING), answers]
+def _host_row(host: HostStatus) -> list[str]:
+    if host.unknown_reason:
+        return [host.name, host.unknown_reason]
+    median = host.endpoint.get("latency_ms", {}).get("median")
+    first_clause = re.split(r"\. | \(|;", host.endpoint.get("message", "-"))[0]
+    endpoint = first_clause if median is None else f"{first_clause}, {median:.0f} ms"
+    return [host.name, host.units.get("haproxy", "-"), host.units.get("keepalived", "-"), endpoint]
 
 
-def _states(report: HostStatus) -> dict[str, str]:
-    return {name: text.split(",")[0] if up else "DOWN" for name, (up, text) in report.backends.items()}
+def _backend_cells(host: HostStatus) -> dict[str, str]:
+    return {name: server["status"] if server["up"] else "DOWN" for name, server in host.backends.items()}
 
 
-def _logins(report: HostStatus) -> dict[str, str]:
-    return {target: OK if text == OK else "FAIL" for target, text in report.logins.items()}
+def _login_cells(host: HostStatus) -> dict[str, str]:
+    return {target: "ok" if result == "ok" else "FAIL" for target, result in host.logins.items()}
 
 
 def _matrix(title: str, rows: Mapping[str, Mapping[str, str]]) -> list[str]:
-    """A row for each host that has anything to say; nothing at all when none has."""
-    told = {name: row for name, row in rows.items() if row}
-    if not told:
-        return []
-    named = {column for row in told.values() for column in row}
-    columns = [name for name in rows if name in named] + sorted(named - set(rows))
-    body = [[name, *(row.get(column, NOTHING) for column in columns)] for name, row in told.items()]
-    return [title, *table(["", *columns], body)]
+    """Return a table without its empty rows, or no lines if all are empty."""
+    targets = {column for row in rows.values() for column in row}
+    columns = [name for name in rows if name in targets] + sorted(targets - set(rows))
+    body = [[name, *(row.get(column, "-") for column in columns)] for name, row in rows.items() if row]
+    return [title, *table(["", *columns], body)] if body else []

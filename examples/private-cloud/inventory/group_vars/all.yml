@@ -1,5 +1,5 @@
 ---
-# A private cloud: the hosts share a layer-2 network, and keepalived holds the address of the API on one master.
+# A private cloud: the hosts share a layer 2 network, and keepalived holds the virtual IP on one of them.
 ansible_user: root
 
 kube_cluster_name: guide
@@ -9,7 +9,8 @@ kube_ha_mode: keepalived
 kube_ha_address: 172.19.170.100
 kube_ha_name: api.k8s.example.com
 
-# The cluster behind the endpoint. Its pods are reached by routes between the hosts, which share a network; for a network of your own:
-# kube_network: none and kube_network_manifests: [cni.yml]. Where others make the API servers: kube_bootstrap: none.
+# Pod traffic uses static routes between the hosts.
+# For another pod network, set kube_network: none and kube_network_manifests: [cni.yml].
+# If another tool creates the cluster, set kube_bootstrap: none.
 kube_version: "1.37.2"
 kube_network: routed

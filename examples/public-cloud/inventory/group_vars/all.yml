@@ -1,5 +1,5 @@
 ---
-# A public cloud: a balancer of the provider (an SLB) forwards to port 6443 of the masters, and none of them can reach itself through it.
+# A public cloud: the provider's load balancer (such as an SLB) forwards to port 6443 of the control plane nodes.
 ansible_user: root
 
 kube_cluster_name: guide
@@ -10,10 +10,11 @@ kube_ha_address: 172.19.170.200
 kube_ha_name: api.k8s.example.com
 kube_ha_port: 6443
 
-# How a host reaches the API although the balancer may send it back to itself: its own haproxy on loopback.
+# The load balancer cannot hairpin, so each host reaches the API servers through a local haproxy.
 kube_external_lb_method: local_proxy
 
-# The cluster behind the endpoint. Its pods are reached by routes between the hosts: the provider must let their addresses pass (no check of source and
-# destination). For a network of your own: kube_network: none and kube_network_manifests: [cni.yml]. Where others make the API servers: kube_bootstrap: none.
+# Pod traffic uses static routes between the hosts, so disable the provider's source/destination check.
+# For another pod network, set kube_network: none and kube_network_manifests: [cni.yml].
+# If another tool creates the cluster, set kube_bootstrap: none.
 kube_version: "1.37.2"
 kube_network: routed

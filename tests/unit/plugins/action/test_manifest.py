@@ -113,7 +113,7 @@ def test_options_of_a_wrong_type_hide_no_others(shown):
 
     assert [
         ("state", "'foo'", "absent or gated or present"),
-        ("survive", "'abc'", "a whole number"),
+        ("survive", "'abc'", "an integer"),
         ("policy_test", "'maybe'", "true or false"),
         ("merge_type", "[1]: 'best'", "merge or strategic-merge"),
     ] == [tuple(problem.values()) for problem in result["problems"] if problem["place"] in given]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The action: from hostvars and probes to a table on the screen and findings as data."""
+"""The action preflight: its table and its return values."""
 
 from __future__ import annotations
 
@@ -39,15 +39,15 @@ def hostvars(**more):
     return {name: {**SITE, "ansible_host": address, **more} for name, address in ADDRESSES.items()}
 
 
-def test_a_right_inventory_is_one_line(shown):
+def test_a_valid_inventory_prints_one_line(shown):
     assert {
         "changed": False,
-        "msg": "preflight: nothing to mend",
+        "msg": "preflight: no problems found",
         "error_count": 0,
         "warning_count": 0,
         "findings": [],
     } == run(hostvars())
-    assert ["preflight: nothing to mend"] == shown
+    assert ["preflight: no problems found"] == shown
 
 
 def test_probes_are_found_by_the_name_of_their_variable(shown):
@@ -64,14 +64,14 @@ def test_probes_are_found_by_the_name_of_their_variable(shown):
     assert "preflight: 1 error; no host has been changed" == shown[-1] == result["msg"]
 
 
-def test_an_inventory_without_our_groups_still_has_a_table(shown):
+def test_an_inventory_without_cluster_groups_has_a_table(shown):
     result = run({})
 
     assert (1, 0) == (result["error_count"], result["warning_count"])
     assert any("kube_control_plane" in line for line in shown)
 
 
-def test_variables_of_roles_are_read_and_judged_as_well(shown):
+def test_role_variables_are_checked(shown):
     result = run(hostvars(haproxy_check_fall="x", haproxy_bnd_port=3))
 
     assert [("spelling", "inventory", "haproxy_bnd_port"), ("value", "inventory", "haproxy_check_fall")] == [

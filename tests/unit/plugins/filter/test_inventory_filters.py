@@ -26,7 +26,7 @@ NAMES = {
 }
 
 
-def test_a_value_that_the_inventory_cannot_give_is_one_mistake_among_others():
+def test_an_unresolved_value_is_reported_with_the_other_errors():
     hostvars = {
         **NAMES["hostvars"],
         "m2": {**NAMES["hostvars"]["m2"], "kube_node_ip": trust_as_template("{{ nowhere }}")},

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventory's mistakes, and the mapping that playbooks get."""
+"""The inventory checks, and the topology that playbooks get."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ import copy
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import cluster_hosts, read
-from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import cluster_hosts, read_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 
 SITE = {
@@ -61,15 +61,15 @@ def regrouped(**groups):
     return {name: members for name, members in merged.items() if members is not None}
 
 
-def told(hostvars, groups):
-    """Every finding of the inventory as one line without its way to mend."""
+def reported(hostvars, groups):
+    """Every finding of the inventory as one line without its fix."""
     return [
         f"{finding.severity} {finding.check} {finding.host} {finding.variable}: {finding.found} ({finding.expected})"
-        for finding in judge_inventory(read(hostvars, groups))[1]
+        for finding in check_inventory(read_inventory(hostvars, groups))[1]
     ]
 
 
-RULE = "(lower-case letters, digits, '-' and '.' (RFC 1123), not digits alone)"
+RULE = "(lowercase letters, digits, '-' and '.' (RFC 1123), not only digits)"
 
 
 def renamed(old, new):
@@ -176,7 +176,7 @@ def test_every_group_counts_and_each_host_once_h12_h16():
     assert (["m1", "m2", "e1"], ["l1", "l2"], 6443) == (found["etcd"], found["load_balancers"], found["port"])
 
 
-def test_all_mistakes_are_raised_at_once():
+def test_all_errors_are_raised_at_once():
     hostvars = changed(["m1"], kube_node_ip="10.77.0.300")
     hostvars["n2"]["ansible_host"] = "10.77.0.12"
 
@@ -190,11 +190,11 @@ def test_all_mistakes_are_raised_at_once():
         ),
         (
             "inventory: etcd: 2 members (expected an odd number: 2 members survive the loss of 0, as 1 do; "
-            "make it 1 or 3 members, or set kube_etcd_allow_even_members: true)"
+            "use 1 or 3 members, or set kube_etcd_allow_even_members: true)"
         ),
         (
-            "n2: kube_node_ip: 10.77.0.12, which is m2's (expected an address of its own for each host; "
-            "correct kube_node_ip or ansible_host of one of the two)"
+            "n2: kube_node_ip: 10.77.0.12, also used by m2 (expected a unique address; "
+            "correct kube_node_ip or ansible_host of either host)"
         ),
     ] == str(caught.value).splitlines()
 
@@ -206,7 +206,7 @@ def test_all_mistakes_are_raised_at_once():
         pytest.param("n1", "vm_10_205", ["the character '_'"], id="N1 underscore"),
         pytest.param("n1", "101", ["digits only"], id="N4 numeric"),
         pytest.param("n1", "101.k8s.lan", ["digits only"], id="N4 numeric first label"),
-        pytest.param("n1", "Node-1", ["upper-case letters"], id="upper case"),
+        pytest.param("n1", "Node-1", ["uppercase letters"], id="upper case"),
         pytest.param("n1", "10.77.0.21", ["an address instead of a name"], id="address as name"),
         pytest.param("n1", "-n1", ["a hyphen at the edge of a label"], id="leading hyphen"),
         pytest.param("n1", "n1-.lan", ["a hyphen at the edge of a label"], id="trailing hyphen"),
@@ -216,19 +216,19 @@ def test_all_mistakes_are_raised_at_once():
         pytest.param("n1", ".".join(["n" * 63] * 4)[:254], ["254 characters"], id="254 characters in all"),
     ],
 )
-def test_a_name_that_the_api_refuses_is_told(old, new, expected):
-    assert [f"error host-name {new} inventory_hostname: {found} {RULE}" for found in expected] == told(
+def test_an_invalid_host_name_is_reported(old, new, expected):
+    assert [f"error host-name {new} inventory_hostname: {found} {RULE}" for found in expected] == reported(
         *renamed(old, new)
     )
 
 
-def test_the_mend_of_a_name_is_a_name_that_works_n1():
-    findings = judge_inventory(read(*renamed("n1", "VM_10_205")))[1]
+def test_the_fix_suggests_a_valid_name_n1():
+    findings = check_inventory(read_inventory(*renamed("n1", "VM_10_205")))[1]
 
-    assert ["rename the host in the inventory, e.g. vm-10-205"] == [finding.mend for finding in findings]
+    assert ["rename the host in the inventory, e.g. vm-10-205"] == [finding.fix for finding in findings]
 
 
-OWN_ADDRESS = "(an address of its own for each host)"
+OWN_ADDRESS = "(a unique address)"
 ODD_FOR_TWO = "(an odd number: 2 members survive the loss of 0, as 1 do)"
 ODD_FOR_FOUR = "(an odd number: 4 members survive the loss of 1, as 3 do)"
 UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
@@ -241,24 +241,19 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(["n2"], ansible_host="10.77.0.11"),
             GROUPS,
-            [f"error duplicate-address n2 kube_node_ip: 10.77.0.11, which is m1's {OWN_ADDRESS}"],
+            [f"error duplicate-address n2 kube_node_ip: 10.77.0.11, also used by m1 {OWN_ADDRESS}"],
             id="N13 one address for two hosts",
         ),
         pytest.param(
             changed(["m1", "n2"], ansible_host="10.88.0.1", kube_node_ip=None),
             GROUPS,
-            [f"error duplicate-address n2 kube_node_ip: 10.88.0.1, which is m1's {OWN_ADDRESS}"],
+            [f"error duplicate-address n2 kube_node_ip: 10.88.0.1, also used by m1 {OWN_ADDRESS}"],
             id="N13 one login for two hosts",
         ),
         pytest.param(
             {**five_hosts(), "n2": {**SITE, "ansible_host": "10.77.0.11", "kube_node_ip": "10.77.0.22"}},
             GROUPS,
-            [
-                (
-                    "error duplicate-address n2 ansible_host: 10.77.0.11 port 22, where m1 is "
-                    "(a host of its own behind each name)"
-                )
-            ],
+            [("error duplicate-address n2 ansible_host: 10.77.0.11 port 22, also used by m1 (a unique SSH target)")],
             id="N13 two addresses but one login",
         ),
         pytest.param(
@@ -282,12 +277,12 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             five_hosts(),
             regrouped(etcd=[]),
-            ["error groups inventory etcd: the group is empty (hosts, or no such group (then the control plane))"],
+            ["error groups inventory etcd: the group is empty (at least one host)"],
             id="N7 empty etcd",
         ),
         pytest.param(five_hosts(), regrouped(etcd=["n1", "n2", "m1"]), [], id="N10 etcd on other hosts"),
         pytest.param(
-            five_hosts(), regrouped(etcd=["m1", "m2", "m3"]), [], id="N10 etcd as a child group of the masters"
+            five_hosts(), regrouped(etcd=["m1", "m2", "m3"]), [], id="N10 etcd as a child group of the control plane"
         ),
         pytest.param(
             five_hosts(),
@@ -321,43 +316,33 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             five_hosts(),
             regrouped(kube_control_plane=["m1"]),
-            ["warning groups inventory kube_control_plane: m1 alone (three hosts or more, to survive the loss of one)"],
-            id="one master is told",
+            ["warning groups inventory kube_control_plane: only m1 (three hosts or more, to survive the loss of one)"],
+            id="one control plane node is reported",
         ),
         pytest.param(
             five_hosts(),
             regrouped(kube_load_balancer=[]),
-            [
-                (
-                    "error groups inventory kube_load_balancer: the group is empty "
-                    "(hosts, or no such group (then the control plane))"
-                )
-            ],
-            id="empty balancer group",
+            [("error groups inventory kube_load_balancer: the group is empty (at least one host)")],
+            id="empty load balancer group",
         ),
         pytest.param(
             five_hosts(),
             regrouped(kube_load_balancer=["n1"]),
-            ["warning groups inventory kube_load_balancer: n1 alone (two hosts or more, to survive the loss of one)"],
-            id="one balancer is told",
+            ["warning groups inventory kube_load_balancer: only n1 (two hosts or more, to survive the loss of one)"],
+            id="one load balancer is reported",
         ),
         pytest.param(
             changed(kube_ha_address="10.77.0.12"),
             GROUPS,
-            [
-                (
-                    "error endpoint-address inventory kube_ha_address: 10.77.0.12, the address of m2 "
-                    "(an address that no host has)"
-                )
-            ],
-            id="the virtual address is a host's",
+            [("error endpoint-address inventory kube_ha_address: 10.77.0.12, the address of m2 (an unused address)")],
+            id="the VIP is a host's",
         ),
         pytest.param(
             changed(kube_ha_address="fd77::100"),
             regrouped(kube_node=None),
             [
                 f"error address-family m{number} kube_node_ip: 10.77.0.1{number} (IPv4) "
-                "(IPv6 first, as kube_ha_address (fd77::100) is)"
+                "(IPv6 first, like kube_ha_address (fd77::100))"
                 for number in (1, 2, 3)
             ],
             id="families are mixed",
@@ -376,7 +361,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(kube_ha_address=None),
             GROUPS,
-            ["error value inventory kube_ha_address: nothing (a value)"],
+            ["error value inventory kube_ha_address: not set (a value)"],
             id="no endpoint",
         ),
         pytest.param(
@@ -402,7 +387,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             [
                 (
                     "error node-address n1 kube_node_ip: no address; ansible_host is 'jump.example.com' "
-                    "(the address under which the other hosts reach it)"
+                    "(an address that the other hosts can reach)"
                 )
             ],
             id="N6 a name to log in to is no address",
@@ -411,20 +396,20 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             changed(["n1"], ansible_host=["10.77.0.21"]),
             GROUPS,
             ["error value n1 ansible_host: ['10.77.0.21'] (one name or address)"],
-            id="a list of places to log in to is a mistake of its own",
+            id="a list of places to log in to is an error of its own",
         ),
         pytest.param(changed(kube_source_dir=""), GROUPS, [], id="a default that is written out is right"),
         pytest.param(
             changed(kube_source_dir="programs"),
             GROUPS,
-            ["error value inventory kube_source_dir: 'programs' (the whole path of a folder, from /)"],
-            id="a folder without its path",
+            ["error value inventory kube_source_dir: 'programs' (an absolute path)"],
+            id="a directory without its path",
         ),
         pytest.param(
             changed(["m1", "m2"], kube_ha_adress="10.77.0.100"),
             GROUPS,
-            ["error spelling m1 kube_ha_adress: a variable that nothing reads (as on 1 more) (kube_ha_address)"],
-            id="a misspelt variable of a group",
+            ["error spelling m1 kube_ha_adress: unknown variable (also on 1 more) (kube_ha_address)"],
+            id="a misspelled variable of a group",
         ),
         pytest.param(
             changed(["n1"], ansible_host="127.0.0.1"),
@@ -432,10 +417,10 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             [
                 (
                     "error node-address n1 kube_node_ip: 127.0.0.1, a loopback address "
-                    "(the address under which the other hosts reach it)"
+                    "(an address that the other hosts can reach)"
                 )
             ],
-            id="H9 a loopback address is nobody's",
+            id="H9 a loopback address is rejected",
         ),
         pytest.param(
             changed(["n1"], kube_node_ip="fe80::1"),
@@ -446,13 +431,13 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             {**five_hosts(), "n1": Undefined(**SITE, kube_node_ip="{{ nowhere }}")},
             GROUPS,
-            ["error value n1 kube_node_ip: 'nowhere' is undefined (a value that the inventory alone gives)"],
+            ["error value n1 kube_node_ip: 'nowhere' is undefined (a value that depends only on the inventory)"],
             id="a value that the inventory cannot give",
         ),
         pytest.param(
             {**five_hosts(), "n1": Undefined(**{**SITE, "kube_ha_name": "{{ nowhere }}"}, ansible_host="10.77.0.21")},
             GROUPS,
-            ["error value n1 kube_ha_name: 'nowhere' is undefined (a value that the inventory alone gives)"],
+            ["error value n1 kube_ha_name: 'nowhere' is undefined (a value that depends only on the inventory)"],
             id="a value of the site that the inventory cannot give for one host",
         ),
         pytest.param(
@@ -460,11 +445,11 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             GROUPS,
             [
                 (
-                    "error shared-port inventory kube_ha_port: 6443, which kube-apiserver has on m1, m2, m3 "
-                    "(a port of haproxy's own on the control plane)"
+                    "error shared-port inventory kube_ha_port: 6443, which kube-apiserver uses on m1, m2, m3 "
+                    "(a separate port for haproxy)"
                 )
             ],
-            id="L2 the API server's port on the masters",
+            id="L2 the API server's port on the control plane",
         ),
         pytest.param(
             changed(kube_ha_port=6443, kube_ha_address_only=True),
@@ -481,10 +466,10 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(kube_ha_port="84430"),
             GROUPS,
-            ["error value inventory kube_ha_port: '84430' (a whole number from 1 to 65535)"],
+            ["error value inventory kube_ha_port: '84430' (an integer from 1 to 65535)"],
             id="a port out of range",
         ),
-        pytest.param(changed(kube_ha_port="9443"), GROUPS, [], id="a port from the command line is a text"),
+        pytest.param(changed(kube_ha_port="9443"), GROUPS, [], id="a port from the command line is a string"),
         pytest.param(
             changed(kube_etcd_serial="50%", kube_load_balancer_serial=[1, "2", "100%"]),
             GROUPS,
@@ -495,7 +480,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             changed(kube_etcd_serial="abc", kube_load_balancer_serial=[1, 0]),
             GROUPS,
             [
-                f"error value inventory {name}: {value} (a whole number from 1, or a percentage such as 50%)"
+                f"error value inventory {name}: {value} (an integer from 1, or a percentage such as 50%)"
                 for name, value in (("kube_etcd_serial", "'abc'"), ("kube_load_balancer_serial", "[1, 0]"))
             ],
             id="sizes of batches that are none",
@@ -505,14 +490,14 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             GROUPS,
             [
                 "error value inventory kube_failover_test_limit_seconds: 'abc' (seconds from 0 to 3600)",
-                "error value inventory kube_failover_test_seconds: '2' (a whole number from 8 to 3600)",
+                "error value inventory kube_failover_test_seconds: '2' (an integer from 8 to 3600)",
             ],
             id="a failover test that would measure nothing",
         ),
         pytest.param(
             changed(kube_ha_vrid=256),
             GROUPS,
-            ["error value inventory kube_ha_vrid: 256 (a whole number from 1 to 255)"],
+            ["error value inventory kube_ha_vrid: 256 (an integer from 1 to 255)"],
             id="a router number out of range",
         ),
         pytest.param(
@@ -521,10 +506,10 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             [
                 (
                     "error mode inventory kube_ha_vrid: 51 with kube_ha_mode: external "
-                    "(one balancer: keepalived's or the provider's)"
+                    "(either a VIP or an external load balancer)"
                 )
             ],
-            id="L15 two balancers at once",
+            id="L15 two load balancers at once",
         ),
         pytest.param(
             changed(kube_ha_mode="slb"),
@@ -536,12 +521,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(kube_bootstrap="kubeadm", kube_version=1.37),
             GROUPS,
-            [
-                (
-                    "error value inventory kube_version: 1.37 "
-                    "(a whole release in quotes from 1.34 to 1.37, such as '1.37.2')"
-                )
-            ],
+            [("error value inventory kube_version: 1.37 (a quoted patch version from 1.34 to 1.37, such as '1.37.2')")],
             id="a release that YAML reads as a number",
         ),
         pytest.param(
@@ -550,11 +530,11 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             [
                 (
                     "error subnet inventory kube_service_subnet: 10.77.128.0/20, which overlaps kube_pod_subnet "
-                    "10.77.0.0/16 (subnets apart from each other)"
+                    "10.77.0.0/16 (disjoint subnets)"
                 ),
                 (
-                    "error subnet inventory kube_pod_subnet: 10.77.0.0/16, in which is 10.77.0.100 of the endpoint "
-                    "(a subnet without any address of a host)"
+                    "error subnet inventory kube_pod_subnet: 10.77.0.0/16, which contains 10.77.0.100 of the endpoint "
+                    "(a subnet without host addresses)"
                 ),
             ],
             id="subnets that overlap",
@@ -575,78 +555,68 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
                 "error value inventory kube_network: 'cilium' (none or routed)",
                 (
                     "error value inventory kube_pod_subnet: '10.244.0.1/16' "
-                    "(a subnet such as 10.244.0.0/16, without bits beyond its prefix)"
+                    "(a subnet such as 10.244.0.0/16, without host bits)"
                 ),
             ],
-            id="a subnet with bits of a host, and a network that nobody makes",
+            id="a subnet with bits of a host, and an unknown network",
         ),
         pytest.param(
             changed(kube_node_labels={"rack": 7}),
             GROUPS,
-            ["error value inventory kube_node_labels: rack: 7 (texts; numbers, true and false need quotes)"],
+            ["error value inventory kube_node_labels: rack: 7 (strings; numbers, true and false need quotes)"],
             id="a wrong value of every host",
         ),
         pytest.param(
             changed(["n1", "n2"], kube_node_labels={"rack": 7}),
             GROUPS,
-            ["error value n1 kube_node_labels: rack: 7 (as on 1 more) (texts; numbers, true and false need quotes)"],
+            [
+                (
+                    "error value n1 kube_node_labels: "
+                    "rack: 7 (also on 1 more) (strings; numbers, true and false need quotes)"
+                )
+            ],
             id="a wrong value of a group",
         ),
         pytest.param(
             changed(kube_ha_adress="10.77.0.100"),
             GROUPS,
-            ["error spelling inventory kube_ha_adress: a variable that nothing reads (kube_ha_address)"],
-            id="a misspelt variable",
+            ["error spelling inventory kube_ha_adress: unknown variable (kube_ha_address)"],
+            id="a misspelled variable",
         ),
         pytest.param(
             changed(["n1"], kube_rack="a"),
             GROUPS,
-            [
-                (
-                    "warning spelling n1 kube_rack: a variable that nothing reads "
-                    "(a variable of quorum.kube, or a name without kube_)"
-                )
-            ],
-            id="a variable of the site's own",
+            [("warning spelling n1 kube_rack: unknown variable (a variable of quorum.kube, or a name without kube_)")],
+            id="a variable defined by the user",
         ),
         pytest.param(
             changed(kube_ha_adress="10.77.0.100", kube_preflight_ignore=["spelling"]),
             GROUPS,
-            ["warning spelling inventory kube_ha_adress: a variable that nothing reads (kube_ha_address)"],
+            ["warning spelling inventory kube_ha_adress: unknown variable (kube_ha_address)"],
             id="an accepted check warns",
         ),
         pytest.param(
             changed(kube_preflight_ignore=["clocks"]),
             GROUPS,
-            [
-                (
-                    "error spelling inventory kube_preflight_ignore: 'clocks', which is no check that can be accepted "
-                    "(clock)"
-                )
-            ],
+            [("error spelling inventory kube_preflight_ignore: 'clocks' is not an ignorable check (clock)")],
             id="accepting a check that does not exist",
         ),
         pytest.param(
             changed(kube_ha_name="m1.k8s.lan"),
             GROUPS,
-            [
-                (
-                    "error host-name inventory kube_ha_name: m1.k8s.lan names the host m1 "
-                    "(a name that is the endpoint's alone)"
-                )
-            ],
+            [("error host-name inventory kube_ha_name: m1.k8s.lan, also used by m1 (a unique name)")],
             id="the endpoint has a host's name",
         ),
         pytest.param(
             {**five_hosts(), "m1.other.lan": {**SITE, "ansible_host": "10.77.0.23"}},
             regrouped(kube_node=["n1", "n2", "m1.other.lan"]),
-            ["error host-name m1.other.lan inventory_hostname: m1 also names m1 (a name of its own for each host)"],
+            ["error host-name m1.other.lan inventory_hostname: m1, also used by m1 (a unique name)"],
             id="two hosts with one short name",
         ),
     ],
 )
-def test_each_mistake_of_the_inventory_is_told_once(hostvars, groups, expected):
-    assert expected == told(hostvars, groups)
+def test_each_inventory_problem_is_reported_once(hostvars, groups, expected):
+    assert expected == reported(hostvars, groups)
 
 
 @pytest.mark.parametrize(
@@ -661,13 +631,13 @@ def test_each_mistake_of_the_inventory_is_told_once(hostvars, groups, expected):
         ("etcds", "etcd"),
     ],
 )
-def test_a_group_that_is_nearly_ours_is_a_mistake(name, meant):
+def test_a_misspelled_group_is_an_error(name, meant):
     groups = regrouped(kube_node=None, **{name: ["n1", "n2"]})
 
-    assert [f"error spelling inventory {name}: a group that nothing reads, with n1, n2 ({meant})"] == told(
+    assert [f"error spelling inventory {name}: an unknown group with n1, n2 ({meant})"] == reported(
         five_hosts(), groups
     )
-    assert ["warning"] == [line.split()[0] for line in told(changed(kube_preflight_ignore=["spelling"]), groups)]
+    assert ["warning"] == [line.split()[0] for line in reported(changed(kube_preflight_ignore=["spelling"]), groups)]
 
 
 @pytest.mark.parametrize(
@@ -699,26 +669,26 @@ def test_a_group_that_is_nearly_ours_is_a_mistake(name, meant):
         "prod_kube_control_plane",
     ],
 )
-def test_a_group_of_another_name_is_the_sites_own(name):
-    assert [] == told(five_hosts(), regrouped(**{name: ["other"]}))
+def test_an_unrelated_group_is_accepted(name):
+    assert [] == reported(five_hosts(), regrouped(**{name: ["other"]}))
 
 
 @pytest.mark.parametrize("members", [["n1"], ["m1", "m2", "m3", "n1", "n2"], []], ids=["child", "parent", "empty"])
-def test_a_group_that_passes_over_no_host_may_be_nearly_ours(members):
-    assert [] == told(five_hosts(), regrouped(kube_nodes=members))
+def test_a_similar_group_is_accepted_if_no_host_is_skipped(members):
+    assert [] == reported(five_hosts(), regrouped(kube_nodes=members))
 
 
 @pytest.mark.parametrize(
-    ("wanted", "expected"),
+    ("names", "expected"),
     [
-        pytest.param(["kube_load_balancer"], ["m1", "m2", "m3"], id="absent balancers are the control plane"),
+        pytest.param(["kube_load_balancer"], ["m1", "m2", "m3"], id="absent load balancers are the control plane"),
         pytest.param(["etcd"], ["m1", "m2", "m3"], id="absent etcd is the control plane"),
         pytest.param(["kube_node", "etcd"], ["n1", "n2", "m1", "m2", "m3"], id="each once, group after group"),
         pytest.param(["kube_gpu"], [], id="another absent group is empty"),
     ],
 )
-def test_groups_name_their_hosts(wanted, expected):
-    assert expected == cluster_hosts(GROUPS, wanted)
+def test_groups_name_their_hosts(names, expected):
+    assert expected == cluster_hosts(GROUPS, names)
 
 
 def test_an_empty_group_does_not_stand_for_the_control_plane_n7():
@@ -732,7 +702,7 @@ def test_an_empty_group_does_not_stand_for_the_control_plane_n7():
         pytest.param("external", {"etcd": ["m1", "m2", "m3"]}, id="a group etcd"),
     ],
 )
-def test_the_role_makes_etcd_when_somebody_wants_it(expected, groups):
+def test_the_group_etcd_enables_the_role(expected, groups):
     assert expected == topology(five_hosts(), regrouped(**groups))["etcd_mode"]
 
 
@@ -740,29 +710,32 @@ def test_the_role_makes_etcd_when_somebody_wants_it(expected, groups):
     ("expected", "groups", "variables"),
     [
         pytest.param(
-            ["https://127.0.0.1:2379"], {"etcd": ["m1", "m2", "m3", "n1", "n2"]}, {}, id="every master has one"
+            ["https://127.0.0.1:2379"],
+            {"etcd": ["m1", "m2", "m3", "n1", "n2"]},
+            {},
+            id="every control plane node has one",
         ),
         pytest.param(
             ["https://10.77.0.13:2379", "https://10.77.0.21:2379", "https://10.77.0.22:2379"],
             {"etcd": ["m3", "n1", "n2"]},
             {},
-            id="a master has none",
+            id="a control plane node has none",
         ),
         pytest.param([], {}, {"kube_bootstrap": "kubeadm", "kube_etcd": "stacked"}, id="kubeadm makes it"),
     ],
 )
-def test_api_servers_ask_the_member_beside_them_or_every_member(expected, groups, variables):
+def test_api_servers_use_the_local_member_or_every_member(expected, groups, variables):
     assert expected == topology(changed(**variables), regrouped(**groups))["etcd_endpoints"]
 
 
-def test_manifests_of_a_network_are_a_list_of_whole_paths(monkeypatch):
+def test_manifests_of_a_network_are_a_list_of_absolute_paths(monkeypatch):
     monkeypatch.chdir("/")
     found = topology(changed(kube_network_manifests="cni.yml, /srv/policy.yml"), GROUPS)
 
     assert ["/cni.yml", "/srv/policy.yml"] == found["network_manifests"]
 
 
-def test_the_kubeconfig_lies_where_the_inventory_says():
+def test_the_kubeconfig_path_can_be_set():
     hostvars = changed(inventory_dir="/site", kube_admin_kubeconfig="/srv/admin.conf")
 
     assert "/srv/admin.conf" == topology(hostvars, GROUPS)["kubeconfig"]

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a host tells of itself by its own files, and of the roles by the very files that these write."""
+"""Read-only queries of a host."""
 
 from __future__ import annotations
 
+import os
 import pathlib
 import socket
 
@@ -19,8 +20,8 @@ def of_role(role, variable):
     return yaml.safe_load((ROLES / role / "vars" / "main.yml").read_text())[variable]
 
 
-UNIT_OF_A_WAY = "/etc/systemd/system/quorum-kube-lb-forward.service"
-BLOCK_OF_A_WAY = "127.0.0.1 localhost\n# BEGIN quorum.kube external_lb\n192.0.2.1 api\n"
+EXTERNAL_LB_UNIT = "/etc/systemd/system/quorum-kube-lb-forward.service"
+EXTERNAL_LB_BLOCK = "127.0.0.1 localhost\n# BEGIN quorum.kube external_lb\n192.0.2.1 api\n"
 
 
 @pytest.mark.parametrize(
@@ -30,28 +31,43 @@ BLOCK_OF_A_WAY = "127.0.0.1 localhost\n# BEGIN quorum.kube external_lb\n192.0.2.
         pytest.param(["/etc/systemd/system/haproxy.service"], "", [], id="a haproxy of the distribution"),
         pytest.param([of_role("haproxy", "__haproxy_drop_in")], "", ["haproxy"], id="haproxy"),
         pytest.param([of_role("keepalived", "__keepalived_drop_in")], "", ["keepalived"], id="keepalived"),
-        pytest.param([UNIT_OF_A_WAY], "", ["external_lb"], id="a way with a unit"),
-        pytest.param([], BLOCK_OF_A_WAY, ["external_lb"], id="a way in the hosts file"),
+        pytest.param([EXTERNAL_LB_UNIT], "", ["external_lb"], id="a method with a unit"),
+        pytest.param([], EXTERNAL_LB_BLOCK, ["external_lb"], id="a method in the hosts file"),
     ],
 )
-def test_a_role_is_told_while_something_of_it_is_there(host, files, hosts, expected):
+def test_a_role_is_installed_while_one_of_its_files_exists(host, files, hosts, expected):
     for path in files:
         host.write(path, "")
     host.write("/etc/hosts", hosts)
 
-    assert expected == info.set_up(host)
+    assert expected == info.installed_roles(host)
 
 
-def test_a_socket_that_is_closed_while_its_holder_is_looked_for_is_no_listener(host, monkeypatch):
+def test_a_socket_that_closes_during_the_query_is_omitted(host):
+    stays, closes = (socket.create_server(("127.0.0.1", 0)) for dummy in range(2))
+    ports = [server.getsockname()[1] for server in (stays, closes)]
+    host.write("/proc/1/comm", "init")
+    host.file("/proc/net").symlink_to("/proc/net")
+
+    class RacingHost:
+        """Closes a socket when the search for its process starts."""
+
+        read, path = host.read, host.path
+
+        def glob(self, pattern):
+            closes.close()
+            return []
+
+    with stays:
+        assert ports[:1] == [entry["port"] for entry in info.listening(RacingHost()) if entry["port"] in ports]
+
+
+def test_a_socket_has_the_pid_of_its_process(host):
     host.file("/proc").symlink_to("/proc")
-    waits, closes = (socket.create_server(("127.0.0.1", 0)) for dummy in range(2))
-    ports = [one.getsockname()[1] for one in (waits, closes)]
-    monkeypatch.setattr(info, "_owners", lambda host, inodes: closes.close() or {})
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        pids = {(entry["protocol"], entry["address"], entry["port"]): entry["pid"] for entry in info.listening(host)}
 
-    found = [one["port"] for one in info.listening(host) if one["port"] in ports]
-    waits.close()
-
-    assert ports[:1] == found
+        assert os.getpid() == pids[("tcp", *server.getsockname())]
 
 
 V2 = "cgroup2 /sys/fs/cgroup cgroup2 rw,nosuid,nodev,noexec,relatime 0 0\n"
@@ -73,6 +89,6 @@ def test_the_controllers_are_those_of_the_tree_that_is_mounted(host, mounts, con
         if text is not None:
             host.write(path, text)
 
-    told = info.system(host)
+    system = info.system(host)
 
-    assert expected == (told["cgroup"], " ".join(told["cgroup_controllers"]))
+    assert expected == (system["cgroup"], " ".join(system["cgroup_controllers"]))

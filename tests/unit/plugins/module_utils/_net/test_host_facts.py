@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What files and sshd say of a host."""
+"""Parsers for system files and sshd settings."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def test_the_distribution_and_its_family(text, expected):
     ("text", "expected"),
     [
         pytest.param("MemTotal:         524288 kB\nMemFree: 1 kB\n", 512 * 1024 * 1024, id="kB means 1024 bytes"),
-        pytest.param("SwapTotal: 1 kB\n", 0, id="not told"),
+        pytest.param("SwapTotal: 1 kB\n", 0, id="missing"),
     ],
 )
 def test_memory_is_counted_in_bytes_r6(text, expected):
@@ -118,10 +118,10 @@ def test_who_may_log_in_s9(text, expected):
         pytest.param(["users: []\n"], None, id="not set"),
         pytest.param(["manage_etc_hosts: true\n"], "true", id="set"),
         pytest.param(
-            ["manage_etc_hosts: true\n", "manage_etc_hosts: 'False'  # ours\n"], "false", id="the last file wins"
+            ["manage_etc_hosts: true\n", "manage_etc_hosts: 'False'  # managed\n"], "false", id="the last file wins"
         ),
         pytest.param(["# manage_etc_hosts: true\n"], None, id="a comment"),
     ],
 )
-def test_cloud_inits_last_word_on_etc_hosts_h7(texts, expected):
+def test_the_last_manage_etc_hosts_wins_h7(texts, expected):
     assert expected == manage_etc_hosts(texts)

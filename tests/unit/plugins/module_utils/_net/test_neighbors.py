@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Frames and messages on the wire, byte by byte."""
+"""ARP and Neighbor Discovery messages, byte by byte."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._net import neighbors
 
 MAC = "02:42:ac:13:b6:b7"
 ARP_ANSWER = "0242ac13b6b7 0242ac13b6bb 0806 0001 0800 06 04 0002 0242ac13b6bb ac13b664 0242ac13b6b7 00000000"
-NEIGHBOUR = "88 00 0000 60000000 fd770000000000000000000000000100 02 01 0242ac13b6bb"
+NEIGHBOR = "88 00 0000 60000000 fd770000000000000000000000000100 02 01 0242ac13b6bb"
 
 
 def test_an_arp_probe_claims_no_address_k15():
@@ -30,11 +30,11 @@ def test_an_arp_probe_claims_no_address_k15():
         pytest.param("", None, id="empty"),
     ],
 )
-def test_an_arp_answer_is_read_whole_or_not_at_all_k15(frame, expected):
-    assert expected == neighbors.arp_answer(bytes.fromhex(frame))
+def test_only_a_complete_arp_reply_is_parsed_k15(frame, expected):
+    assert expected == neighbors.parse_arp_reply(bytes.fromhex(frame))
 
 
-def test_a_solicitation_asks_for_the_target_and_says_who_asks():
+def test_a_solicitation_has_the_target_and_the_sender():
     expected = "87 00 0000 00000000 fd770000000000000000000000000100 01 01 0242ac13b6b7"
 
     assert bytes.fromhex(expected) == neighbors.solicitation(MAC, "fd77::100")
@@ -47,17 +47,17 @@ def test_the_group_is_made_of_the_last_24_bits():
 @pytest.mark.parametrize(
     ("message", "expected"),
     [
-        pytest.param(NEIGHBOUR, ("fd77::100", "02:42:ac:13:b6:bb"), id="an advertisement"),
+        pytest.param(NEIGHBOR, ("fd77::100", "02:42:ac:13:b6:bb"), id="an advertisement"),
         pytest.param(
-            NEIGHBOUR.replace("02 01", "0e 01 000000000000 02 01"),
+            NEIGHBOR.replace("02 01", "0e 01 000000000000 02 01"),
             ("fd77::100", "02:42:ac:13:b6:bb"),
             id="another option before the link's",
         ),
-        pytest.param(NEIGHBOUR.replace("88 00", "87 00"), None, id="a solicitation"),
-        pytest.param(NEIGHBOUR.replace("02 01", "02 00"), None, id="an option without length"),
-        pytest.param(NEIGHBOUR.replace("02 01", "0e 01"), None, id="no option of the link"),
-        pytest.param(NEIGHBOUR[:-6], None, id="cut"),
+        pytest.param(NEIGHBOR.replace("88 00", "87 00"), None, id="a solicitation"),
+        pytest.param(NEIGHBOR.replace("02 01", "02 00"), None, id="an option without length"),
+        pytest.param(NEIGHBOR.replace("02 01", "0e 01"), None, id="no option of the link"),
+        pytest.param(NEIGHBOR[:-6], None, id="cut"),
     ],
 )
-def test_a_neighbour_advertisement_is_read_whole_or_not_at_all(message, expected):
-    assert expected == neighbors.advertisement(bytes.fromhex(message))
+def test_only_a_complete_neighbor_advertisement_is_parsed(message, expected):
+    assert expected == neighbors.parse_advertisement(bytes.fromhex(message))

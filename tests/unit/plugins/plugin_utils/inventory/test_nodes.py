@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventory's hosts as nodes: what is declared of them, and the Node objects that they will be."""
+"""Node declarations and Node objects from the inventory."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_option
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.modules import schedule_info
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.node_objects import (
     inventory_nodes,
     without_capacity,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.nodes import declared_nodes
-from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
 
 GROUPS = {"kube_control_plane": ["m1"], "kube_node": ["n1", "n2"], "etcd": ["e1"]}
 SITE = {"kube_ha_address": "10.77.0.100", "kube_ha_name": "api.k8s.lan"}
@@ -36,11 +36,11 @@ def hostvars(**of_host):
     return {name: {**SITE, "ansible_host": address, **of_host.get(name, {})} for name, address in addresses.items()}
 
 
-def told(variables):
-    """What preflight says of labels and names of nodes."""
+def reported(variables):
+    """Return the findings about node labels and names."""
     return [
         (finding.host, finding.variable, finding.found, finding.expected)
-        for finding in judge_inventory(read(variables, GROUPS))[1]
+        for finding in check_inventory(read_inventory(variables, GROUPS))[1]
         if finding.check in ("node-labels", "value")
     ]
 
@@ -115,7 +115,7 @@ def test_b6_a_taint_that_is_declared_is_not_declared_absent_as_well():
     assert [{"key": "node-role.kubernetes.io/master", "effect": ""}] == found["absent_taints"]
 
 
-def test_preflight_names_every_label_that_the_api_server_would_refuse():
+def test_preflight_reports_every_label_that_the_api_server_rejects():
     long = "a" * 64
     variables = hostvars(
         m1={"kube_node_labels": {"gpu": True}, "kube_node_taints": "dedicated=db:NoSchedule"},
@@ -127,17 +127,17 @@ def test_preflight_names_every_label_that_the_api_server_would_refuse():
         n2={"kube_node_name": "n1", "kube_node_capacity": {"cpu": "four"}, "kube_node_labels": {"k": long}},
     )
 
-    found = told(variables)
+    found = reported(variables)
 
     assert [
-        ("m1", "kube_node_labels", "gpu: True", "texts; numbers, true and false need quotes"),
+        ("m1", "kube_node_labels", "gpu: True", "strings; numbers, true and false need quotes"),
         (
             "m1",
             "kube_node_taints",
             "'dedicated=db:NoSchedule'",
             "a list of taints such as dedicated=db:NoSchedule",
         ),
-        ("n2", "kube_node_capacity", "cpu: 'four'", "amounts such as 4, 500m or 8Gi"),
+        ("n2", "kube_node_capacity", "cpu: 'four'", "quantities such as 4, 500m or 8Gi"),
     ] == found[:3]
     assert [
         ("n1", "kube_node_labels", 'Invalid value: "-a": name part must consist of'),
@@ -146,7 +146,7 @@ def test_preflight_names_every_label_that_the_api_server_would_refuse():
         ("n1", "kube_node_taints", '[0]: "dedicated=db"'),
         ("n1", "kube_node_taints", '[1].effect: Unsupported value: "Never"'),
         ("n2", "kube_node_labels", f'Invalid value: "{long}": must be no more than 63'),
-        ("n2", "kube_node_name", "n1, which is the node of n1"),
+        ("n2", "kube_node_name", "n1, also used by n1"),
     ] == [
         (host, variable, text[: len(start)])
         for (host, variable, text, _expected), start in zip(
@@ -158,60 +158,58 @@ def test_preflight_names_every_label_that_the_api_server_would_refuse():
                 '[0]: "dedicated=db"',
                 '[1].effect: Unsupported value: "Never"',
                 f'Invalid value: "{long}": must be no more than 63',
-                "n1, which is the node of n1",
+                "n1, also used by n1",
             ],
             strict=True,
         )
     ]
 
 
-def test_a_mistake_of_all_hosts_is_told_once():
+def test_an_error_on_all_hosts_is_reported_once():
     wrong = {"kube_node_labels": {"a": "x y"}}
 
-    everywhere = told(hostvars(m1=wrong, n1=wrong, n2=wrong, e1=wrong))
-    on_two = told(hostvars(n1=wrong, n2=wrong))
+    everywhere = reported(hostvars(m1=wrong, n1=wrong, n2=wrong, e1=wrong))
+    on_two = reported(hostvars(n1=wrong, n2=wrong))
 
     assert ["inventory"] == [host for host, *_rest in everywhere]
-    assert [("n1", True)] == [(host, found.endswith(" (as on 1 more)")) for host, _variable, found, _rest in on_two]
+    assert [("n1", True)] == [(host, found.endswith(" (also on 1 more)")) for host, _variable, found, _rest in on_two]
 
 
-def test_every_wrong_taint_is_told_by_its_number():
+def test_each_invalid_taint_is_reported_with_its_index():
     taints = ["x", "a=b:Nope", {"key": "a"}, 3, "ok:NoSchedule", "ok:NoSchedule"]
 
     assert ["[0]: ", "[3]: ", "[1].effect: Unsupported", "[2].effect: Required", "[5]: Duplicate"] == [
         re.match(r"[^ ]+ (Unsupported|Required|Duplicate)?", found)[0]
-        for _host, _variable, found, _expected in told(hostvars(n1={"kube_node_taints": taints}))
+        for _host, _variable, found, _expected in reported(hostvars(n1={"kube_node_taints": taints}))
     ]
 
 
-def test_a_value_out_of_a_vault_is_not_shown():
+def test_a_vaulted_value_is_not_shown():
     secret = VaultedValue(ciphertext="x").tag("Not A Name")
     variables = hostvars(
         n1={"kube_node_name": secret, "kube_node_labels": {"a": f"{secret}!", "b": secret}}, n2={"kube_node_name": "N2"}
     )
 
-    with pytest.raises(InputError) as refused:
+    with pytest.raises(InputError) as caught:
         inventory_nodes(variables, GROUPS)
 
     assert [
         ("n1", "kube_node_name", "a vaulted value"),
-        ("n2", "kube_node_name", "'N2': upper-case letters"),
+        ("n2", "kube_node_name", "'N2': uppercase letters"),
         ("n1", "kube_node_labels", "a vaulted value"),
         ("n1", "kube_node_labels", "a vaulted value"),
-    ] == [row[:3] for row in told(variables)]
-    assert ["a vaulted value"] * 3 + ["'N2': upper-case letters"] == [
-        problem.found for problem in refused.value.problems
-    ]
+    ] == [row[:3] for row in reported(variables)]
+    assert ["a vaulted value"] * 3 + ["'N2': uppercase letters"] == [problem.found for problem in caught.value.problems]
 
 
-def test_filters_refuse_what_preflight_names():
-    with pytest.raises(InputError) as refused:
+def test_filters_reject_what_preflight_reports():
+    with pytest.raises(InputError) as caught:
         inventory_nodes(hostvars(n1={"kube_node_labels": {"a": 1}}, n2={"kube_node_taints": ["x"]}), GROUPS)
 
-    assert ["n1: kube_node_labels", "n2: kube_node_taints"] == [problem.place for problem in refused.value.problems]
+    assert ["n1: kube_node_labels", "n2: kube_node_taints"] == [problem.place for problem in caught.value.problems]
 
 
-def test_a_node_is_what_kubeadm_and_the_kubelet_would_make_of_its_host():
+def test_a_node_matches_what_kubeadm_and_the_kubelet_create():
     facts = {
         "architecture": "x86_64",
         "processor_vcpus": 4,
@@ -261,7 +259,7 @@ def test_a_node_is_what_kubeadm_and_the_kubelet_would_make_of_its_host():
     assert ["m1", "n2"] == without_capacity(found)
 
 
-def test_variables_go_before_facts():
+def test_variables_override_facts():
     injected = {"ansible_processor_vcpus": 4, "ansible_memtotal_mb": 8000}
     variables = {"kube_node_capacity": {"cpu": 8, "nvidia.com/gpu": 2}, "kube_node_allocatable": {"memory": "7Gi"}}
 
@@ -271,7 +269,7 @@ def test_variables_go_before_facts():
     assert {"cpu": "8", "memory": "7Gi", "nvidia.com/gpu": "2", "pods": "110"} == status["allocatable"]
 
 
-def test_groups_come_from_each_host_where_they_are_not_given():
+def test_groups_default_to_group_names():
     named = {"m1": ["kube_control_plane"], "n1": ["kube_node"], "e1": ["etcd"]}
     variables = {host: {"group_names": groups} for host, groups in named.items()}
 
@@ -279,11 +277,11 @@ def test_groups_come_from_each_host_where_they_are_not_given():
     assert ["a", "b"] == [node["metadata"]["name"] for node in inventory_nodes({"a": {}, "b": {}})]
 
 
-def test_the_gate_judges_before_the_cluster_exists():
+def test_the_gate_works_before_the_cluster_exists():
     capacity = {"kube_node_capacity": {"cpu": "2", "memory": "4Gi"}}
     variables = hostvars(m1=capacity, n1=capacity, n2={**capacity, "kube_node_taints": ["dedicated=db:NoSchedule"]})
 
-    def asked(cpu, node=""):
+    def predict(cpu, node=""):
         container = {"name": "c", "image": "i", "resources": {"requests": {"cpu": cpu}}}
         selector = {"nodeSelector": {"kubernetes.io/hostname": node}} if node else {}
         pod = {"kind": "Pod", "metadata": {"name": "p"}, "spec": {"containers": [container], **selector}}
@@ -291,10 +289,10 @@ def test_the_gate_judges_before_the_cluster_exists():
         result = schedule_info.work(None, {**SCHEDULE_DEFAULTS, **options})["results"][0]
         return result["schedulable"], result["feasible"], result["message"].partition(" preemption:")[0]
 
-    assert ("yes", ["n1"], "") == asked("1")
+    assert ("yes", ["n1"], "") == predict("1")
     assert (
         "no",
         [],
         "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) had untolerated taint(s).",
-    ) == asked("3")
-    assert ("yes", ["n1"], "") == asked("1", "n1")
+    ) == predict("3")
+    assert ("yes", ["n1"], "") == predict("1", "n1")

@@ -16,7 +16,7 @@ HAPROXY_BACKEND = "kube_api"
 ROOT = pathlib.Path(__file__).parents[5]
 
 
-def test_playbooks_and_examples_use_no_variable_that_preflight_calls_misspelt():
+def test_playbooks_and_examples_use_no_variable_that_preflight_calls_misspelled():
     texts = [path.read_text() for path in (*ROOT.glob("playbooks/*.yml"), *ROOT.glob("examples/*/inventory/**/*.yml"))]
     used = {name for text in texts for name in re.findall(r"\bkube_\w+", text)} - {HAPROXY_BACKEND}
 

@@ -1,15 +1,16 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the hosts tell, judged: every check with right and wrong input."""
+"""The host checks, with valid and invalid input."""
 
 from __future__ import annotations
 
 import copy
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
-from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge, questions
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import run_checks
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.probes import host_options
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options
 
 ENDPOINT = "10.77.0.100"
@@ -42,11 +43,11 @@ def socket(port, process, pid=7, where="0.0.0.0"):
     return {"protocol": "tcp", "address": where, "port": port, "process": process, "pid": pid}
 
 
-def neighbour(text, *macs, own=False):
-    return {"address": text, "interface": "eth0", "own": own, "macs": list(macs)}
+def neighbor(text, *macs, local=False):
+    return {"address": text, "interface": "eth0", "local": local, "macs": list(macs)}
 
 
-def advert(source, vrid, *addresses, seen_on="eth0"):
+def advertisement(source, vrid, *addresses, seen_on="eth0"):
     return {
         "source": source,
         "vrid": vrid,
@@ -58,9 +59,9 @@ def advert(source, vrid, *addresses, seen_on="eth0"):
 
 
 def healthy(name):
-    """A blank host of the site, as its probe tells it."""
+    """A blank host of the site, as host_info returns it."""
     balances = name in GROUPS["kube_control_plane"]
-    others = [neighbour(text, mac(other)) for other, text in ADDRESSES.items() if other != name]
+    others = [neighbor(text, mac(other)) for other, text in ADDRESSES.items() if other != name]
     return {
         "hostname": name,
         "os": {"id": "debian", "version": "12", "name": "Debian GNU/Linux 12 (bookworm)", "family": "debian"},
@@ -82,10 +83,10 @@ def healthy(name):
             "allow_users": [],
             "deny_users": [],
         },
-        "neighbours": [neighbour(ENDPOINT), neighbour(ADDRESSES[name], own=True), *others] if balances else [],
+        "neighbors": [neighbor(ENDPOINT), neighbor(ADDRESSES[name], local=True), *others] if balances else [],
         "vrrp": [],
         "connections": [],
-        "clock": {"started": 1000.5, "ended": 1003.5, "synchronised": True},
+        "clock": {"started": 1000.5, "ended": 1003.5, "synchronized": True},
         "controller_clock": {"started": 1000.0, "ended": 1004.0},
     }
 
@@ -104,22 +105,22 @@ def holding(name, *addresses):
     return changed(healthy(name), ("interfaces", 1, "addresses"), [address(ADDRESSES[name]), *addresses])
 
 
-def hearing(name, *adverts):
-    return changed(healthy(name), ("vrrp",), list(adverts))
+def hearing(name, *advertisements):
+    return changed(healthy(name), ("vrrp",), list(advertisements))
 
 
 def seeing(name, *macs):
-    return changed(healthy(name), ("neighbours", 0), neighbour(ENDPOINT, *macs))
+    return changed(healthy(name), ("neighbors", 0), neighbor(ENDPOINT, *macs))
 
 
 def listening(name, *sockets):
     return changed(healthy(name), ("listening",), [socket(22, "sshd"), *sockets])
 
 
-def clocked(name, started, ended, synchronised=True, sent=1000.0, answered=1004.0):
+def clocked(name, started, ended, synchronized=True, sent=1000.0, answered=1004.0):
     return {
         **healthy(name),
-        "clock": {"started": started, "ended": ended, "synchronised": synchronised},
+        "clock": {"started": started, "ended": ended, "synchronized": synchronized},
         "controller_clock": {"started": sent, "ended": answered},
     }
 
@@ -140,17 +141,17 @@ def unreachable(name):
     return {"unreachable": True, "msg": "Task failed: Failed to connect to the host via ssh: Connection timed out"}
 
 
-def inventory(own=None, groups=None, **settings):
+def inventory(per_host=None, groups=None, **settings):
     hostvars = {name: {**SITE, "ansible_host": text, **settings} for name, text in ADDRESSES.items()}
-    for name, variables in (own or {}).items():
+    for name, variables in (per_host or {}).items():
         hostvars[name].update(variables)
-    return read(hostvars, groups or GROUPS, more=role_options())
+    return read_inventory(hostvars, groups or GROUPS, extra=role_options())
 
 
-def told(site, probes):
+def reported(site, probes):
     return [
         f"{finding.severity} {finding.check} {finding.host} {finding.variable}: {finding.found} ({finding.expected})"
-        for finding in judge(site, probes)
+        for finding in run_checks(site, probes)
     ]
 
 
@@ -160,12 +161,12 @@ def with_all(**probes):
     return {name: probe for name, probe in merged.items() if probe is not None}
 
 
-FREE = "(a free address, or one that a balancer of the inventory holds)"
-ALONE = f"(virtual router {VRID} and {ENDPOINT} for this cluster alone)"
-LOGIN = "(a host that Ansible can log in to)"
+FREE = "(an address that is free or on a load balancer)"
+ALONE = f"(no other router with ID {VRID} or {ENDPOINT})"
+LOGIN = "(a reachable host)"
 BALANCERS_SUBNET = "(exactly one interface in the subnet of kube_ha_address)"
 OWN_CLOCKS = "(clocks that differ by 2 s at most)"
-ROOT = "(a user that sshd lets in with a key)"
+ROOT = "(a user who may log in with a key)"
 
 K3S = "k3s-agent (pid 7) on 0.0.0.0"
 
@@ -196,7 +197,7 @@ CASES = {
         ],
     ),
     "N6 the address is on no interface": (
-        inventory(own={"n1": {"kube_node_ip": "10.88.0.21"}}),
+        inventory(per_host={"n1": {"kube_node_ip": "10.88.0.21"}}),
         with_all(),
         [
             (
@@ -205,8 +206,8 @@ CASES = {
             )
         ],
     ),
-    "N6 a host with many addresses is told in a line": (
-        inventory(own={"n1": {"kube_node_ip": "10.88.0.21"}}),
+    "N6 a host with many addresses is reported in a line": (
+        inventory(per_host={"n1": {"kube_node_ip": "10.88.0.21"}}),
         with_all(
             n1=changed(
                 healthy("n1"), ("interfaces", 1, "addresses"), [address(f"10.9.0.{last}") for last in range(1, 8)]
@@ -220,16 +221,16 @@ CASES = {
         ],
     ),
     "a host whose ansible_host is a list could not be asked, and sudo has no part in it": (
-        inventory(own={"n1": {"ansible_host": ["10.77.0.21"], "kube_node_ip": "10.77.0.21"}}),
+        inventory(per_host={"n1": {"ansible_host": ["10.77.0.21"], "kube_node_ip": "10.77.0.21"}}),
         with_all(n1={"failed": True, "msg": "Config 'host' for 'ssh' connection plugin has an invalid value"}),
         ["error value n1 ansible_host: ['10.77.0.21'] (one name or address)"],
     ),
     "N6 another address to log in to is fine": (
-        inventory(own={"n1": {"ansible_host": "192.0.2.1", "kube_node_ip": "10.77.0.21"}}),
+        inventory(per_host={"n1": {"ansible_host": "192.0.2.1", "kube_node_ip": "10.77.0.21"}}),
         with_all(),
         [],
     ),
-    "L15 the virtual address is outside all subnets": (
+    "L15 the VIP is outside all subnets": (
         inventory(kube_ha_address="10.99.0.100", kube_ha_vrid=VRID),
         {"m1": healthy("m1"), "n1": healthy("n1")},
         [
@@ -256,12 +257,7 @@ CASES = {
     "L15 the provider's address is on an interface": (
         inventory(kube_ha_mode="external"),
         with_all(m1=holding("m1", address(ENDPOINT, 32))),
-        [
-            (
-                f"error mode m1 kube_ha_mode: external, but eth0 has {ENDPOINT} "
-                "(the address of a balancer outside the hosts)"
-            )
-        ],
+        [(f"error mode m1 kube_ha_mode: external, but eth0 has {ENDPOINT} (the address of an external load balancer)")],
     ),
     "the interface that local_address makes may have the provider's address": (
         inventory(kube_ha_mode="external", kube_external_lb_method="local_address"),
@@ -274,145 +270,140 @@ CASES = {
         ),
         [],
     ),
-    "the provider's address answers on the wire, as it should": (
+    "the provider's address responds to ARP, as it should": (
         inventory(kube_ha_mode="external"),
         with_all(m1=seeing("m1", FOREIGN_MAC)),
         [],
     ),
-    "K15 the virtual address answers from a foreign machine": (
+    "K15 the VIP responds from a foreign machine": (
         inventory(),
         with_all(m1=seeing("m1", FOREIGN_MAC), m2=seeing("m2", FOREIGN_MAC)),
         [
             (
-                f"error address-taken m1 kube_ha_address: {ENDPOINT} answers from MAC {FOREIGN_MAC} on eth0, "
-                f"which is no host of this inventory that answers {FREE}"
+                f"error address-taken m1 kube_ha_address: {ENDPOINT} responds from MAC {FOREIGN_MAC} on eth0, "
+                f"which is an unknown host {FREE}"
             )
         ],
     ),
-    "K15 a node has the virtual address": (
+    "K15 a node has the VIP": (
         inventory(),
         with_all(n1=holding("n1", address(ENDPOINT)), m1=seeing("m1", mac("n1"))),
-        [f"error address-taken n1 kube_ha_address: {ENDPOINT} is on an interface of n1, which is no balancer {FREE}"],
+        [f"error address-taken n1 kube_ha_address: {ENDPOINT} is on n1, which is not a load balancer {FREE}"],
     ),
-    "K15 a node outside the limit has the virtual address": (
+    "K15 a node outside the limit has the VIP": (
         inventory(),
         {"m2": seeing("m2", mac("n1"))},
         [
             (
-                f"error address-taken m2 kube_ha_address: {ENDPOINT} answers from MAC {mac('n1')} on eth0, "
-                f"which is n1, no balancer and outside this run {FREE}"
+                f"error address-taken m2 kube_ha_address: {ENDPOINT} responds from MAC {mac('n1')} on eth0, "
+                f"which is the excluded host n1, not a load balancer {FREE}"
             )
         ],
     ),
-    "R10 a host that is no balancer any more still holds the address by our keepalived": (
+    "R10 a former load balancer still holds the VIP": (
         inventory(),
         with_all(
-            n1=changed(holding("n1", address(ENDPOINT, 32)), ("set_up",), ["haproxy", "keepalived"]),
+            n1=changed(holding("n1", address(ENDPOINT, 32)), ("installed_roles",), ["haproxy", "keepalived"]),
             m1=seeing("m1", mac("n1")),
         ),
-        [
-            (
-                f"warning address-taken n1 kube_ha_address: {ENDPOINT}, which it holds although it is no balancer "
-                "any more (a balancer of the inventory that holds it)"
-            )
-        ],
+        [(f"warning address-taken n1 kube_ha_address: {ENDPOINT} is on a former load balancer {FREE}")],
     ),
-    "K15 a balancer of ours holds it": (
+    "K15 a managed load balancer holds it": (
         inventory(),
         with_all(m1=holding("m1", address(ENDPOINT, 32)), m2=seeing("m2", mac("m1")), m3=seeing("m3", mac("m1"))),
         [],
     ),
-    "K15 a balancer outside the limit holds it": (inventory(), {"m2": seeing("m2", mac("m1"))}, []),
-    "K15 a gateway that answers for every host is no balancer": (
+    "K15 a load balancer outside the limit holds it": (inventory(), {"m2": seeing("m2", mac("m1"))}, []),
+    "K15 a gateway that answers for every host is no load balancer": (
         inventory(),
         {
             "m2": changed(
                 healthy("m2"),
-                ("neighbours",),
-                [neighbour(text, FOREIGN_MAC) for text in (ENDPOINT, ADDRESSES["m1"], ADDRESSES["m3"])],
+                ("neighbors",),
+                [neighbor(text, FOREIGN_MAC) for text in (ENDPOINT, ADDRESSES["m1"], ADDRESSES["m3"])],
             )
         },
         [
             (
-                f"error address-taken m2 kube_ha_address: {ENDPOINT} answers from MAC {FOREIGN_MAC} on eth0, "
-                f"which is no host of this inventory that answers {FREE}"
+                f"error address-taken m2 kube_ha_address: {ENDPOINT} responds from MAC {FOREIGN_MAC} on eth0, "
+                f"which is an unknown host {FREE}"
             )
         ],
     ),
-    "K11 two balancers hold the address": (
+    "K11 two load balancers hold the address": (
         inventory(),
         with_all(m1=holding("m1", address(ENDPOINT, 32)), m2=holding("m2", address(ENDPOINT, 32))),
         [
             (
                 f"error two-holders inventory kube_ha_address: m1, m2 hold {ENDPOINT} at once: "
-                "IP protocol 112 is blocked between them (one holder)"
+                "IP protocol 112 is blocked between them (one active host)"
             )
         ],
     ),
-    "K11 two balancers outside the limit hold the address": (
+    "K11 two load balancers outside the limit hold the address": (
         inventory(),
         {"m2": seeing("m2", mac("m1"), mac("m3"))},
         [
             (
                 f"error two-holders inventory kube_ha_address: m1, m3 hold {ENDPOINT} at once: "
-                "IP protocol 112 is blocked between them (one holder)"
+                "IP protocol 112 is blocked between them (one active host)"
             )
         ],
     ),
-    "K13 a foreign router with our number is heard": (
+    "K13 a foreign router with the same router ID is heard": (
         inventory(),
         with_all(
-            m1=hearing("m1", advert("10.77.0.9", VRID, "10.77.0.90")),
-            m2=hearing("m2", advert("10.77.0.9", VRID, "10.77.0.90")),
+            m1=hearing("m1", advertisement("10.77.0.9", VRID, "10.77.0.90")),
+            m2=hearing("m2", advertisement("10.77.0.9", VRID, "10.77.0.90")),
         ),
-        [f"error vrrp-heard m1 kube_ha_vrid: 10.77.0.9 is virtual router {VRID} for 10.77.0.90, heard on eth0 {ALONE}"],
+        [f"error vrrp-heard m1 kube_ha_vrid: 10.77.0.9 has router ID {VRID} for 10.77.0.90 on eth0 {ALONE}"],
     ),
-    "K13 a foreign router announces our address": (
+    "K13 a foreign router advertises the VIP": (
         inventory(),
-        with_all(m1=hearing("m1", advert("10.77.0.9", 5, ENDPOINT))),
-        [f"error vrrp-heard m1 kube_ha_vrid: 10.77.0.9 is virtual router 5 for {ENDPOINT}, heard on eth0 {ALONE}"],
+        with_all(m1=hearing("m1", advertisement("10.77.0.9", 5, ENDPOINT))),
+        [f"error vrrp-heard m1 kube_ha_vrid: 10.77.0.9 has router ID 5 for {ENDPOINT} on eth0 {ALONE}"],
     ),
     "K13 a foreign router with another number": (
         inventory(),
-        with_all(m1=hearing("m1", advert("10.77.0.9", 5, "10.77.0.90"))),
+        with_all(m1=hearing("m1", advertisement("10.77.0.9", 5, "10.77.0.90"))),
         [],
     ),
     "K13 a foreign router in another network": (
         inventory(),
-        with_all(m1=hearing("m1", advert("10.88.0.9", VRID, "10.88.0.90", seen_on="eth1"))),
+        with_all(m1=hearing("m1", advertisement("10.88.0.9", VRID, "10.88.0.90", seen_on="eth1"))),
         [],
     ),
-    "K13 our own routers are heard, also under --limit": (
+    "K13 managed routers are heard, also under --limit": (
         inventory(),
-        {"m2": hearing("m2", advert("10.77.0.11", VRID, ENDPOINT))},
+        {"m2": hearing("m2", advertisement("10.77.0.11", VRID, ENDPOINT))},
         [],
     ),
-    "K13 our number was set by the role's variable": (
+    "K13 the router ID was set by the role's variable": (
         inventory(keepalived_vrid=5),
-        with_all(m1=hearing("m1", advert("10.77.0.9", VRID, "10.77.0.90"))),
+        with_all(m1=hearing("m1", advertisement("10.77.0.9", VRID, "10.77.0.90"))),
         [],
     ),
-    "K13 nothing of ours speaks VRRP in a public cloud": (
+    "K13 VRRP is irrelevant in a public cloud": (
         inventory(kube_ha_mode="external"),
-        with_all(m1=hearing("m1", advert("10.77.0.9", VRID, ENDPOINT))),
+        with_all(m1=hearing("m1", advertisement("10.77.0.9", VRID, ENDPOINT))),
         [],
     ),
-    "L2 the balancer's port is taken": (
+    "L2 the load balancer's port is taken": (
         inventory(),
         with_all(m1=listening("m1", socket(8443, "nginx", 12), socket(8443, "nginx", 12, "::"))),
         [
             (
                 "error port-taken m1 kube_ha_port: port 8443 is taken by nginx (pid 12) on 0.0.0.0, "
-                "nginx (pid 12) on :: (free, or haproxy's)"
+                "nginx (pid 12) on :: (free for haproxy)"
             )
         ],
     ),
     "L2 the status port is taken": (
         inventory(haproxy_status_port=9000),
         with_all(m1=listening("m1", socket(9000, "php", 13), socket(8404, "php", 13))),
-        ["error port-taken m1 haproxy_status_port: port 9000 is taken by php (pid 13) on 0.0.0.0 (free, or haproxy's)"],
+        ["error port-taken m1 haproxy_status_port: port 9000 is taken by php (pid 13) on 0.0.0.0 (free for haproxy)"],
     ),
-    "L2 our own services have their ports": (
+    "L2 managed services have their ports": (
         inventory(),
         with_all(
             m1=listening(
@@ -427,7 +418,7 @@ CASES = {
         [
             (
                 "error port-taken m1 kube_control_plane: port 6443 is taken by haproxy (pid 14) on 0.0.0.0 "
-                "(free, or kube-apiserver's)"
+                "(free for kube-apiserver)"
             )
         ],
     ),
@@ -438,12 +429,16 @@ CASES = {
         ),
         [],
     ),
-    "L2 a process that nobody may see": (
+    "L2 a process that is not visible": (
         inventory(),
         with_all(m1=listening("m1", socket(8443, "", None))),
-        ["error port-taken m1 kube_ha_port: port 8443 is taken by an unseen process on 0.0.0.0 (free, or haproxy's)"],
+        ["error port-taken m1 kube_ha_port: port 8443 is taken by an unknown process on 0.0.0.0 (free for haproxy)"],
     ),
-    "L2 a node may use the balancer's port": (inventory(), with_all(n1=listening("n1", socket(8443, "nginx"))), []),
+    "L2 a node may use the load balancer's port": (
+        inventory(),
+        with_all(n1=listening("n1", socket(8443, "nginx"))),
+        [],
+    ),
     "L2 the port of a host's own haproxy is taken": (
         inventory(kube_ha_mode="external"),
         with_all(
@@ -454,22 +449,22 @@ CASES = {
         [
             (
                 "error port-taken m1 kube_external_lb_proxy_port: port 8443 is taken by nginx (pid 12) on 0.0.0.0 "
-                "(free, or haproxy's)"
+                "(free for haproxy)"
             ),
-            "error port-taken n1 kube_ha_port: port 6443 is taken by nginx (pid 12) on 0.0.0.0 (free, or haproxy's)",
+            "error port-taken n1 kube_ha_port: port 6443 is taken by nginx (pid 12) on 0.0.0.0 (free for haproxy)",
         ],
     ),
-    "L15 an address of our own beside the provider's": (
+    "L15 a VIP in external mode": (
         inventory(kube_ha_mode="external", keepalived_virtual_address="10.77.0.101"),
         with_all(),
         [
             (
                 "error mode m1 keepalived_virtual_address: 10.77.0.101 with kube_ha_mode: external "
-                "(one balancer: keepalived's or the provider's)"
+                "(either a VIP or an external load balancer)"
             )
         ],
     ),
-    "L15 the way around the balancer uses its port": (
+    "L15 the local proxy uses its port": (
         inventory(kube_ha_mode="external", kube_external_lb_proxy_port=6443),
         {},
         [
@@ -484,7 +479,7 @@ CASES = {
         with_all(n1=running("n1", id="ubuntu", version="24.04", name="Ubuntu 24.04")),
         ["warning machine n1 operating system: Ubuntu 24.04 (Debian 12 or Debian 13)"],
     ),
-    "an untested system that the site accepts": (
+    "an untested system that the inventory ignores": (
         inventory(kube_preflight_ignore=["machine"]),
         with_all(n1=running("n1", id="ubuntu", version="24.04", name="Ubuntu 24.04")),
         [],
@@ -510,11 +505,15 @@ CASES = {
         ["error memory n1 kube_preflight_memory_mib: 511 MiB of memory (512 MiB or more)"],
     ),
     "R6 memory above the limit of this host alone": (
-        inventory(own={"n1": {"kube_preflight_memory_mib": 4096}}),
+        inventory(per_host={"n1": {"kube_preflight_memory_mib": 4096}}),
         with_all(n1=changed(healthy("n1"), ("memory_bytes",), 4097 * MIB)),
         [],
     ),
-    "R6 a balancer needs little": (inventory(), with_all(m1=changed(healthy("m1"), ("memory_bytes",), 512 * MIB)), []),
+    "R6 a load balancer needs little": (
+        inventory(),
+        with_all(m1=changed(healthy("m1"), ("memory_bytes",), 512 * MIB)),
+        [],
+    ),
     "R6 a control plane needs what kubeadm asks for": (
         inventory(kube_bootstrap="kubeadm"),
         with_all(
@@ -524,7 +523,7 @@ CASES = {
         ),
         [
             "error memory m1 kube_preflight_memory_mib: 1699 MiB of memory (1700 MiB or more)",
-            "error processors m1 kube_bootstrap: 1 processor (2 or more for a control plane)",
+            "error processors m1 kube_bootstrap: 1 processor (2 or more on a control plane node)",
         ],
     ),
     "a clock is ahead": (
@@ -532,10 +531,10 @@ CASES = {
         with_all(n1=clocked("n1", 1037.5, 1040.5)),
         [f"error clock n1 kube_preflight_clock_seconds: at least 36 s ahead of m3 {OWN_CLOCKS}"],
     ),
-    "a clock is behind and nobody keeps it": (
+    "a clock is behind and not synchronized": (
         inventory(),
-        with_all(n1=clocked("n1", 900.5, 903.5, synchronised=False)),
-        [f"error clock n1 kube_preflight_clock_seconds: at least 99 s behind m2, and not synchronised {OWN_CLOCKS}"],
+        with_all(n1=clocked("n1", 900.5, 903.5, synchronized=False)),
+        [f"error clock n1 kube_preflight_clock_seconds: at least 99 s behind m2, and not synchronized {OWN_CLOCKS}"],
     ),
     "a slow connection is no wrong clock": (
         inventory(),
@@ -555,22 +554,22 @@ CASES = {
     "H10 localhost is elsewhere": (
         inventory(),
         with_all(n1=resolving("n1", ["127.0.1.1"], ["10.77.0.250"])),
-        ["warning local-names n1 /etc/hosts: localhost is 10.77.0.250 (127.0.0.1 and ::1)"],
+        ["warning local-names n1 /etc/hosts: localhost resolves to 10.77.0.250 (127.0.0.1 and ::1)"],
     ),
-    "H10 localhost is not known": (
+    "H10 localhost does not resolve": (
         inventory(),
         with_all(n1=resolving("n1", [], [])),
-        ["warning local-names n1 /etc/hosts: localhost is not known (127.0.0.1 and ::1)"],
+        ["warning local-names n1 /etc/hosts: localhost does not resolve (127.0.0.1 and ::1)"],
     ),
     "H10 the name service does not answer": (
         inventory(),
         with_all(n1=resolving("n1", None, None)),
-        ["warning local-names n1 /etc/hosts: localhost is not known (127.0.0.1 and ::1)"],
+        ["warning local-names n1 /etc/hosts: localhost does not resolve (127.0.0.1 and ::1)"],
     ),
     "H9 the host's own name leads to another host": (
         inventory(),
         with_all(n1=resolving("n1", ["10.77.0.22"], ["127.0.0.1"])),
-        ["warning local-names n1 /etc/hosts: its own name n1 leads to n2 (an address of the host itself)"],
+        ["warning local-names n1 /etc/hosts: its hostname n1 resolves to n2 (a local address)"],
     ),
     "H9 the host's own name on 127.0.1.1 is for the role hosts": (
         inventory(),
@@ -580,7 +579,7 @@ CASES = {
     "two machines are swapped in the inventory": (
         inventory(),
         with_all(n1=changed(healthy("n1"), ("hostname",), "n2")),
-        ["warning local-names n1 ansible_host: 10.77.0.21 calls itself n2 (the machine n1)"],
+        ["warning local-names n1 ansible_host: 10.77.0.21 has the hostname n2 (n1)"],
     ),
     "S9 root may not log in": (
         inventory(),
@@ -590,7 +589,7 @@ CASES = {
     "S9 root is on no list": (
         inventory(),
         with_all(n1=logging_in("n1", allow_users=["deploy"])),
-        [f"error root-login n1 ssh_trust_user: sshd's AllowUsers or DenyUsers keeps root out {ROOT}"],
+        [f"error root-login n1 ssh_trust_user: AllowUsers or DenyUsers blocks root {ROOT}"],
     ),
     "S9 the trust is another user's": (
         inventory(ssh_trust_user="deploy"),
@@ -604,7 +603,7 @@ CASES = {
         ["error swap n1 swap: on (off)"],
     ),
     "a host that swaps and becomes no node": (inventory(), with_all(n1=changed(healthy("n1"), ("swap",), True)), []),
-    "a host that swaps, which the site accepts": (
+    "a host that swaps, which the inventory ignores": (
         inventory(kube_bootstrap="kubeadm", kube_preflight_ignore=["swap"]),
         with_all(n1=changed(healthy("n1"), ("swap",), True)),
         ["warning swap n1 swap: on (off)"],
@@ -651,9 +650,9 @@ CASES = {
     "another program has a port of etcd": (
         inventory(kube_bootstrap="kubeadm"),
         with_all(m1=listening("m1", socket(2379, "etcd"), socket(2380, "etcd"), socket(2381, "nginx", 12))),
-        ["error port-taken m1 etcd: port 2381 is taken by nginx (pid 12) on 0.0.0.0 (free, or etcd's)"],
+        ["error port-taken m1 etcd: port 2381 is taken by nginx (pid 12) on 0.0.0.0 (free for etcd)"],
     ),
-    "nobody wants etcd's ports where others make the cluster": (
+    "etcd's ports are not needed in an unmanaged cluster": (
         inventory(),
         with_all(m1=listening("m1", socket(2379, "nginx", 12))),
         [],
@@ -661,13 +660,13 @@ CASES = {
     "another program has kubelet's port": (
         inventory(kube_bootstrap="kubeadm"),
         with_all(n1=listening("n1", socket(10250, "k3s-agent"))),
-        [f"error port-taken n1 kube_bootstrap: port 10250 is taken by {K3S} (free, or kubelet's)"],
+        [f"error port-taken n1 kube_bootstrap: port 10250 is taken by {K3S} (free for kubelet)"],
     ),
-    "the mistakes of the inventory are there as well, errors first": (
-        inventory(own={"n2": {"ansible_host": "10.77.0.21"}}),
+    "the errors of the inventory are there as well, errors first": (
+        inventory(per_host={"n2": {"ansible_host": "10.77.0.21"}}),
         with_all(n1=running("n1", id="ubuntu", version="24.04", name="Ubuntu 24.04")),
         [
-            "error duplicate-address n2 kube_node_ip: 10.77.0.21, which is n1's (an address of its own for each host)",
+            "error duplicate-address n2 kube_node_ip: 10.77.0.21, also used by n1 (a unique address)",
             (
                 "error address-on-host n2 kube_node_ip: 10.77.0.21, but the host has 10.77.0.22 "
                 "(an address on an interface of the host)"
@@ -679,11 +678,11 @@ CASES = {
 
 
 @pytest.mark.parametrize(("site", "probes", "expected"), CASES.values(), ids=CASES.keys())
-def test_each_mistake_of_the_hosts_is_told_once(site, probes, expected):
-    assert expected == told(site, probes)
+def test_each_host_problem_is_reported_once(site, probes, expected):
+    assert expected == reported(site, probes)
 
 
-NOTHING = {"neighbours": [], "vrrp_seconds": 0}
+NOTHING = {"neighbors": [], "vrrp_seconds": 0}
 
 
 @pytest.mark.parametrize(
@@ -693,21 +692,21 @@ NOTHING = {"neighbours": [], "vrrp_seconds": 0}
             inventory(),
             {
                 **{
-                    name: {"neighbours": [ENDPOINT, *ADDRESSES.values()], "vrrp_seconds": 3.0}
+                    name: {"neighbors": [ENDPOINT, *ADDRESSES.values()], "vrrp_seconds": 3.0}
                     for name in ("m1", "m2", "m3")
                 },
                 "n1": NOTHING,
                 "n2": NOTHING,
             },
-            id="balancers listen to the wire",
+            id="load balancers probe the network",
         ),
         pytest.param(
             inventory(groups={**GROUPS, "kube_load_balancer": ["n1"]}, kube_preflight_listen_seconds=1),
             {
                 **dict.fromkeys(("m1", "m2", "m3", "n2"), NOTHING),
-                "n1": {"neighbours": [ENDPOINT, *ADDRESSES.values()], "vrrp_seconds": 1.0},
+                "n1": {"neighbors": [ENDPOINT, *ADDRESSES.values()], "vrrp_seconds": 1.0},
             },
-            id="a balancer of its own",
+            id="a load balancer of its own",
         ),
         pytest.param(inventory(kube_ha_mode="external"), dict.fromkeys(ADDRESSES, NOTHING), id="a public cloud"),
         pytest.param(
@@ -715,10 +714,10 @@ NOTHING = {"neighbours": [], "vrrp_seconds": 0}
         ),
     ],
 )
-def test_balancers_are_asked_for_the_wire(site, expected):
-    asked = questions(site)
+def test_load_balancers_probe_the_vip(site, expected):
+    options = host_options(site)
 
-    assert expected == {name: {key: asked[name][key] for key in NOTHING} for name in asked}
+    assert expected == {name: {key: options[name][key] for key in NOTHING} for name in options}
 
 
 @pytest.mark.parametrize(
@@ -728,5 +727,5 @@ def test_balancers_are_asked_for_the_wire(site, expected):
         pytest.param({"kube_preflight_listen_seconds": 3}, None, id="as long as the inventory says"),
     ],
 )
-def test_a_balancer_that_is_a_router_listens(settings, expected):
-    assert expected == questions(inventory(**settings))["m1"].get("vrrp_own")
+def test_a_running_router_listens_for_less_time(settings, expected):
+    assert expected == host_options(inventory(**settings))["m1"].get("vrrp_router")

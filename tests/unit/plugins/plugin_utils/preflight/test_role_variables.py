@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Variables of the roles, judged before the first role runs."""
+"""The preflight checks of role variables."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleTemplateSyntaxError, AnsibleUndefinedVariable
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
-from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import judge_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options, role_prefixes
 
 COLLECTION = Path(__file__).parents[5]
@@ -24,7 +24,7 @@ DEFAULTS = {
     for name, option in role_options().items()
     if option.spec.get("default") is not None and "{{" not in str(option.spec["default"])
 }
-UNREAD = "a variable that nothing reads"
+UNREAD = "unknown variable"
 
 
 class Templates(dict):
@@ -37,12 +37,12 @@ class Templates(dict):
         return value
 
 
-def told(variables, hosts=tuple(HOSTS)):
+def reported(variables, hosts=tuple(HOSTS)):
     hostvars = {
         name: Templates(SITE, ansible_host=address, **(variables if name in hosts else {}))
         for name, address in HOSTS.items()
     }
-    findings = judge_inventory(read(hostvars, GROUPS, more=role_options()))[1]
+    findings = check_inventory(read_inventory(hostvars, GROUPS, extra=role_options()))[1]
     return [(finding.check, finding.host, finding.variable, finding.found, finding.expected) for finding in findings]
 
 
@@ -63,13 +63,13 @@ def told(variables, hosts=tuple(HOSTS)):
         ),
         pytest.param(
             {"haproxy_check_fall": "three"},
-            [("value", "inventory", "haproxy_check_fall", "'three'", "a whole number")],
-            id="a text for a number",
+            [("value", "inventory", "haproxy_check_fall", "'three'", "an integer")],
+            id="a string for a number",
         ),
         pytest.param(
             {"haproxy_log_connections": "perhaps"},
             [("value", "inventory", "haproxy_log_connections", "'perhaps'", "true or false")],
-            id="a text for a choice of two",
+            id="a string for a choice of two",
         ),
         pytest.param(
             {"haproxy_balance": "random"},
@@ -79,21 +79,21 @@ def told(variables, hosts=tuple(HOSTS)):
         pytest.param(
             {"etcd_version": [1], "ssh_trust_user": {"name": "root"}},
             [
-                ("value", "inventory", "etcd_version", "[1]", "a text"),
-                ("value", "inventory", "ssh_trust_user", "{'name': 'root'}", "a text"),
+                ("value", "inventory", "etcd_version", "[1]", "a string"),
+                ("value", "inventory", "ssh_trust_user", "{'name': 'root'}", "a string"),
             ],
             id="lists and mappings for texts",
         ),
         pytest.param(
             {"haproxy_bind_port": "xx"},
-            [("value", "inventory", "haproxy_bind_port", "'xx'", "a whole number")],
+            [("value", "inventory", "haproxy_bind_port", "'xx'", "an integer")],
             id="what a playbook passes has a form as well: extra variables go before it",
         ),
         pytest.param(
             {"haproxy_bind_addresses": ["::", ["*"], {}]},
             [
-                ("value", "inventory", "haproxy_bind_addresses", "[1]: ['*']", "a text"),
-                ("value", "inventory", "haproxy_bind_addresses", "[2]: {}", "a text"),
+                ("value", "inventory", "haproxy_bind_addresses", "[1]: ['*']", "a string"),
+                ("value", "inventory", "haproxy_bind_addresses", "[2]: {}", "a string"),
             ],
             id="each wrong item of a list",
         ),
@@ -105,14 +105,14 @@ def told(variables, hosts=tuple(HOSTS)):
                     "inventory",
                     "ssh_trust_pairs",
                     "[1]: missing required arguments: target found in ssh_trust_pairs",
-                    "a mapping of source (a text), target (a text)",
+                    "a mapping of source (a string), target (a string)",
                 ),
                 (
                     "value",
                     "inventory",
                     "ssh_trust_pairs",
                     "[2]: 'm1'",
-                    "a mapping of source (a text), target (a text)",
+                    "a mapping of source (a string), target (a string)",
                 ),
             ],
             id="items with fields",
@@ -125,7 +125,7 @@ def told(variables, hosts=tuple(HOSTS)):
                     "inventory",
                     "ssh_trust_pairs",
                     "[0]: {'source': ['m1'], 'target': 'm2'}",
-                    "a mapping of source (a text), target (a text)",
+                    "a mapping of source (a string), target (a string)",
                 )
             ],
             id="a list for the text of a field",
@@ -137,7 +137,7 @@ def told(variables, hosts=tuple(HOSTS)):
         ),
         pytest.param(
             {"haproxy_balance": AnsibleTemplateSyntaxError("unexpected end of template")},
-            [("value", "inventory", "haproxy_balance", "unexpected end of template", "a template that Jinja can read")],
+            [("value", "inventory", "haproxy_balance", "unexpected end of template", "a valid Jinja template")],
             id="a template that is none",
         ),
         pytest.param(
@@ -146,74 +146,78 @@ def told(variables, hosts=tuple(HOSTS)):
                 ("spelling", "inventory", "etcd_versoin", UNREAD, "etcd_version"),
                 ("spelling", "inventory", "haproxy_bnd_port", UNREAD, "haproxy_bind_port"),
             ],
-            id="misspelt",
+            id="misspelled",
         ),
         pytest.param(
             {"haproxy_site_owner": "me", "hosts_of_mine": [], "container_runtime_class": "runc", "haproxy": 1},
             [],
-            id="variables of the site's own",
+            id="variables defined by the user",
         ),
     ],
 )
-def test_what_a_role_would_refuse_is_told_before_it(variables, expected):
-    assert expected == told(variables)
+def test_invalid_role_variables_are_reported(variables, expected):
+    assert expected == reported(variables)
 
 
-def test_manifests_of_a_network_are_looked_for_where_the_run_begins(tmp_path, monkeypatch):
+def test_network_manifests_are_relative_to_the_working_directory(tmp_path, monkeypatch):
     (tmp_path / "cni.yml").touch()
     monkeypatch.chdir(tmp_path)
-    expected = f"files on the controller; relative paths begin in {tmp_path}"
+    expected = f"files on the controller; relative paths start at {tmp_path}"
 
-    assert [] == told({"kube_network_manifests": "cni.yml"})
-    assert [] == told({"kube_network_manifests": ["/nope/cni.yml"], "kube_bootstrap": "none"})
+    assert [] == reported({"kube_network_manifests": "cni.yml"})
+    assert [] == reported({"kube_network_manifests": ["/nope/cni.yml"], "kube_bootstrap": "none"})
     assert [
-        ("value", "inventory", "kube_network_manifests", f"{path!r}, which is no file", expected)
+        ("value", "inventory", "kube_network_manifests", f"{path!r} is not a file", expected)
         for path in ("/nope/cni.yml", "https://example.com/cni.yml")
-    ] == told({"kube_network_manifests": ["/nope/cni.yml", "https://example.com/cni.yml", str(tmp_path / "cni.yml")]})
+    ] == reported(
+        {"kube_network_manifests": ["/nope/cni.yml", "https://example.com/cni.yml", str(tmp_path / "cni.yml")]}
+    )
 
 
-def test_a_mistake_of_a_group_is_told_once():
+def test_an_error_in_a_group_variable_is_reported_once():
     wrong = {"haproxy_check_fall": "x", "haproxy_bnd_port": 3}
 
     assert [
-        ("spelling", "m1", "haproxy_bnd_port", f"{UNREAD} (as on 1 more)", "haproxy_bind_port"),
-        ("value", "m1", "haproxy_check_fall", "'x' (as on 1 more)", "a whole number"),
-    ] == told(wrong, ["m1", "m2"])
+        ("spelling", "m1", "haproxy_bnd_port", f"{UNREAD} (also on 1 more)", "haproxy_bind_port"),
+        ("value", "m1", "haproxy_check_fall", "'x' (also on 1 more)", "an integer"),
+    ] == reported(wrong, ["m1", "m2"])
 
 
 def test_a_secret_is_not_shown():
-    assert [("value", "inventory", "etcd_ca_passphrase", "a value that is kept secret", "a text")] == told(
+    assert [("value", "inventory", "etcd_ca_passphrase", "a secret value", "a string")] == reported(
         {"etcd_ca_passphrase": ["s3cret"]}
     )
 
 
-def test_a_long_value_is_cut():
-    (row,) = told({"haproxy_check_fall": "long " * 100})
+def test_a_long_value_is_truncated():
+    (row,) = reported({"haproxy_check_fall": "long " * 100})
 
     assert len(row[3]) <= 120
 
 
-def test_defaults_of_the_roles_are_right():
-    assert [] == told(DEFAULTS)
+def test_role_defaults_are_valid():
+    assert [] == reported(DEFAULTS)
 
 
-def test_no_result_and_no_fact_of_a_role_is_taken_for_a_misspelt_option():
+def test_results_and_facts_are_not_reported_as_typos():
     files = [*COLLECTION.glob("roles/*/tasks/*.yml"), *COLLECTION.glob("playbooks/**/*.yml")]
     text = "\n".join(path.read_text(encoding="utf-8") for path in files)
     words = set(re.findall(r"(?<![.\w])[a-z][a-z0-9_]+", text))
     results = {word: {} for word in words if word.startswith(role_prefixes()) and word not in role_options()}
 
     assert {"haproxy_state", "kubeadm_made", "etcd_cluster"} <= results.keys()
-    assert [] == told(results)
+    assert [] == reported(results)
 
 
-def test_three_hundred_hosts_are_judged_in_a_moment():
+def test_three_hundred_hosts_are_checked_quickly():
     names = [f"n{number}" for number in range(300)]
     own = {**SITE, **DEFAULTS, "haproxy_bnd_port": 3}
     hostvars = {name: {**own, "ansible_host": f"10.77.{n // 200}.{n % 200 + 1}"} for n, name in enumerate(names)}
-    inventory = read(hostvars, {"kube_control_plane": names[:3], "kube_node": names[3:]}, more=role_options())
+    inventory = read_inventory(
+        hostvars, {"kube_control_plane": names[:3], "kube_node": names[3:]}, extra=role_options()
+    )
     begun = time.process_time()
 
-    judge_inventory(inventory)
+    check_inventory(inventory)
 
     assert time.process_time() - begun < 5

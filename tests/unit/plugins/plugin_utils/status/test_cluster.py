@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The summary of a site, compared whole."""
+"""The complete output of the playbook status."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ import json
 import textwrap
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import host_report, problems, render
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import host_status, problems, render
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.nodes import node_problems, read_nodes
 
-MASTERS = ["master-1", "master-2", "master-3"]
+CONTROL_PLANE_HOSTS = ["master-1", "master-2", "master-3"]
 
 
 def site(mode="keepalived"):
@@ -23,11 +23,13 @@ def site(mode="keepalived"):
         "port": 8443,
         "mode": mode,
         "external_lb_method": "redirect",
-        "load_balancers": MASTERS,
+        "load_balancers": CONTROL_PLANE_HOSTS,
         "network": "routed",
-        "control_plane": MASTERS,
+        "control_plane": CONTROL_PLANE_HOSTS,
         "nodes": ["node-1"],
-        "hosts": [{"name": name, "node_name": name.replace("node", "worker")} for name in [*MASTERS, "node-1"]],
+        "hosts": [
+            {"name": name, "node_name": name.replace("node", "worker")} for name in [*CONTROL_PLANE_HOSTS, "node-1"]
+        ],
     }
 
 
@@ -43,7 +45,7 @@ def server(name, up=True, backend="kube_api"):
 def results(held=False, down=(), endpoint=None, logins=None, **units):
     return {
         "host": {"holds_vip": held, "units": {"haproxy": unit(), "keepalived": unit(), **units}},
-        "haproxy": {"running": True, "servers": [server(name, name not in down) for name in MASTERS]},
+        "haproxy": {"running": True, "servers": [server(name, name not in down) for name in CONTROL_PLANE_HOSTS]},
         "endpoint": endpoint or {"state": "healthy", "message": "6 of 6 answer", "latency_ms": {"median": 8.6}},
         "logins": {"logins": logins or {}},
     }
@@ -54,15 +56,18 @@ def worker():
 
 
 def reports(*given):
-    return [host_report(name, result) for name, result in given]
+    return [host_status(name, result) for name, result in given]
 
 
 def text(indented):
     return textwrap.dedent(indented).strip()
 
 
-def test_a_site_that_is_well():
-    logins = {name: {other: "ok" for other in [*MASTERS, "node-1"] if other != name} for name in [*MASTERS, "node-1"]}
+def test_a_healthy_cluster():
+    logins = {
+        name: {other: "ok" for other in [*CONTROL_PLANE_HOSTS, "node-1"] if other != name}
+        for name in [*CONTROL_PLANE_HOSTS, "node-1"]
+    }
     endpoint = {"state": "healthy", "message": "6 of 6 answer", "latency_ms": {"median": 12.2}}
     well = reports(
         ("master-1", results(logins=logins["master-1"])),
@@ -75,9 +80,9 @@ def test_a_site_that_is_well():
     assert text(
         """
         guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
-        held by master-2
+        VIP held by master-2
 
-          host      haproxy           keepalived        the endpoint from there
+          host      haproxy           keepalived        API endpoint
           master-1  active (running)  active (running)  6 of 6 answer, 9 ms
           master-2  active (running)  active (running)  6 of 6 answer, 9 ms
           master-3  active (running)  active (running)  6 of 6 answer, 9 ms
@@ -89,21 +94,21 @@ def test_a_site_that_is_well():
           master-2  UP        UP        UP
           master-3  UP        UP        UP
 
-        logins, from the left to the top
+        SSH logins, from row to column
                     master-1  master-2  master-3  node-1
           master-1  -         ok        ok        ok
           master-2  ok        -         ok        ok
           master-3  ok        ok        -         ok
           node-1    ok        ok        ok        -
 
-        all is well
+        everything is healthy
         """
     ) == render(site(), well)
 
 
-def test_a_site_with_a_dead_master_and_a_dead_api_server():
+def test_a_dead_host_and_a_dead_api_server():
     down = {"host": {"unreachable": True, "msg": "Can it be reached over ssh: ssh: timed out\nmore"}}
-    ill = reports(
+    unhealthy = reports(
         ("master-1", down),
         ("master-2", results(held=True, down=["master-1", "master-3"], logins={"master-1": "No route to host"})),
         ("master-3", results(down=["master-1", "master-3"])),
@@ -112,9 +117,9 @@ def test_a_site_with_a_dead_master_and_a_dead_api_server():
     assert text(
         """
         guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
-        held by master-2
+        VIP held by master-2
 
-          host      haproxy           keepalived        the endpoint from there
+          host      haproxy           keepalived        API endpoint
           master-1  unreachable: ssh: timed out
           master-2  active (running)  active (running)  6 of 6 answer, 9 ms
           master-3  active (running)  active (running)  6 of 6 answer, 9 ms
@@ -124,37 +129,37 @@ def test_a_site_with_a_dead_master_and_a_dead_api_server():
           master-2  DOWN      UP        DOWN
           master-3  DOWN      UP        DOWN
 
-        logins, from the left to the top
+        SSH logins, from row to column
                     master-1
           master-2  FAIL
 
-        not well (4):
+        problems (4):
           master-1 is unreachable: ssh: timed out
-          master-1 is DOWN, L4CON Connection refused, says haproxy on master-2, master-3
-          master-3 is DOWN, L4CON Connection refused, says haproxy on master-2, master-3
+          master-1 is DOWN, L4CON Connection refused, reported by haproxy on master-2, master-3
+          master-3 is DOWN, L4CON Connection refused, reported by haproxy on master-2, master-3
           master-2 cannot log in to master-1: No route to host
         """
-    ) == render(site(), ill)
+    ) == render(site(), unhealthy)
 
 
-def test_a_run_with_a_limit_says_of_whom_it_speaks():
+def test_excluded_hosts_are_marked():
     limited = reports(("master-1", {}), ("master-2", results()), ("node-1", {}))
 
     assert text(
         """
         guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
-        held by nobody that was asked
+        VIP held by no checked host
 
-          host      haproxy           keepalived        the endpoint from there
-          master-1  left out of this run
+          host      haproxy           keepalived        API endpoint
+          master-1  excluded from this run
           master-2  active (running)  active (running)  6 of 6 answer, 9 ms
-          node-1    left out of this run
+          node-1    excluded from this run
 
         API servers as each haproxy sees them
                     master-1  master-2  master-3
           master-2  UP        UP        UP
 
-        all is well on the hosts of this run
+        everything is healthy on the hosts of this run
         """
     ) == render(site(), limited)
 
@@ -165,22 +170,22 @@ PROBLEMS = {
     "K11 two holders": (
         site(),
         [("master-1", results(held=True)), ("master-2", results(held=True))],
-        ["172.19.170.100 is held by master-1 and master-2 at once; does something drop IP protocol 112?"],
+        ["172.19.170.100 is held by master-1 and master-2 at once; allow IP protocol 112 (VRRP) between them"],
     ),
     "no holder": (
         site(),
         [("master-1", results()), ("master-2", results())],
-        ["172.19.170.100 is held by no host that was asked"],
+        ["172.19.170.100 is held by no checked host"],
     ),
     "no holder among those that answer": (
         site(),
         [("master-1", results()), ("master-2", {"host": {"unreachable": True, "msg": "timed out"}})],
         [
             "master-2 is unreachable: timed out",
-            "172.19.170.100 is held by no host that was asked (master-2 could not be)",
+            "172.19.170.100 is held by no checked host (not checked: master-2)",
         ],
     ),
-    "whom a limit has left out may hold the address": (site(), [("master-1", results()), ("master-2", {})], []),
+    "an excluded host may hold the address": (site(), [("master-1", results()), ("master-2", {})], []),
     "L20 a unit that is not exactly active": (
         site(),
         [
@@ -189,36 +194,36 @@ PROBLEMS = {
         ],
         ["keepalived on master-1 is activating (auto-restart)", "haproxy on master-2 is inactive (dead)"],
     ),
-    "a balancer without its services": (
+    "a load balancer without its services": (
         site(),
         [("master-1", results(held=True)), ("master-2", worker())],
-        ["haproxy is not on master-2", "keepalived is not on master-2"],
+        ["haproxy is not installed on master-2", "keepalived is not installed on master-2"],
     ),
     "a module that failed on a host": (
         site("external"),
         [("node-1", {"host": {"failed": True, "msg": "sudo: a password is required"}})],
-        ["node-1 is not asked: sudo: a password is required"],
+        ["node-1 is not checked: sudo: a password is required"],
     ),
-    "L12 a hairpin, and a keepalived that nobody needs": (
+    "L12 a hairpin, and a keepalived that is not needed": (
         site("external"),
         [("master-1", results(endpoint=HAIRPIN, keepalived=unit("inactive", "dead")))],
-        ["the endpoint from master-1: 2 of 6 fail: hairpin. This host (172.19.170.183) is one of 3 backends"],
+        ["API endpoint from master-1: 2 of 6 fail: hairpin. This host (172.19.170.183) is one of 3 backends"],
     ),
 }
 
 
-@pytest.mark.parametrize(("given", "told", "expected"), PROBLEMS.values(), ids=PROBLEMS.keys())
-def test_what_is_not_well_is_told(given, told, expected):
-    assert expected == problems(given, reports(*told))
+@pytest.mark.parametrize(("given", "host_results", "expected"), PROBLEMS.values(), ids=PROBLEMS.keys())
+def test_problems_are_reported(given, host_results, expected):
+    assert expected == problems(given, reports(*host_results))
 
 
 def test_other_backends_of_haproxy_are_not_api_servers():
-    told = {
+    host_results = {
         "host": {"holds_vip": True, "units": {}},
         "haproxy": {"servers": [server("peer", False, "other_balancers")]},
     }
 
-    assert {} == host_report("master-1", told).backends
+    assert {} == host_status("master-1", host_results).backends
 
 
 def node(name, ready="True", message="kubelet is posting ready status", taints=(), **spec):
@@ -235,7 +240,7 @@ def node(name, ready="True", message="kubelet is posting ready status", taints=(
     }
 
 
-def told_nodes(*nodes):
+def node_list(*nodes):
     return read_nodes([{"rc": 0, "stdout": ""}, {"rc": 0, "stdout": json.dumps({"items": nodes})}])
 
 
@@ -244,7 +249,7 @@ FOR_DATABASES = {"key": "dedicated", "value": "db", "effect": "NoExecute"}
 
 
 def test_the_nodes_are_shown_and_one_that_is_not_ready_is_a_problem():
-    nodes = told_nodes(
+    nodes = node_list(
         node("worker-1", taints=[FOR_DATABASES], unschedulable=True),
         node("master-1", taints=[CONTROL_PLANE]),
         node("master-2", ready="Unknown", message="Kubelet stopped posting node status."),
@@ -260,32 +265,32 @@ def test_the_nodes_are_shown_and_one_that_is_not_ready_is_a_problem():
               master-2  not ready        v1.37.2  2       -
               worker-1  ready, cordoned  v1.37.2  2       dedicated=db:NoExecute
 
-            not well (2):
+            problems (2):
               the node master-2 is not ready: Kubelet stopped posting node status.
-              master-3 is no node of the cluster
+              master-3 has not joined the cluster
             """
         )
         == textwrap.dedent(shown[shown.index("  node ") :]).strip()
     )
 
 
-def test_a_cluster_without_a_network_is_told_what_it_lacks():
+def test_a_missing_pod_network_has_a_hint():
     message = "container runtime network not ready: cni plugin not initialized"
-    nodes = told_nodes(*(node(name, ready="False", message=message) for name in [*MASTERS, "worker-1"]))
+    nodes = node_list(*(node(name, ready="False", message=message) for name in [*CONTROL_PLANE_HOSTS, "worker-1"]))
 
-    expected = f"the node master-1 is not ready: {message} (kube_network is none: bring a network, such as by "
+    expected = (
+        f"the node master-1 is not ready: {message} (kube_network is none: install a pod network, for example with "
+    )
     assert expected + "kube_network_manifests)" == next(node_problems({**site(), "network": "none"}, nodes))
 
 
-def test_a_cluster_that_does_not_answer_is_told():
+def test_a_kubectl_error_is_reported():
     refused = read_nodes([{"rc": 1, "stdout": "", "stderr": "E1130 one\nUnable to connect to the server: EOF"}])
 
-    assert ["the cluster does not tell its nodes: Unable to connect to the server: EOF"] == list(
-        node_problems(site(), refused)
-    )
+    assert ["cannot list the nodes: Unable to connect to the server: EOF"] == list(node_problems(site(), refused))
 
 
-def test_where_there_is_no_cluster_nothing_is_told_of_nodes():
+def test_no_cluster_means_no_node_problems():
     not_run = {"rc": 0, "stdout": "skipped, since /etc/kubernetes/admin.conf does not exist"}
 
     assert [] == list(node_problems(site(), read_nodes([not_run])))

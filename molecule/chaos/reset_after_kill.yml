@@ -1,5 +1,5 @@
 ---
-- name: A run that was killed can be taken back
+- name: Test that an interrupted run can be reset
   hosts: localhost
   connection: local
   gather_facts: false
@@ -11,10 +11,10 @@
       ansible.builtin.set_fact:
         seed: "{{ lookup('env', 'QUORUM_SEED') or lookup('pipe', 'date +%s') }}"
 
-    - name: Take everything back
+    - name: Reset the hosts
       ansible.builtin.include_tasks: steps/reset.yml
 
-    - name: "Kill site and take it back, at places drawn with the seed {{ seed }}"
+    - name: "Kill site and reset the hosts, with the seed {{ seed }}"
       ansible.builtin.include_tasks: steps/killed_and_reset.yml
       loop: "{{ range(kills) | list }}"
       loop_control:

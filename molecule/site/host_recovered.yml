@@ -1,25 +1,25 @@
 ---
-- name: The host is back
+- name: Test a host that has recovered
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Wait until it can be reached
+    - name: Wait for SSH
       ansible.builtin.wait_for:
         host: "{{ hostvars['node-2'].ansible_host }}"
         port: 22
         search_regex: OpenSSH
         timeout: 90
 
-    - name: Run site on it as the table of preflight has said
+    - name: Run site again
       ansible.builtin.include_tasks: steps/run.yml
       vars:
         arguments: [quorum.kube.site]
 
-    - name: All is well again
+    - name: Verify that the cluster is healthy
       ansible.builtin.assert:
         that:
           - ran.rc == 0
-          - ran.stdout is search('all is well')
+          - ran.stdout is search('everything is healthy')
         fail_msg: "{{ ran.stdout }}"
         quiet: true

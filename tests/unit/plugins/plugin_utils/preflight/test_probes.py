@@ -1,15 +1,16 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""R7: who must reach which port of whom, and what is told when a firewall is between them."""
+"""R7: the required connections, and the detection of firewalls."""
 
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read
-from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.topology import parse
-from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import passage
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read_inventory
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.topology import parse_topology
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.checks import ports
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.context import PreflightContext
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.probes import host_options, required_flows
 
 ADDRESSES = {"m1": "10.77.0.11", "m2": "10.77.0.12", "n1": "10.77.0.21"}
 GROUPS = {"kube_control_plane": ["m1", "m2"], "kube_node": ["n1"]}
@@ -24,7 +25,7 @@ def site(groups=None, **settings):
         **settings,
     }
     hostvars = {name: {**shared, "ansible_host": text} for name, text in ADDRESSES.items()}
-    return parse(read(hostvars, groups or GROUPS))[0]
+    return parse_topology(read_inventory(hostvars, groups or GROUPS))[0]
 
 
 def probe(name, *connections, address=None):
@@ -44,7 +45,7 @@ def probe(name, *connections, address=None):
                 ("m1", 6443, "kube_control_plane", ("m2",)),
                 ("m2", 6443, "kube_control_plane", ("m1",)),
             ],
-            id="an endpoint of our own",
+            id="a VIP",
         ),
         pytest.param(
             site(groups={**GROUPS, "kube_load_balancer": ["n1"], "etcd": ["m2"]}),
@@ -55,7 +56,7 @@ def probe(name, *connections, address=None):
                 ("m2", 2379, "etcd", ("m1",)),
                 ("m2", 2380, "etcd", ()),
             ],
-            id="a balancer and an etcd of their own",
+            id="a load balancer and an etcd of their own",
         ),
         pytest.param(
             site(kube_bootstrap="kubeadm", kube_etcd="stacked"),
@@ -85,7 +86,7 @@ def probe(name, *connections, address=None):
         pytest.param(
             site(kube_ha_mode="external", kube_external_lb_method="hosts_name"),
             [("m1", 6443, "kube_control_plane", ()), ("m2", 6443, "kube_control_plane", ())],
-            id="a provider's balancer alone",
+            id="a provider's load balancer alone",
         ),
         pytest.param(
             site(
@@ -98,19 +99,19 @@ def probe(name, *connections, address=None):
                 ("m2", 10250, "kube_bootstrap", ("m1",)),
                 ("n1", 10250, "kube_bootstrap", ("m1", "m2")),
             ],
-            id="an etcd that is no choice, which another check tells",
+            id="an etcd that is no choice, which another check reports",
         ),
     ],
 )
-def test_every_port_is_named_once_with_those_who_connect_to_it_r7(site, expected):
-    assert expected == [tuple(one) for one in passage.passages(site)]
+def test_each_port_is_listed_once_with_its_clients_r7(site, expected):
+    assert expected == [tuple(one) for one in required_flows(site)]
 
 
-def test_a_host_tries_the_ports_of_the_others_that_it_needs_r7():
+def test_a_host_probes_the_ports_that_it_needs_r7():
     assert [
         {"address": ADDRESSES["m1"], "port": 8443},
         {"address": ADDRESSES["m2"], "port": 8443},
-    ] == passage.asked_by(site(), "n1")
+    ] == host_options(site().inventory)["n1"]["connect"]
 
 
 @pytest.mark.parametrize(
@@ -119,7 +120,7 @@ def test_a_host_tries_the_ports_of_the_others_that_it_needs_r7():
         pytest.param(
             {"m1": probe("m1", ("m2", 6443, "refused")), "m2": probe("m2", ("m1", 6443, "open")), "n1": probe("n1")},
             [],
-            id="a port is open, or nobody listens yet",
+            id="a port is open, or nothing listens yet",
         ),
         pytest.param(
             {
@@ -144,7 +145,7 @@ def test_a_host_tries_the_ports_of_the_others_that_it_needs_r7():
         ),
     ],
 )
-def test_silence_of_a_host_that_is_up_is_a_firewall_r7(probes, expected):
-    found = passage.blocked(PreflightContext(site(), probes))
+def test_a_timeout_to_a_running_host_means_a_firewall_r7(probes, expected):
+    found = ports.blocked(PreflightContext(site(), probes))
 
     assert expected == [(one.host, one.variable, one.found) for one in found]

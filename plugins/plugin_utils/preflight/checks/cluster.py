@@ -1,0 +1,88 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of the cluster's settings: binaries, pod network, subnets and node labels."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from ipaddress import ip_address
+
+from ....module_utils._kube.api.versions import default_feature_gates
+from ....module_utils._kube.nodes.declarations import DeclarationParser
+from ...inventory.findings import INVENTORY, PreflightFinding, merge_duplicates
+from ...inventory.nodes import parse_declaration
+from ...inventory.topology import Topology
+from ..context import Findings
+
+POD_SUBNET, SERVICE_SUBNET = "kube_pod_subnet", "kube_service_subnet"
+NODE_CIDR_MASK_SIZE = {4: 24, 6: 64}
+"""The defaults of kube-controller-manager, by IP version."""
+MAX_SERVICE_HOST_BITS = 20
+"""kube-apiserver rejects a larger service subnet."""
+
+
+def source_directory(topology: Topology) -> Findings:
+    """Report a local source without a directory."""
+    needs_binaries = topology.uses_kubeadm or topology.etcd_mode == "external"
+    if needs_binaries and topology.settings["kube_source"] == "local" and topology.settings["kube_source_dir"] == "":
+        expected = "the directory of the binaries, because kube_source is local"
+        yield PreflightFinding("value", INVENTORY, "kube_source_dir", "''", expected, "set kube_source_dir")
+
+
+def network_manifests(topology: Topology) -> Findings:
+    """Report missing manifests. Playbooks that do not read the kubeadm role's variables can run without them."""
+    if not topology.uses_kubeadm or "kubeadm_network_manifests" not in topology.inventory.requested:
+        return
+    for path in topology.settings["kube_network_manifests"] or ():
+        if not os.path.isfile(os.path.expanduser(path)):
+            found = f"{path!r} is not a file"
+            expected = f"files on the controller; relative paths start at {os.getcwd()}"
+            fix = "correct the path, or download the manifest first"
+            yield PreflightFinding("value", INVENTORY, "kube_network_manifests", found, expected, fix)
+
+
+def subnets(topology: Topology) -> Findings:
+    """Report pod and service subnets that overlap each other or a host, or have the wrong family or size."""
+    if topology.uses_kubeadm:
+        for variable, found, expected in (*_overlaps(topology), *_family_and_size_errors(topology)):
+            yield PreflightFinding("subnet", INVENTORY, variable, found, expected, f"choose another {variable}")
+
+
+def _overlaps(topology: Topology) -> Iterator[tuple[str, str, str]]:
+    pods, services = topology.settings[POD_SUBNET], topology.settings[SERVICE_SUBNET]
+    if pods is None or services is None:
+        return
+    if pods.overlaps(services):
+        yield SERVICE_SUBNET, f"{services}, which overlaps {POD_SUBNET} {pods}", "disjoint subnets"
+    owners = topology.address_owners()
+    if endpoint := topology.settings["kube_ha_address"]:
+        owners = {str(endpoint): "the endpoint", **owners}
+    for variable, subnet in ((POD_SUBNET, pods), (SERVICE_SUBNET, services)):
+        if inside := [f"{address} of {owner}" for address, owner in owners.items() if ip_address(address) in subnet]:
+            yield variable, f"{subnet}, which contains {inside[0]}", "a subnet without host addresses"
+
+
+def _family_and_size_errors(topology: Topology) -> Iterator[tuple[str, str, str]]:
+    pods, services = topology.settings[POD_SUBNET], topology.settings[SERVICE_SUBNET]
+    endpoint = topology.settings["kube_ha_address"]
+    for variable, subnet in ((POD_SUBNET, pods), (SERVICE_SUBNET, services)):
+        if subnet and endpoint and subnet.version != endpoint.version:
+            yield variable, str(subnet), f"IPv{endpoint.version}, like kube_ha_address"
+    if pods:
+        mask_size, node_count = NODE_CIDR_MASK_SIZE[pods.version], len(topology.kubeadm_nodes)
+        capacity = 2 ** (mask_size - pods.prefixlen) if mask_size >= pods.prefixlen else 0
+        if capacity < node_count:
+            yield POD_SUBNET, f"{pods}, room for {capacity} nodes", f"a /{mask_size} for each of {node_count} hosts"
+    if services and services.prefixlen < (shortest := services.max_prefixlen - MAX_SERVICE_HOST_BITS):
+        yield SERVICE_SUBNET, str(services), f"a prefix of /{shortest} or longer"
+
+
+def node_declarations(topology: Topology) -> Findings:
+    """Report labels, annotations and taints that the API server would reject."""
+    parser = DeclarationParser(default_feature_gates())
+    findings: list[PreflightFinding] = []
+    for host in topology.hosts:
+        parse_declaration(parser, host.name, host.settings, findings)
+    yield from merge_duplicates(findings, len(topology.hosts))

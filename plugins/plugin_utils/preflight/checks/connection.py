@@ -1,0 +1,59 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of SSH access to the hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from ...inventory.findings import ERROR, WARNING, PreflightFinding
+from ..context import Findings, HostInfo, PreflightContext
+
+MAX_REASON_LENGTH = 160
+
+
+def unreachable_hosts(context: PreflightContext) -> Findings:
+    """Warn about unreachable hosts. It is an error only if no host is reachable."""
+    unreachable = {name: info for name, info in context.host_info.items() if info.get("unreachable")}
+    severity = ERROR if len(unreachable) == len(context.host_info) else WARNING
+    for host in context.topology.hosts:
+        if info := unreachable.get(host.name):
+            found = f"no connection to {host.ssh_address} port {host.ssh_port}: {_reason(info)}"
+            fix = "start the host or correct its connection settings, then run again"
+            yield PreflightFinding("reach", host.name, "ansible_host", found, "a reachable host", fix, severity)
+
+
+def failed_hosts(context: PreflightContext) -> Findings:
+    """Report a reachable host that cannot run modules, unless an invalid ansible_host already explains that."""
+    for host in context.topology.hosts:
+        info = context.host_info.get(host.name)
+        if info is None or info.get("unreachable") or isinstance(host.variable("ansible_host"), (list, Mapping)):
+            continue
+        if "interfaces" not in info:
+            expected = "a login that can become root, and Python 3.9 or newer"
+            fix = "correct ansible_user, the sudo password or ansible_python_interpreter"
+            yield PreflightFinding("reach", host.name, "ansible_become", _reason(info), expected, fix)
+
+
+def _reason(info: HostInfo) -> str:
+    """Return the last line of the error without Ansible's prefixes."""
+    text = str(info.get("module_stderr") or info.get("msg") or "").strip() or "no reason given"
+    line = text.splitlines()[-1].strip()
+    if info.get("unreachable"):
+        line = line.rpartition(": ")[2]
+    return line.removeprefix("Task failed: ")[:MAX_REASON_LENGTH]
+
+
+def root_login(context: PreflightContext) -> Findings:
+    """Report an sshd that rejects root if the SSH trust is for root."""
+    for host, info in context.inspected_hosts():
+        sshd = info["sshd"]
+        if sshd is None or (host.variable("ssh_trust_user") or "root") != "root":
+            continue
+        denied = "root" in sshd["deny_users"] or (sshd["allow_users"] and "root" not in sshd["allow_users"])
+        if denied or sshd["permit_root_login"] in ("no", "forced-commands-only"):
+            found = "AllowUsers or DenyUsers blocks root" if denied else f"PermitRootLogin {sshd['permit_root_login']}"
+            expected = "a user who may log in with a key"
+            fix = "change ssh_trust_user, or set PermitRootLogin prohibit-password"
+            yield PreflightFinding("root-login", host.name, "ssh_trust_user", found, expected, fix)

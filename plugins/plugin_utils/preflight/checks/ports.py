@@ -1,0 +1,80 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks for ports that are in use or blocked by a firewall."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ....module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
+from ...inventory.findings import PreflightFinding, abbreviate
+from ...inventory.topology import API_PORT, ClusterHost, Topology
+from ..context import Findings, PreflightContext, assigned_addresses
+from ..probes import KUBELET_PORT, local_proxy_port, required_flows
+
+API_SERVERS = ("kube-apiserver", "k3s", "k3s-server", "kubelite")
+HAPROXY = ("haproxy",)
+HAPROXY_STATUS_PORT = 8404
+NODE_PORTS = ((KUBELET_PORT, "kubelet"), (10256, "kube-proxy"))
+CONTROL_PLANE_PORTS = ((10257, "kube-controller-manager"), (10259, "kube-scheduler"))
+COMM_LENGTH = 15
+"""The kernel truncates process names to this length."""
+
+
+def taken(context: PreflightContext) -> Findings:
+    """Report a required port on which another process listens."""
+    for host, info in context.inspected_hosts():
+        for port, variable, processes in _required_ports(context.topology, host):
+            allowed = {name[:COMM_LENGTH] for name in processes}
+            sockets = [socket for socket in info["listening"] if (socket["protocol"], socket["port"]) == ("tcp", port)]
+            if others := {_describe(socket) for socket in sockets if socket["process"] not in allowed}:
+                found = f"port {port} is taken by {', '.join(sorted(others))}"
+                fix = "stop that process" + (f", or change {variable}" if variable.endswith("_port") else "")
+                yield PreflightFinding("port-taken", host.name, variable, found, f"free for {processes[0]}", fix)
+
+
+def _required_ports(topology: Topology, host: ClusterHost) -> Iterator[tuple[int, str, tuple[str, ...]]]:
+    """Yield each port, the variable or group that requires it, and the processes that may already use it."""
+    is_load_balancer = topology.uses_keepalived and host.name in topology.load_balancers
+    is_control_plane = host.name in topology.control_plane
+    shares_api_port = is_load_balancer and is_control_plane and topology.port == API_PORT
+    if is_load_balancer:
+        yield topology.port, "kube_ha_port", HAPROXY + API_SERVERS if shares_api_port else HAPROXY
+    if proxy_port := local_proxy_port(topology, host.name):
+        yield proxy_port, "kube_ha_port" if proxy_port == topology.port else "kube_external_lb_proxy_port", HAPROXY
+    status_port = str(host.variable("haproxy_status_port") or HAPROXY_STATUS_PORT)
+    if (is_load_balancer or proxy_port) and status_port.isdecimal():
+        yield int(status_port), "haproxy_status_port", HAPROXY
+    if is_control_plane and not shares_api_port:
+        yield API_PORT, "kube_control_plane", API_SERVERS
+    if topology.etcd_mode == "external" and host.name in topology.etcd:
+        yield from ((port, "etcd", ("etcd",)) for port in (CLIENT_PORT, PEER_PORT, METRICS_PORT))
+    if host.name in topology.kubeadm_nodes:
+        ports = NODE_PORTS + CONTROL_PLANE_PORTS if is_control_plane else NODE_PORTS
+        yield from ((port, "kube_bootstrap", (process,)) for port, process in ports)
+
+
+def _describe(socket: Mapping[str, Any]) -> str:
+    process = f"{socket['process']} (pid {socket['pid']})" if socket["process"] else "an unknown process"
+    return f"{process} on {socket['address']}"
+
+
+def blocked(context: PreflightContext) -> Findings:
+    """Report a firewall: without one, a running host either accepts a connection or resets it."""
+    failed = {
+        (host.name, entry["address"], entry["port"])
+        for host, info in context.inspected_hosts()
+        for entry in info["connections"]
+        if entry["result"] not in ("open", "refused")
+    }
+    addresses = context.topology.primary_addresses()
+    up = {host.name for host, info in context.inspected_hosts() if addresses.get(host.name) in assigned_addresses(info)}
+    for flow in required_flows(context.topology):
+        sources = [source for source in flow.sources if (source, addresses.get(flow.target), flow.port) in failed]
+        if sources and flow.target in up:
+            found = f"port {flow.port} is blocked by a firewall for {abbreviate(sources)}"
+            expected = f"TCP port {flow.port} open to {abbreviate(flow.sources)}"
+            fix = "open the port in the firewalls of the host and the network"
+            yield PreflightFinding("port-blocked", flow.target, flow.variable, found, expected, fix)

@@ -1,0 +1,112 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of each host's distribution, memory, processors, clock, swap and cgroups."""
+
+from __future__ import annotations
+
+from ....module_utils._cluster.versions import parse_version
+from ...inventory.findings import ERROR, WARNING, PreflightFinding
+from ..context import Findings, PreflightContext
+
+TESTED_DISTRIBUTIONS = (("debian", "12"), ("debian", "13"))
+MIN_MEMORY_MIB = 512
+CONTROL_PLANE_MEMORY_MIB, CONTROL_PLANE_PROCESSORS = 1700, 2
+"""The minimums of kubeadm (kubernetes/kubernetes cmd/kubeadm/app/constants, 1.37)."""
+LAST_CGROUP_V1_VERSION = (1, 34)
+CGROUP_CONTROLLERS = ("cpu", "cpuset", "memory", "pids")
+"""What kubeadm requires of cgroup v2, where the freezer is built in (system-validators, cgroup_validator_linux.go)."""
+
+
+def distribution(context: PreflightContext) -> Findings:
+    """Warn about an untested distribution. Outside the Debian and Red Hat families, it is an error."""
+    tested = " or ".join(f"{name.capitalize()} {version}" for name, version in TESTED_DISTRIBUTIONS)
+    for host, info in context.inspected_hosts():
+        system = info["os"]
+        if (system["id"], system["version"]) not in TESTED_DISTRIBUTIONS:
+            severity = WARNING if system["family"] else ERROR
+            expected = tested if system["family"] else f"{tested}, or another of the Debian or Red Hat family"
+            fix = "use a tested distribution, or set kube_preflight_ignore: [machine]"
+            yield PreflightFinding("machine", host.name, "operating system", system["name"], expected, fix, severity)
+
+
+def memory(context: PreflightContext) -> Findings:
+    """Report a host with too little total memory."""
+    variable = "kube_preflight_memory_mib"
+    for host, info in context.inspected_hosts():
+        total, minimum = info["memory_bytes"] // 2**20, host.settings[variable]
+        if minimum is None:
+            is_control_plane = context.topology.uses_kubeadm and host.name in context.topology.control_plane
+            minimum = CONTROL_PLANE_MEMORY_MIB if is_control_plane else MIN_MEMORY_MIB
+        if total < minimum:
+            found = f"{total} MiB of memory"
+            fix = f"add memory, or lower {variable}"
+            yield PreflightFinding("memory", host.name, variable, found, f"{minimum} MiB or more", fix)
+
+
+def processors(context: PreflightContext) -> Findings:
+    """Report a control plane node with fewer processors than kubeadm requires."""
+    for host, info in context.inspected_hosts(context.topology.control_plane):
+        if context.topology.uses_kubeadm and info["processors"] < CONTROL_PLANE_PROCESSORS:
+            found = f"{info['processors']} processor"
+            expected = f"{CONTROL_PLANE_PROCESSORS} or more on a control plane node"
+            fix = "add one, or set kubeadm_ignore_preflight_errors: [NumCPU] and kube_preflight_ignore: [processors]"
+            yield PreflightFinding("processors", host.name, "kube_bootstrap", found, expected, fix)
+
+
+def clock_skew(context: PreflightContext) -> Findings:
+    """Report a clock that certainly differs from the others; a slow connection never counts as skew.
+
+    If the module ran from S to E on the controller's clock and from s to e on the host's, the host's offset is between
+    e - E and s - S. The reference is the median host, so one wrong clock, even the controller's, blames no other host.
+    """
+    limit = context.topology.settings["kube_preflight_clock_seconds"]
+    offsets = {
+        host.name: sorted(info["clock"][event] - info["controller_clock"][event] for event in ("started", "ended"))
+        for host, info in context.inspected_hosts()
+    }
+    if limit is None or not offsets:
+        return
+    median = sorted(offsets, key=lambda name: sum(offsets[name]))[(len(offsets) - 1) // 2]
+    median_low, median_high = offsets[median]
+    for name, (low, high) in offsets.items():
+        ahead, behind = low - median_high, median_low - high
+        if max(ahead, behind) > limit:
+            found = f"at least {max(ahead, behind):.0f} s {'ahead of' if ahead > behind else 'behind'} {median}"
+            if context.host_info[name]["clock"]["synchronized"] is False:
+                found += ", and not synchronized"
+            expected = f"clocks that differ by {limit:g} s at most"
+            fix = "synchronize the clock with chrony or systemd-timesyncd"
+            yield PreflightFinding("clock", name, "kube_preflight_clock_seconds", found, expected, fix)
+
+
+def swap(context: PreflightContext) -> Findings:
+    """Report swap on a node, because the kubelet does not start with it by default."""
+    for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
+        if info["swap"]:
+            fix = f"run swapoff --all and remove swap from /etc/fstab, or {_kubelet_override('failSwapOn', 'swap')}"
+            yield PreflightFinding("swap", host.name, "swap", "on", "off", fix)
+
+
+def cgroups(context: PreflightContext) -> Findings:
+    """Report cgroup v1 if the kubelet rejects it, and cgroup v2 without the controllers that kubeadm requires."""
+    version = parse_version(str(context.topology.settings["kube_version"]))
+    for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
+        if info["cgroup"] in ("v1", "hybrid") and version and version[:2] > LAST_CGROUP_V1_VERSION:
+            found = f"{version} on a host with cgroup {info['cgroup']}"
+            fix = f"boot with systemd.unified_cgroup_hierarchy=1, or {_kubelet_override('failCgroupV1', 'cgroup')}"
+            yield PreflightFinding("cgroup", host.name, "kube_version", found, "cgroup v2", fix)
+        missing = [name for name in CGROUP_CONTROLLERS if name not in info["cgroup_controllers"]]
+        ignored = {"SystemVerification", "all"}.intersection(host.variable("kubeadm_ignore_preflight_errors") or [])
+        if info["cgroup"] == "v2" and missing and not ignored:
+            found = f"cgroup v2 without {', '.join(missing)}"
+            expected = f"the controllers {', '.join(CGROUP_CONTROLLERS)}"
+            fix = (
+                "boot with no controller in cgroup v1 and with cgroup_enable=memory, "
+                "or set kubeadm_ignore_preflight_errors: [SystemVerification]"
+            )
+            yield PreflightFinding("cgroup", host.name, "kube_bootstrap", found, expected, fix)
+
+
+def _kubelet_override(field: str, check: str) -> str:
+    return f"set {field}: false in kubeadm_kubelet_configuration and kube_preflight_ignore: [{check}]"

@@ -1,0 +1,74 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks for misspelled variables, and for values that a role would reject after earlier roles have run."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from difflib import get_close_matches
+
+from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, invalid_value, merge_duplicates
+from ...inventory.hostvars import Unresolved
+from ...inventory.topology import Topology
+from ...inventory.variables import VARIABLES
+from ...option_values import value_errors
+from ..context import IGNORABLE_CHECKS, Findings
+from ..role_options import role_options, role_prefixes
+
+TYPO_SIMILARITY = 0.85
+"""The difflib ratio from which a name counts as a typo of another."""
+
+
+def unknown_variables(topology: Topology) -> Findings:
+    """Report an unknown `kube_*` variable: as an error if it looks like a typo, otherwise as a warning."""
+    names = {name for host in topology.hosts for name in host.variables if name.startswith("kube_")}
+    for name in sorted(names - VARIABLES.keys()):
+        yield from _unknown_variable(topology, name, get_close_matches(name, VARIABLES, n=2, cutoff=TYPO_SIMILARITY))
+
+
+def misspelled_role_variables(topology: Topology) -> Findings:
+    """Report a typo of a role's option. Other names with a role's prefix may be user variables or results."""
+    names = {name for host in topology.inventory.hosts for name in host.unread if name.startswith(role_prefixes())}
+    for name in sorted(names - role_options().keys()):
+        # The common prefix would make all names look similar.
+        prefix = next(prefix for prefix in role_prefixes() if name.startswith(prefix))
+        suffixes = [option.removeprefix(prefix) for option in role_options() if option.startswith(prefix)]
+        if similar := get_close_matches(name.removeprefix(prefix), suffixes, n=2, cutoff=TYPO_SIMILARITY):
+            yield from _unknown_variable(topology, name, [prefix + suffix for suffix in similar])
+
+
+def _unknown_variable(topology: Topology, name: str, similar: Sequence[str]) -> list[PreflightFinding]:
+    expected = " or ".join(similar) or "a variable of quorum.kube, or a name without kube_"
+    fix = "correct the spelling, or rename the variable"
+    severity = ERROR if similar else WARNING
+    hosts = (host.name for host in topology.inventory.hosts if name in host.variables or name in host.unread)
+    findings = (PreflightFinding("spelling", host, name, "unknown variable", expected, fix, severity) for host in hosts)
+    return merge_duplicates(findings, len(topology.hosts))
+
+
+def unknown_checks(topology: Topology) -> Findings:
+    """Report an invalid entry of `kube_preflight_ignore`."""
+    for name in topology.settings["kube_preflight_ignore"] or ():
+        if name not in IGNORABLE_CHECKS:
+            found = f"{name!r} is not an ignorable check"
+            expected = " or ".join(get_close_matches(name, IGNORABLE_CHECKS, n=2) or IGNORABLE_CHECKS)
+            yield invalid_value(INVENTORY, "kube_preflight_ignore", found, expected, check="spelling")
+
+
+def role_values(topology: Topology) -> Findings:
+    """Report a value that violates the role's argument spec. Skip templates that only a later task can render."""
+    options = role_options()
+    errors: dict[tuple[str, str], list[tuple[str, str]]] = {}  # A cache: most hosts share their values.
+    findings = []
+    for host in topology.hosts:
+        for name in sorted(host.variables.keys() & options.keys()):
+            value = host.variables[name]
+            key = (name, repr(value))
+            if isinstance(value, Unresolved):
+                errors[key] = [(value.reason, "a valid Jinja template")] if value.is_syntax_error else []
+            elif key not in errors:
+                errors[key] = list(value_errors(name, options[name].spec, value))
+            fix = f"correct {name}; see ansible-doc --type role quorum.kube.{options[name].role}"
+            findings += [PreflightFinding("value", host.name, name, *error, fix) for error in errors[key]]
+    yield from merge_duplicates(findings, len(topology.hosts))
