@@ -27,9 +27,12 @@ action_groups:
     - etcd_wal_info
     - eviction_info
     - eviction_table
+    - external_lb_host_info
+    - haproxy_host_info
     - haproxy_info
     - host_info
     - hosts_file
+    - keepalived_host_info
     - kernel_settings
     - kubeadm
     - kubeadm_info

@@ -1,10 +1,10 @@
 ---
-# The endpoint of the API: haproxy and the address that keepalived moves (private cloud), or a balancer that exists (public cloud).
-- name: Balance over the API servers
+# Sets up the API endpoint: haproxy and keepalived (private cloud), or an external load balancer (public cloud).
+- name: Set up haproxy
   ansible.builtin.import_playbook: haproxy.yml
 
-- name: Hold the address on one host
+- name: Set up keepalived
   ansible.builtin.import_playbook: keepalived.yml
 
-- name: Reach the API through the provider's balancer
+- name: Set up access to the external load balancer
   ansible.builtin.import_playbook: external_lb.yml

@@ -1,5 +1,5 @@
 ---
-- name: Take everything back
+- name: Uninstall everything
   ansible.builtin.import_playbook: quorum.kube.reset
   vars:
     kube_reset_confirm: true
@@ -17,5 +17,5 @@
       loop_control:
         label: "{{ item | reverse | join(' ') }}"
 
-- name: Find nothing left to be taken back, and the hosts as they were
+- name: Verify that the hosts are restored
   ansible.builtin.import_playbook: ../cluster/cleanup.yml

@@ -1,5 +1,5 @@
 ---
-# A cluster behind a provider's balancer that sends a master's own connections back to it, from the first `kubeadm init` on: from packages,
+# A cluster behind a provider's load balancer that sends a control plane node's own connections back to it, from the first `kubeadm init` on: from packages,
 # on kubeadm's own etcd, and with a network that manifests bring.
 ansible:
   executor:

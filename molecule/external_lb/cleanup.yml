@@ -1,8 +1,8 @@
 ---
-- name: Change the mode to an address of our own
+- name: Change the mode to a VIP
   hosts: all
   gather_facts: false
-  vars_files: steps/ways.yml
+  vars_files: steps/expected.yml
   vars:
     kube_ha_mode: keepalived
     kube_ha_port: 8443
@@ -30,10 +30,10 @@
         quiet: true
       run_once: true
 
-    - name: The host stands as the mode promises
-      ansible.builtin.include_tasks: steps/stands.yml
+    - name: Verify the host and its connections
+      ansible.builtin.include_tasks: steps/verify_host.yml
 
-    - name: Look who holds the address
+    - name: Get the active host
       quorum.kube.load_balancer_info:
         address: "{{ kube_ha_address }}"
       register: balancer
@@ -48,7 +48,7 @@
   hosts: all
   gather_facts: false
   tasks:
-    - name: Look for what could be left
+    - name: Get what could be left
       ansible.builtin.shell:
         executable: /bin/bash
         cmd: |

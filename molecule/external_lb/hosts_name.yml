@@ -23,12 +23,12 @@
 - name: Verify hosts_name
   hosts: all
   gather_facts: false
-  vars_files: steps/ways.yml
+  vars_files: steps/expected.yml
   vars:
     blind: ["{{ groups.kube_control_plane[0] }}"]
   tasks:
-    - name: Compare what stands on the host, and count
-      ansible.builtin.include_tasks: steps/stands.yml
+    - name: Verify the host and its connections
+      ansible.builtin.include_tasks: steps/verify_host.yml
 
-    - name: A master whose own API server is dead has no other way with this method; the others notice nothing
+    - name: A control plane node whose own API server is dead has no other way with this method; the others notice nothing
       ansible.builtin.include_tasks: steps/dead_api_server.yml

@@ -23,15 +23,15 @@
 - name: Verify local_address
   hosts: all
   gather_facts: false
-  vars_files: steps/ways.yml
+  vars_files: steps/expected.yml
   tasks:
-    - name: Compare what stands on the host, and count
-      ansible.builtin.include_tasks: steps/stands.yml
+    - name: Verify the host and its connections
+      ansible.builtin.include_tasks: steps/verify_host.yml
 
     - name: A dead API server is not noticed by any host
       ansible.builtin.include_tasks: steps/dead_api_server.yml
 
-- name: Boot a master anew
+- name: Reboot a control plane node
   hosts: localhost
   connection: local
   gather_facts: false
@@ -42,10 +42,10 @@
       loop: [kill, start]
       changed_when: true
 
-- name: Verify that the address, the rule and the balancer come back by themselves
+- name: Verify that the address, the rule and the load balancer come back by themselves
   hosts: kube_control_plane[2]
   gather_facts: false
-  vars_files: steps/ways.yml
+  vars_files: steps/expected.yml
   tasks:
     - name: Wait for the API through the endpoint
       quorum.kube.endpoint_probe:
@@ -55,5 +55,5 @@
       register: endpoint
       failed_when: endpoint.state != 'healthy'
 
-    - name: Compare what stands on the host, and count
-      ansible.builtin.include_tasks: steps/stands.yml
+    - name: Verify the host and its connections
+      ansible.builtin.include_tasks: steps/verify_host.yml

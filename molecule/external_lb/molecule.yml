@@ -1,5 +1,6 @@
 ---
-# The public cloud: a balancer on .200 that sends a master's own connections back to it. Each way around it in turn, then the other mode.
+# The public cloud: a load balancer on .200 that sends a control plane node's own connections back to it.
+# Tests each method, then the mode keepalived.
 ansible:
   executor:
     args:

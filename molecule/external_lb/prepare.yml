@@ -1,5 +1,5 @@
 ---
-- name: Put real API servers behind a balancer that loops back
+- name: Put real API servers behind a load balancer that cannot hairpin
   hosts: localhost
   connection: local
   gather_facts: false
@@ -9,12 +9,12 @@
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", apiservers]
       changed_when: true
 
-    - name: Start the balancer
+    - name: Start the load balancer
       ansible.builtin.command:
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", balancer, up]
       changed_when: true
 
-- name: Give one master a firewall that does not know the balancer's health checks
+- name: Give one control plane node a firewall that does not know the load balancer's health checks
   hosts: kube_control_plane[1]
   gather_facts: false
   tasks:
@@ -45,7 +45,7 @@
         state: restarted
         enabled: true
 
-- name: Leave one master without nftables
+- name: Leave one control plane node without nftables
   hosts: kube_control_plane[2]
   gather_facts: false
   tasks:
@@ -54,11 +54,11 @@
         name: nftables
         state: absent
 
-- name: Show that the loopback problem is real before anything is done
+- name: Show that the hairpin failure is real before anything is done
   hosts: all
   gather_facts: false
   tasks:
-    - name: Wait until a worker reaches the API through the balancer every time
+    - name: Wait until a worker reaches the API through the load balancer every time
       quorum.kube.endpoint_probe:
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"
@@ -69,7 +69,7 @@
       failed_when: worker.state != 'healthy'
       when: inventory_hostname in groups.kube_node
 
-    - name: "L12: A good part of a master's connections comes back to itself and times out"
+    - name: "L12: A good part of a control plane node's connections comes back to itself and times out"
       quorum.kube.endpoint_probe:
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"
@@ -84,7 +84,7 @@
       failed_when: master.state != 'hairpin' or master.errors.timeout < 5 or master.errors.timeout > 19
       when: inventory_hostname in groups.kube_control_plane and inventory_hostname != groups.kube_control_plane[1]
 
-    - name: "L16: The balancer has taken the master out that drops its health checks"
+    - name: "L16: The load balancer has taken the control plane node out that drops its health checks"
       quorum.kube.endpoint_probe:
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"

@@ -23,15 +23,15 @@
 - name: Verify redirect
   hosts: all
   gather_facts: false
-  vars_files: steps/ways.yml
+  vars_files: steps/expected.yml
   tasks:
-    - name: Compare what stands on the host, and count
-      ansible.builtin.include_tasks: steps/stands.yml
+    - name: Verify the host and its connections
+      ansible.builtin.include_tasks: steps/verify_host.yml
 
     - name: A dead API server is not noticed by any host for long
       ansible.builtin.include_tasks: steps/dead_api_server.yml
 
-    - name: "L12: A connection of before survives that the redirect goes and comes"
+    - name: "L12: An established connection survives that the redirect goes and comes"
       ansible.builtin.script:
         cmd: >-
           steps/flip.py {{ kube_ha_name }} {{ kube_ha_port }}

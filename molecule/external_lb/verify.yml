@@ -2,10 +2,10 @@
 - name: Verify local_proxy
   hosts: all
   gather_facts: false
-  vars_files: steps/ways.yml
+  vars_files: steps/expected.yml
   tasks:
-    - name: Compare what stands on the host, and count
-      ansible.builtin.include_tasks: steps/stands.yml
+    - name: Verify the host and its connections
+      ansible.builtin.include_tasks: steps/verify_host.yml
 
     - name: Start nftables, restart it where it ran, reload it, each of which flushes all tables
       ansible.builtin.systemd_service:
@@ -15,21 +15,21 @@
       when: "'forward' in parts"
 
     - name: The rule is there again
-      ansible.builtin.include_tasks: steps/stands.yml
+      ansible.builtin.include_tasks: steps/verify_host.yml
 
     - name: A dead API server is not noticed by any host
       ansible.builtin.include_tasks: steps/dead_api_server.yml
 
-- name: Refuse what contradicts itself
+- name: Reject contradictory settings
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: "L15: An address of our own beside the provider's is refused"
+    - name: "L15: a VIP beside the provider's is rejected"
       ansible.builtin.command:
         argv: "{{ ['ansible-playbook'] + inventories + ['--extra-vars', 'keepalived_virtual_address=192.0.2.1', 'quorum.kube.external_lb'] }}"
       vars:
         inventories: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
       register: refused
       changed_when: false
-      failed_when: refused.rc == 0 or (refused.stdout ~ refused.stderr) is not search('keepalived_virtual_address is set beside kube_ha_mode')
+      failed_when: refused.rc == 0 or (refused.stdout ~ refused.stderr) is not search('keepalived_virtual_address is set with kube_ha_mode')

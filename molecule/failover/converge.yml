@@ -1,6 +1,6 @@
 ---
-- name: Balance over the API servers
+- name: Set up haproxy
   ansible.builtin.import_playbook: quorum.kube.haproxy
 
-- name: Hold the endpoint's address
+- name: Set up keepalived
   ansible.builtin.import_playbook: quorum.kube.keepalived

@@ -1,5 +1,5 @@
 ---
-- name: Run real API servers on the masters
+- name: Run real API servers on the control plane nodes
   hosts: localhost
   connection: local
   gather_facts: false

@@ -4,7 +4,7 @@
   connection: local
   gather_facts: false
   tasks:
-    - name: "K2 K12 K17 K19 K21: kill, reboot, reload, overload and unplug under the eyes of a client"
+    - name: "K2 K12 K17 K19 K21: kill, reboot, reload, overload and unplug while a client connects"
       ansible.builtin.command:
         argv: ["{{ ansible_playbook_python }}", "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/tests/bench/bench_failover.py"]
       environment:
@@ -19,11 +19,11 @@
       ansible.builtin.debug:
         msg: "{{ measured.stdout_lines }}"
 
-- name: Stop keepalived of the holder, as people do who try their own site
+- name: Stop keepalived of the active host, as people do who try their own site
   ansible.builtin.import_playbook: quorum.kube.failover_test
 
 # The bound is that of a busy machine; the measurement above has its own.
-- name: Kill keepalived and haproxy of the new holder, in the same run
+- name: Kill keepalived and haproxy of the new active host, in the same run
   ansible.builtin.import_playbook: quorum.kube.failover_test
   vars:
     kube_failover_test_hard: true
@@ -34,7 +34,6 @@
   connection: local
   gather_facts: false
   vars:
-    folder: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     run: "{{ ['ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
   tasks:
     - name: "K27: watch the endpoint on the old and the new port"
@@ -68,17 +67,17 @@
       retries: 30
       delay: 1
 
-    - name: Forget the end
+    - name: Remove the stop file
       ansible.builtin.file:
         path: /tmp/{{ lookup('env', 'QUORUM_LAB_NAME') }}.rolled
         state: absent
 
-    - name: "K27: more than 99 of 100 connections were answered, and the gap is that of a planned change"
+    - name: "K27: more than 99 of 100 connections were answered, and the downtime is that of a planned change"
       ansible.builtin.assert:
         that:
           - rolled.failed_count * 100 < rolled.connections
           - rolled.downtime <= 0.3
-        success_msg: "{{ told }}"
-        fail_msg: "{{ told }} at {{ rolled.at }} s ({{ rolled.errors }})"
+        success_msg: "{{ report }}"
+        fail_msg: "{{ report }} at {{ rolled.at }} s ({{ rolled.errors }})"
       vars:
-        told: "{{ rolled.connections }} connections, {{ rolled.failed_count }} failed, longest gap {{ rolled.downtime }} s"
+        report: "{{ rolled.connections }} connections, {{ rolled.failed_count }} failed, downtime {{ rolled.downtime }} s"

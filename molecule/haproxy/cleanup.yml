@@ -1,5 +1,5 @@
 ---
-- name: Take haproxy back
+- name: Uninstall haproxy
   hosts: kube_control_plane
   gather_facts: false
   become: true

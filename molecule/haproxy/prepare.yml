@@ -1,5 +1,5 @@
 ---
-- name: Run real API servers on the masters
+- name: Run real API servers on the control plane nodes
   hosts: localhost
   connection: local
   gather_facts: false
@@ -9,7 +9,7 @@
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", apiservers]
       changed_when: true
 
-- name: Make a master without IPv6
+- name: Make a control plane node without IPv6
   hosts: master-2
   gather_facts: false
   become: true

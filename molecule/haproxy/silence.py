@@ -1,4 +1,4 @@
-"""Holds a silent watch and a pinging client through a balancer, and tells whether both still work afterwards.
+"""Verify that an idle watch and a pinging client survive behind a load balancer.
 
 silence.py KUBECONFIG ADDRESS PORT SECONDS
 """
@@ -22,8 +22,8 @@ MAPS = "/api/v1/namespaces/default/configmaps"
 
 
 def credentials(path: str) -> ssl.SSLContext:
-    told = yaml.safe_load(Path(path).read_text())
-    cluster, user = told["clusters"][0]["cluster"], told["users"][0]["user"]
+    kubeconfig = yaml.safe_load(Path(path).read_text())
+    cluster, user = kubeconfig["clusters"][0]["cluster"], kubeconfig["users"][0]["user"]
     with tempfile.NamedTemporaryFile("w") as pair:
         for key in ("client-certificate-data", "client-key-data"):
             pair.write(base64.b64decode(user[key]).decode() + "\n")
@@ -42,7 +42,7 @@ class Client:
         self.connection.connect()
         self.connection.auto_open = False
 
-    def ask(self, method: str, path: str, body: object = None) -> http.client.HTTPResponse:
+    def request(self, method: str, path: str, body: object = None) -> http.client.HTTPResponse:
         self.connection.request(method, path, json.dumps(body) if body else None, {"Content-Type": "application/json"})
         return self.connection.getresponse()
 
@@ -53,21 +53,21 @@ def main() -> None:
     name = f"silence-{time.time_ns()}"
     silent, pinging = Client(address, port, context), Client(address, port, context)
     limit = int(seconds) + 60
-    watch = silent.ask("GET", f"{MAPS}?watch=true&fieldSelector=metadata.name={name}&timeoutSeconds={limit}")
+    watch = silent.request("GET", f"{MAPS}?watch=true&fieldSelector=metadata.name={name}&timeoutSeconds={limit}")
     if watch.status != 200:
         raise SystemExit(f"the watch got {watch.status}: {watch.read(300)!r}")
     end, pings = time.monotonic() + seconds, 0
     while time.monotonic() < end:
-        pinging.ask("GET", "/livez").read()
+        pinging.request("GET", "/livez").read()
         pings += 1
         time.sleep(max(0.0, min(PING_SECONDS, end - time.monotonic())))
     if select.select([silent.connection.sock], [], [], 0)[0]:
         raise SystemExit(f"the silent watch was ended within {seconds:.0f} s")
-    pinging.ask("GET", "/livez").read()
-    made = Client(address, port, context).ask("POST", MAPS, {"metadata": {"name": name}})
+    pinging.request("GET", "/livez").read()
+    created = Client(address, port, context).request("POST", MAPS, {"metadata": {"name": name}})
     event = json.loads(watch.readline())
-    if (made.status, event["type"], event["object"]["metadata"]["name"]) != (201, "ADDED", name):
-        raise SystemExit(f"the watch told {event} after the creation of {name}, which got {made.status}")
+    if (created.status, event["type"], event["object"]["metadata"]["name"]) != (201, "ADDED", name):
+        raise SystemExit(f"the watch returned {event} after the creation of {name}, which got {created.status}")
     print(f"silent for {seconds:.0f} s and {pings + 1} pings on one connection: both go on")
 
 

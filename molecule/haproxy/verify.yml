@@ -6,9 +6,9 @@
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     pairs: "{{ site.hosts | items2dict('name', 'address') | dict2items('name', 'address') }}"
-    own: "{{ (site.hosts | selectattr('name', 'equalto', inventory_hostname) | first).address }}"
+    address: "{{ (site.hosts | selectattr('name', 'equalto', inventory_hostname) | first).address }}"
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
-    folder: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
+    directory: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
     # A silent stream is cut after 20 to 50 s by the settings that are known to fail; 600 is the whole proof.
     silence_seconds: "{{ lookup('env', 'QUORUM_SILENCE_SECONDS') | default('70', true) }}"
     haproxy_backends: "{{ pairs | selectattr('name', 'in', site.control_plane) }}"
@@ -18,7 +18,7 @@
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"
-          - "{{ folder }}/silence.py"
+          - "{{ directory }}/silence.py"
           - "{{ lookup('pipe', lab ~ ' connection') | dirname }}/kubeconfig"
           - "{{ hostvars['master-1'].ansible_host }}"
           - "{{ site.port }}"
@@ -31,7 +31,7 @@
       poll: 0
       register: silence
 
-    - name: All three API servers are ready, and an API server answers through both other balancers
+    - name: All three API servers are ready, and an API server responds through both other load balancers
       quorum.kube.haproxy_info:
         backends: [kube_api, other_balancers]
       register: balancer
@@ -39,19 +39,19 @@
       retries: 20
       delay: 1
 
-    - name: The API answers through each balancer with a certificate that its authority signed
+    - name: The API responds through each load balancer with a certificate that its CA signed
       ansible.builtin.uri:
-        url: https://{{ own }}:{{ site.port }}/readyz
+        url: https://{{ address }}:{{ site.port }}/readyz
         ca_path: /etc/kubernetes/pki/ca.crt
 
-    - name: "K25: the pages on loopback tell the state"
+    - name: "K25: the pages on loopback show the state"
       ansible.builtin.uri:
         url: http://127.0.0.1:8404/{{ item }}
       loop: [healthz, readyz, metrics, ""]
 
     - name: No page is served on the network
       ansible.builtin.wait_for:
-        host: "{{ own }}"
+        host: "{{ address }}"
         port: 8404
         state: stopped
         timeout: 2
@@ -61,22 +61,22 @@
         cmd: journalctl -u haproxy -q --no-pager -o cat
       register: journal
       changed_when: false
-      failed_when: journal.stdout is not search(own ~ ':[0-9]+ .*kube_api kube_api/master-[123]')
+      failed_when: journal.stdout is not search(address ~ ':[0-9]+ .*kube_api kube_api/master-[123]')
 
-    - name: The checks of the other balancers are not in the journal
+    - name: The checks of the other load balancers are not in the journal
       ansible.builtin.command:
         cmd: journalctl -u haproxy -q --no-pager -o cat --since -8s
       register: checks
       changed_when: false
-      failed_when: checks.stdout is search('(' ~ haproxy_load_balancers | map(attribute='address') | difference([own]) | join('|') ~ '):[0-9]+ .*kube_api')
+      failed_when: checks.stdout is search('(' ~ haproxy_load_balancers | map(attribute='address') | difference([address]) | join('|') ~ '):[0-9]+ .*kube_api')
 
-    - name: "L5: remember what runs"
+    - name: "L5: save the configuration's checksum and the process ID"
       ansible.builtin.shell:
         cmd: sha256sum /etc/haproxy/haproxy.cfg; systemctl show haproxy -p MainPID,ActiveEnterTimestampMonotonic
       register: before
       changed_when: false
 
-    - name: "L5: a value that haproxy refuses never reaches the disk"
+    - name: "L5: a value that haproxy rejects never reaches the disk"
       vars:
         haproxy_bind_addresses: [no.such.host.invalid]
       block:
@@ -88,11 +88,11 @@
           ansible.builtin.fail:
             msg: the role has accepted the address no.such.host.invalid
       rescue:
-        - name: It was refused by haproxy itself
+        - name: Verify that it was rejected by haproxy itself
           ansible.builtin.assert:
             that: ansible_failed_result.msg is search('validate')
 
-    - name: "L2: the port of the host's own API server is refused before anything changes"
+    - name: "L2: the port of the local API server is rejected before anything changes"
       vars:
         haproxy_bind_port: 6443
       block:
@@ -104,11 +104,11 @@
           ansible.builtin.fail:
             msg: the role has accepted the port 6443
       rescue:
-        - name: It was refused with the reason
+        - name: Verify that it was rejected with the reason
           ansible.builtin.assert:
-            that: ansible_failed_result.msg is search("own API server listens")
+            that: ansible_failed_result.msg is search("local API server listens")
 
-    - name: "L2: a port that another process holds is refused with the process's name"
+    - name: "L2: a port that another process holds is rejected with the process's name"
       vars:
         haproxy_bind_port: 22
       block:
@@ -120,11 +120,11 @@
           ansible.builtin.fail:
             msg: the role has accepted the port 22
       rescue:
-        - name: It was refused with the process
+        - name: Verify that it was rejected with the process
           ansible.builtin.assert:
             that: ansible_failed_result.msg is search("sshd")
 
-    - name: See what runs after the refusals
+    - name: Verify that the rejected runs changed nothing
       ansible.builtin.shell:
         cmd: sha256sum /etc/haproxy/haproxy.cfg; systemctl show haproxy -p MainPID,ActiveEnterTimestampMonotonic
       register: after
@@ -146,7 +146,7 @@
       failed_when: "'MainPID=' ~ reloaded.pid not in before.stdout_lines
         or haproxy_state.servers | selectattr('backend', 'equalto', 'kube_api') | rejectattr('up') | map(attribute='name') | list != ['node-2']"
 
-    - name: "L7: the API answers on ::1"
+    - name: "L7: the API responds on ::1"
       ansible.builtin.uri:
         url: https://[::1]:{{ site.port }}/readyz
         validate_certs: false
@@ -163,26 +163,26 @@
       retries: 300
       delay: 3
 
-    - name: "L11: an API server that lets nobody in without a certificate"
+    - name: "L11: an API server that requires a client certificate"
       when: inventory_hostname == 'master-3'
       block:
-        - name: Refuse anonymous requests
+        - name: Disable anonymous requests
           ansible.builtin.replace:
             path: /etc/systemd/system/lab-apiserver.service
             regexp: --allow-privileged=true
             replace: --allow-privileged=true --anonymous-auth=false
 
-        - name: Start it anew
+        - name: Restart the API server
           ansible.builtin.systemd_service:
             name: lab-apiserver
             state: restarted
             daemon_reload: true
 
-    - name: "L11: it answers 401 to the check, and 401 is not ready"
+    - name: "L11: it returns 401 to the check, and 401 is not ready"
       quorum.kube.haproxy_info:
         backends: [kube_api]
-      register: refused
-      until: refused.servers | selectattr('name', 'equalto', 'master-3') | rejectattr('up') | selectattr('check_code', 'equalto', 401) | length == 1
+      register: rejected
+      until: rejected.servers | selectattr('name', 'equalto', 'master-3') | rejectattr('up') | selectattr('check_code', 'equalto', 401) | length == 1
       retries: 15
       delay: 1
 
@@ -195,13 +195,13 @@
       vars:
         user: "{{ (lookup('file', lookup('pipe', lab ~ ' connection') | dirname ~ '/kubeconfig') | from_yaml).users[0].user }}"
 
-    - name: "L11: let the check show it"
+    - name: "L11: use it in the health check"
       ansible.builtin.include_role:
         name: quorum.kube.haproxy
       vars:
         haproxy_check_client_pem: /etc/haproxy/check.pem
 
-    - name: "L11: the same API server is ready, also through the other balancers"
+    - name: "L11: the same API server is ready, also through the other load balancers"
       quorum.kube.haproxy_info:
         backends: [kube_api, other_balancers]
       register: shown

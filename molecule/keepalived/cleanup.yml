@@ -1,5 +1,5 @@
 ---
-- name: Take keepalived back
+- name: Uninstall keepalived
   hosts: kube_control_plane
   gather_facts: false
   become: true
@@ -9,7 +9,7 @@
         name: quorum.kube.keepalived
         tasks_from: uninstall
 
-    - name: Nothing of it is left but a user that was there before, and no host holds the address
+    - name: Nothing of it is left but a user that was there before, and no host holds the VIP
       ansible.builtin.shell:
         cmd: >-
           ls -d /usr/sbin/keepalived /etc/keepalived /etc/systemd/system/keepalived.service.d /usr/libexec/keepalived/*

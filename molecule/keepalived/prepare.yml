@@ -1,6 +1,6 @@
 ---
-# No API server is behind the balancers: the address is held all the same, as on hosts whose cluster is yet to be made.
-- name: Run the balancers that keepalived asks
+# No API server is behind the load balancers: the VIP is held all the same, as on hosts whose cluster is yet to be made.
+- name: Run the load balancers that keepalived checks
   ansible.builtin.import_playbook: quorum.kube.haproxy
 
 - name: Prepare the hosts
@@ -13,7 +13,7 @@
         name: nftables
       when: inventory_hostname == 'master-3'
 
-    - name: Have a user of the role's on one of them
+    - name: Create the script user on one of them
       ansible.builtin.user:
         name: keepalived_script
         comment: of the host
@@ -21,7 +21,7 @@
         system: true
       when: inventory_hostname == 'master-3'
 
-    - name: "K5 L7: a second interface and an IPv6 address; the default route says nothing of the address's interface"
+    - name: "K5 L7: a second interface and an IPv6 address; the default route says nothing of the VIP's interface"
       ansible.builtin.shell:
         cmd: |
           set -e

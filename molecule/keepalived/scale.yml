@@ -1,17 +1,17 @@
 ---
-- name: Make every host a balancer
+- name: Make every host a load balancer
   hosts: localhost
   connection: local
   gather_facts: false
   vars:
     run: "{{ ['ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
   tasks:
-    - name: "R10: five balancers instead of three"
+    - name: "R10: five load balancers instead of three"
       ansible.builtin.command:
         argv: "{{ run + ['--inventory=' ~ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') ~ '/five', 'quorum.kube.load_balancer'] }}"
       changed_when: true
 
-- name: Move the address to node-2
+- name: Move the VIP to node-2
   hosts: all
   gather_facts: false
   become: true
@@ -37,7 +37,7 @@
         name: keepalived
         state: started
 
-- name: Make the masters the balancers again
+- name: Make the control plane nodes the load balancers again
   hosts: localhost
   connection: local
   gather_facts: false
@@ -47,36 +47,36 @@
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
   tasks:
-    - name: "R10: preflight knows the host that gives the address away"
+    - name: "R10: preflight knows the host that gives the VIP away"
       ansible.builtin.command:
         argv: "{{ run + ['quorum.kube.preflight'] }}"
-      register: told
+      register: report
       changed_when: false
-      failed_when: told.rc != 0 or told.stdout is not search('warning +node-2 +kube_ha_address')
+      failed_when: report.rc != 0 or report.stdout is not search('warning +node-2 +kube_ha_address')
 
-    - name: "R10: three balancers instead of five"
+    - name: "R10: three load balancers instead of five"
       ansible.builtin.command:
         argv: "{{ run + ['quorum.kube.load_balancer'] }}"
       changed_when: true
 
-- name: See who holds the address
+- name: Get the active host
   hosts: all
   gather_facts: false
   become: true
   tasks:
-    - name: Ask every host
+    - name: Get the state of every host
       quorum.kube.load_balancer_info:
         address: "{{ kube_ha_address }}"
       register: balancer
 
-    - name: Look for the programs
+    - name: Get the binaries
       ansible.builtin.command:
         cmd: ls -1d /usr/sbin/keepalived /usr/sbin/haproxy
       register: programs
       changed_when: false
       failed_when: false
 
-    - name: "R10: a master holds it, and the hosts that are no balancers any more are as they were"
+    - name: "R10: a control plane node holds it, and the hosts that are no longer load balancers are as they were"
       ansible.builtin.assert:
         that:
           - ansible_play_hosts | map('extract', hostvars, ['balancer', 'holds_vip']) | list | select | length == 1

@@ -16,7 +16,7 @@
       vrid: "{{ site.vrid }}"
       wait: 10
   tasks:
-    - name: Ask who holds the address
+    - name: Get the active host
       quorum.kube.vrrp_info:
       register: first
 
@@ -26,12 +26,12 @@
           - first.problems == []
           - ansible_play_hosts | map('extract', hostvars, ['first', 'holds_vip']) | select | length == 1
 
-    - name: "K10: the address answers a ping"
+    - name: "K10: the VIP responds to ping"
       ansible.builtin.command:
         cmd: ping -c 1 -W 2 {{ site.address }}
       changed_when: false
 
-    - name: "K9: keepalived has nothing to say of its scripts' security, and the script runs as a user of its own"
+    - name: "K9: keepalived logs no warning about its scripts' security, and the script runs as a user of its own"
       ansible.builtin.shell:
         cmd: >-
           set -o pipefail;
@@ -40,23 +40,26 @@
         executable: /bin/bash
       changed_when: false
 
-    - name: Ask for the interfaces
-      quorum.kube.host_info:
-      register: probe
+    - name: "K5: the interface is the one in the subnet of the VIP"
+      quorum.kube.keepalived_host_info:
+        binary: /usr/sbin/keepalived
+        config: /etc/keepalived/keepalived.conf
+        script_dir: /usr/libexec/keepalived
+        script_user: keepalived_script
+        settings: {hosts: "{{ keepalived_hosts }}", hostname: master-1, vip: "{{ item.vip }}", vrid: "", cluster: lab}
+      loop:
+        - {vip: "{{ site.address }}", interface: eth0}
+        - {vip: 10.99.0.100, interface: second}
+      register: detected
+      failed_when: detected.interface != item.interface
 
-    - name: "K5: the interface is the one in the address's subnet"
-      ansible.builtin.assert:
-        that:
-          - site.address | quorum.kube.interface_for(probe.interfaces) == 'eth0'
-          - "'10.99.0.100' | quorum.kube.interface_for(probe.interfaces) == 'second'"
-
-    - name: "K22: remember the configuration"
+    - name: "K22: save the configuration"
       ansible.builtin.command:
         cmd: sha256sum /etc/keepalived/keepalived.conf
       register: before
       changed_when: false
 
-    - name: "K22: an interface that does not exist is refused before the configuration is replaced"
+    - name: "K22: an interface that does not exist is rejected before the configuration is replaced"
       vars:
         keepalived_interface: nowhere0
       block:
@@ -68,7 +71,7 @@
           ansible.builtin.fail:
             msg: the role has accepted the interface nowhere0
       rescue:
-        - name: It was refused by keepalived itself, with its sentence
+        - name: Verify that it was rejected by keepalived itself, with its sentence
           ansible.builtin.assert:
             that:
               - ansible_failed_result.msg is search('validate')
@@ -76,14 +79,14 @@
               - ansible_failed_result.problems[0].found is search('exit code 5')
               - ansible_failed_result.problems[0].found is search('nowhere0')
 
-    - name: See the configuration after the refusal
+    - name: Verify that the configuration is unchanged
       ansible.builtin.command:
         cmd: sha256sum /etc/keepalived/keepalived.conf
       register: after
       changed_when: false
       failed_when: after.stdout != before.stdout
 
-    - name: "K23: a start that systemd skips is a failure; the address goes to the host with the highest priority meanwhile"
+    - name: "K23: a start that systemd skips is a failure; the VIP goes to the host with the highest priority meanwhile"
       when: first.holds_vip
       block:
         - name: Stop keepalived
@@ -91,7 +94,7 @@
             name: keepalived
             state: stopped
 
-        - name: Take the configuration away
+        - name: Remove the configuration
           ansible.builtin.shell:
             cmd: |
               mv /etc/keepalived/keepalived.conf /root/
@@ -104,12 +107,12 @@
           register: skipped
           failed_when: skipped.msg | default('') is not search('inactive')
 
-        - name: Put the configuration back
+        - name: Restore the configuration
           ansible.builtin.shell:
             cmd: mv /root/keepalived.conf /etc/keepalived/ && systemctl start keepalived
           changed_when: true
 
-    - name: "K11: a firewall drops VRRP on the host with the lowest priority, which does not hold the address now"
+    - name: "K11: a firewall drops VRRP on the host with the lowest priority, which does not hold the VIP now"
       when: inventory_hostname == 'master-3'
       block:
         - name: Drop everything that is not asked for
@@ -120,7 +123,7 @@
               add rule inet filter input tcp dport { 22, 8443 } accept; add rule inet filter input icmp type echo-request accept'
           changed_when: true
 
-        - name: "K11: two holders are told, with the likely reason"
+        - name: "K11: two active hosts are reported, with the likely reason"
           quorum.kube.vrrp_info:
             wait: 0
           register: blocked
@@ -134,29 +137,29 @@
           vars:
             keepalived_firewall: nft
 
-        - name: Take the firewall away
+        - name: Remove the firewall
           ansible.builtin.command:
             cmd: nft delete table inet filter
           changed_when: true
 
-    - name: There is one holder again
+    - name: There is one active host again
       quorum.kube.vrrp_info:
       register: second
       failed_when: second.problems | length > 0
 
-    - name: "K1: the balancer of the holder dies for good"
+    - name: "K1: the load balancer of the active host dies for good"
       ansible.builtin.systemd_service:
         name: haproxy
         state: stopped
       when: second.holds_vip
 
-    - name: "K1: the address leaves within 4 s"
+    - name: "K1: the VIP leaves within 4 s"
       ansible.builtin.shell:
         cmd: sleep 4; test -z "$(ip -br address show to {{ site.address }}/32)"
       changed_when: false
       when: second.holds_vip
 
-    - name: "K25: something else that takes connections on the port is no balancer"
+    - name: "K25: something else that takes connections on the port is no load balancer"
       ansible.builtin.shell:
         cmd: |
           systemd-run -q --unit listener python3 -c "import socket, time; s = socket.create_server(('127.0.0.1', 8404)); time.sleep(60)"
@@ -165,12 +168,12 @@
       changed_when: true
       when: second.holds_vip
 
-    - name: One other host holds the address
+    - name: One other host holds the VIP
       quorum.kube.vrrp_info:
       register: third
       failed_when: third.problems | length > 0 or third.holds_vip and second.holds_vip
 
-    - name: "K23: keepalived of the holder is killed hard"
+    - name: "K23: keepalived of the active host is killed hard"
       ansible.builtin.command:
         cmd: systemctl kill -s KILL keepalived
       changed_when: true
@@ -191,7 +194,7 @@
           - {name: master-3, address: "fd77::3"}
         keepalived_virtual_address: fd77::100
 
-    - name: "L7: it answers a ping"
+    - name: "L7: it responds to ping"
       ansible.builtin.command:
         cmd: ping -6 -c 1 -W 2 fd77::100
       changed_when: false

@@ -1,24 +1,20 @@
 ---
-# What a host gets in the mode external, and what is taken away from one on which the site has no use for it any more.
-- name: Refuse an address of our own beside the provider's
-  ansible.builtin.assert:
-    that: keepalived_virtual_address is not defined or not __external
-    fail_msg: >-
-      keepalived_virtual_address is set beside kube_ha_mode: external (expected one of them): traffic would go around between
-      the provider's balancer and an address of our own
-    quiet: true
+- name: Fail if a VIP is set with an external load balancer
+  ansible.builtin.fail:
+    msg: "keepalived_virtual_address is set with kube_ha_mode: external (expected only one, or traffic would loop)"
+  when: __external and keepalived_virtual_address is defined
   tags: always
 
-- name: Take away keepalived where the host holds no address of our own
+- name: Remove keepalived
   ansible.builtin.include_role:
     name: quorum.kube.keepalived
     tasks_from: uninstall
     apply:
       tags: keepalived
-  when: (__external or not __balancing) and 'keepalived' in __set_up
+  when: "'keepalived' in __obsolete"
   tags: always
 
-- name: Measure the balancer and prepare for haproxy
+- name: Test the load balancer and prepare for haproxy
   ansible.builtin.include_role:
     name: quorum.kube.external_lb
     tasks_from: prepare
@@ -27,7 +23,7 @@
   when: __external
   tags: always
 
-- name: Set up this host's own haproxy
+- name: Set up the local haproxy
   ansible.builtin.include_role:
     name: quorum.kube.haproxy
     apply:
@@ -36,10 +32,10 @@
     haproxy_backends: "{{ __topology.api_servers }}"
     haproxy_bind_addresses: "{{ [__proxy.address] }}"
     haproxy_bind_port: "{{ __proxy.port }}"
-  when: __external and __proxy is not none
+  when: __proxy is not none
   tags: always
 
-- name: Put the chosen way in place and take the others away
+- name: Set up the selected method
   ansible.builtin.include_role:
     name: quorum.kube.external_lb
     apply:
@@ -47,20 +43,20 @@
   when: __external
   tags: always
 
-- name: Take every way away
+- name: Remove all methods
   ansible.builtin.include_role:
     name: quorum.kube.external_lb
     tasks_from: uninstall
     apply:
       tags: external_lb
-  when: not __external and 'external_lb' in __set_up
+  when: "'external_lb' in __obsolete"
   tags: always
 
-- name: Take away a haproxy that this host does not need
+- name: Remove haproxy
   ansible.builtin.include_role:
     name: quorum.kube.haproxy
     tasks_from: uninstall
     apply:
       tags: haproxy
-  when: __proxy is none and (__external or not __balancing) and 'haproxy' in __set_up
+  when: "'haproxy' in __obsolete"
   tags: always

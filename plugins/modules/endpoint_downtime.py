@@ -7,117 +7,54 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: endpoint_downtime
-short_description: The longest time without an answer that a client of an endpoint sees
+short_description: Measure how long an API endpoint is unavailable
 description:
-  - Opens new TLS connections to one endpoint, one after the other, asks a path on each, and tells the longest time
-    between two answers. Any HTTP answer counts, also one that says that the API server is busy.
-  - Meant to run with C(async) while something is done to the hosts behind the endpoint.
+  - Opens one TLS connection after another, and returns the longest time without an HTTP response of any status.
+  - Run it with C(async) while you change the hosts behind the endpoint. The precision is O(interval) plus O(timeout).
 options:
-  host:
-    description: Address or name of the endpoint.
-    type: str
-    required: true
-  port:
-    description: Port of the endpoint.
-    type: int
-    required: true
-  fallback_ports:
-    description: Ports that are tried in turn when O(port) does not answer, for a change of the port itself.
-    type: list
-    elements: int
-    default: []
-  ca_cert:
-    description: File with the authority that the certificate is verified against. Without it nothing is verified.
-    type: path
-  server_name:
-    description: Name that the certificate must have.
-    type: str
-    default: kubernetes
-  path:
-    description: Path that is asked with HTTP GET.
-    type: str
-    default: /readyz
-  seconds:
-    description: How long to go on.
-    type: float
-    default: 10
-  stop_file:
-    description: A file where the module runs. The module ends early, with its result, once that file exists.
-    type: path
-  timeout:
-    description: Seconds for one connection from its first packet to the first line of the answer.
-    type: float
-    default: 0.15
-  interval:
-    description: Seconds between the end of one attempt and the start of the next one.
-    type: float
-    default: 0.02
-notes:
-  - A gap cannot be told more exactly than one interval and one timeout together.
-extends_documentation_fragment:
-  - quorum.kube.attributes
-  - quorum.kube.attributes.info_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+  host: {type: str, required: true, description: Name or address of the endpoint.}
+  port: {type: int, required: true, description: Port of the endpoint.}
+  fallback_ports: {type: list, elements: int, default: [], description: Ports to try in turn if O(port) fails.}
+  ca_cert: {type: path, description: "Path of the CA certificate. Without it, the server is not verified."}
+  server_name: {type: str, default: kubernetes, description: Name that the server's certificate must contain.}
+  path: {type: str, default: /readyz, description: Path of the GET request.}
+  seconds: {type: float, default: 10, description: Duration of the measurement.}
+  stop_file: {type: path, description: File on the host. The measurement ends early once it exists.}
+  timeout: {type: float, default: 0.15, description: Seconds from the first packet to the status line of the response.}
+  interval: {type: float, default: 0.02, description: Seconds between two connections.}
+extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Watch the endpoint for 20 seconds while the play goes on
+- name: Start a measurement of 20 seconds in the background
   quorum.kube.endpoint_downtime:
     host: 172.19.170.100
     port: 8443
     seconds: 20
-  delegate_to: localhost
   async: 60
   poll: 0
-  register: watch
+  register: measurement
 """
 
 RETURN = r"""
-downtime:
-  description: Longest time between two answers, in seconds. Start and end of the watch count like answers.
-  returned: always
-  type: float
-  sample: 0.64
-at:
-  description: When the longest gap began, in seconds since the start.
-  returned: always
-  type: float
-  sample: 5.02
-connections:
-  description: Number of connections.
-  returned: always
-  type: int
-  sample: 310
-failed_count:
-  description: Number of connections without an answer.
-  returned: always
-  type: int
-  sample: 4
-answers:
-  description: Number of answers by their HTTP code.
-  returned: always
-  type: dict
-  sample: {"200": 306}
-errors:
-  description: Number of failures by their text.
-  returned: always
-  type: dict
-  sample: {"timed out": 4}
+downtime: {type: float, returned: success, description: Longest time without a response in seconds., sample: 0.64}
+at: {type: float, returned: success, description: Seconds from the start of the measurement to that downtime.}
+connections: {type: int, returned: success, description: Number of connections.}
+failed_count: {type: int, returned: success, description: Number of connections without a response.}
+responses: {type: dict, returned: success, description: Number of responses by HTTP status., sample: {"200": 306}}
+errors: {type: dict, returned: success, description: Number of failures by message., sample: {"timed out": 4}}
 """
 
 from collections import Counter
-from typing import Callable
+from collections.abc import Callable
 
 from ..module_utils._clients.http import HttpClient, tls_context
 from ..module_utils._host.host import Clock, Host
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.downtime import Gap, longest
+from ..module_utils._net.downtime import longest_downtime
 from ..module_utils._net.parameters import PORTS, out_of_range
-
-RANGES = {"port": PORTS, "seconds": (0.1, 86400), "timeout": (0.01, 60), "interval": (0, 60)}
-
 
 ARGUMENT_SPEC = {
     "host": {"type": "str", "required": True},
@@ -131,67 +68,51 @@ ARGUMENT_SPEC = {
     "timeout": {"type": "float", "default": 0.15},
     "interval": {"type": "float", "default": 0.02},
 }
+RANGES = {"port": PORTS, "seconds": (0.1, 86400), "timeout": (0.01, 60), "interval": (0, 60)}
 
 
-class Watch:
-    """Counts attempts on an endpoint and remembers when there was an answer."""
-
-    def __init__(self, clock: Clock, endpoints: list[HttpClient], path: str, timeout: float, interval: float) -> None:
-        self.clock = clock
-        self.path = path
-        self.timeout = timeout
-        self.endpoints = endpoints
-        self.interval = interval
-        self.answered: list[float] = []
-        self.answers: Counter[str] = Counter()
-        self.errors: Counter[str] = Counter()
-
-    def attempt(self) -> None:
-        """One connection; on failure the next endpoint of the list is the first to be tried from then on."""
+def measure_downtime(
+    clock: Clock, clients: list[HttpClient], path: str, *, timeout: float, interval: float, done: Callable[[], bool]
+) -> Result:
+    """Probe until `done` returns true. After each failure, switch to the next client."""
+    start, times, statuses = clock.monotonic(), [], []
+    errors: list[str] = []
+    while not done():
         try:
-            status, dummy = self.endpoints[0].probe(self.path, self.timeout)
+            status = clients[len(errors) % len(clients)].probe(path, timeout)[0]
             if status is None:
-                raise ConnectionError("closed without an answer")
-            self.answers[str(status)] += 1
-            self.answered.append(self.clock.monotonic())
+                raise ConnectionError("closed without an HTTP response")
+            statuses.append(str(status))
+            times.append(clock.monotonic())
         except OSError as error:
-            self.errors[error.strerror or str(error) or type(error).__name__] += 1
-            self.endpoints.append(self.endpoints.pop(0))
-
-    def run(self, go_on: Callable[[], bool]) -> Gap:
-        """Attempts as long as it may go on; the longest gap of that time."""
-        start = self.clock.monotonic()
-        while go_on():
-            self.attempt()
-            self.clock.sleep(self.interval)
-        return longest(start, self.answered, self.clock.monotonic())
-
-
-def ports_of(params: Params) -> list[int]:
-    """The ports in the order in which they are tried; raises InputError with every number that cannot be meant."""
-    more = {f"fallback_ports[{number}]": port for number, port in enumerate(params["fallback_ports"])}
-    problems = out_of_range({**params, **more}, {**RANGES, **dict.fromkeys(more, PORTS)})
-    if problems:
-        raise InputError(problems)
-    return [params["port"], *more.values()]
+            errors.append(error.strerror or str(error) or type(error).__name__)
+        clock.sleep(interval)
+    downtime, offset = longest_downtime(start, times, clock.monotonic())
+    return {
+        "downtime": round(downtime, 3),
+        "at": round(offset, 3),
+        "connections": len(errors) + len(times),
+        "failed_count": len(errors),
+        "responses": dict(Counter(statuses)),
+        "errors": dict(Counter(errors)),
+    }
 
 
 def work(host: Host, params: Params) -> Result:
-    ports = ports_of(params)
-    tls = tls_context(host.path(params["ca_cert"]) if params["ca_cert"] else None)
-    clients = [HttpClient(params["host"], port, tls, params["server_name"]) for port in ports]
-    watch = Watch(host.clock, clients, params["path"], params["timeout"], params["interval"])
-    end, until = host.clock.monotonic() + params["seconds"], params["stop_file"]
-    gap = watch.run(lambda: host.clock.monotonic() < end and not (until and host.exists(until)))
-    failed = sum(watch.errors.values())
-    return {
-        "downtime": round(gap.seconds, 3),
-        "at": round(gap.at, 3),
-        "connections": failed + len(watch.answered),
-        "failed_count": failed,
-        "answers": dict(watch.answers),
-        "errors": dict(watch.errors),
-    }
+    fallbacks = {f"fallback_ports[{index}]": port for index, port in enumerate(params["fallback_ports"])}
+    if problems := out_of_range({**params, **fallbacks}, {**RANGES, **dict.fromkeys(fallbacks, PORTS)}):
+        raise InputError(problems)
+    context = tls_context(host.path(params["ca_cert"]) if params["ca_cert"] else None)
+    ports = [params["port"], *params["fallback_ports"]]
+    deadline, stop_file = host.clock.monotonic() + params["seconds"], params["stop_file"]
+    return measure_downtime(
+        host.clock,
+        [HttpClient(params["host"], port, context, params["server_name"]) for port in ports],
+        params["path"],
+        timeout=params["timeout"],
+        interval=params["interval"],
+        done=lambda: host.clock.monotonic() >= deadline or bool(stop_file and host.exists(stop_file)),
+    )
 
 
 def main() -> None:

@@ -7,52 +7,30 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: haproxy_info
-short_description: The servers behind the host's haproxy and what their last check said
-description:
-  - Reads the state of every server from haproxy's own socket on the host.
-  - A haproxy that does not run is a result (RV(running=false)), not a failure.
+short_description: Get the state of the servers behind haproxy
+description: Reads the stats socket of haproxy. If haproxy is not running, the task succeeds with RV(running=false).
 options:
-  socket:
-    description: Path of the socket that C(stats socket) of haproxy's configuration names.
-    type: path
-    default: /run/haproxy/admin.sock
-  backends:
-    description: Tell the servers of these backends only. Empty tells all.
-    type: list
-    elements: str
-    default: []
-  wait:
-    description: Seconds to wait at most until each server with a health check has a result of one.
-    type: int
-    default: 0
-extends_documentation_fragment:
-  - quorum.kube.attributes
-  - quorum.kube.attributes.info_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+  socket: {type: path, default: /run/haproxy/admin.sock, description: Path of the C(stats socket).}
+  backends: {type: list, elements: str, default: [], description: "Backends whose servers to return. If empty, all."}
+  wait: {type: int, default: 0, description: Seconds to wait for the first health check of each server.}
+extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Ask haproxy for its API servers
+- name: Fail if an API server receives no traffic
   quorum.kube.haproxy_info:
     backends: [kube_api]
-  register: balancer
-
-- name: Show those that take no traffic
-  ansible.builtin.debug:
-    msg: "{{ item.name }}: {{ item.status }}, {{ item.check }}"
-  loop: "{{ balancer.servers | rejectattr('up') }}"
+  register: haproxy
+  failed_when: haproxy.servers | rejectattr('up') | length > 0
 """
 
 RETURN = r"""
-running:
-  description: Whether haproxy answers on its socket.
-  returned: always
-  type: bool
-  sample: true
+running: {type: bool, returned: success, description: Whether haproxy responds on its socket.}
+isolation: {type: str, returned: success, description: Empty unless only other load balancers reach an API server.}
 servers:
   description: The servers, in the order of the configuration.
-  returned: always
+  returned: success
   type: list
   elements: dict
   sample:
@@ -72,10 +50,7 @@ from typing import Optional
 
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.haproxy_stats import Server, servers
-
-SECONDS = 5
-CHUNK = 65536
+from ..module_utils._net.haproxy import Server, isolation, parse_servers
 
 ARGUMENT_SPEC = {
     "socket": {"type": "path", "default": "/run/haproxy/admin.sock"},
@@ -84,34 +59,32 @@ ARGUMENT_SPEC = {
 }
 
 
-def answer(path: str, command: str) -> str:
-    """What haproxy answers to one command on its socket."""
-    with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as connection:
-        connection.settimeout(SECONDS)
-        connection.connect(path)
-        connection.sendall(command.encode() + b"\n")
-        return b"".join(iter(lambda: connection.recv(CHUNK), b"")).decode()
-
-
-def told(path: str, wanted: list[str]) -> Optional[list[Server]]:
-    """The servers of the wanted backends, or None when haproxy does not run."""
+def read_servers(path: str) -> Optional[list[Server]]:
+    """Return the servers of all backends, or None if haproxy is not running."""
     try:
-        text = answer(path, "show stat")
+        with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as connection:
+            connection.settimeout(5)
+            connection.connect(path)
+            connection.sendall(b"show stat\n")
+            return parse_servers(b"".join(iter(lambda: connection.recv(65536), b"")).decode())
     except (FileNotFoundError, ConnectionRefusedError):
         return None
-    return [entry for entry in servers(text) if not wanted or entry.backend in wanted]
 
 
 def work(host: Host, params: Params) -> Result:
-    found = host.poll(
-        lambda: told(host.path(params["socket"]), params["backends"]),
-        lambda found: found is not None and all(entry.judged for entry in found),
+    def selected(server: Server) -> bool:
+        return not params["backends"] or server.backend in params["backends"]
+
+    servers = host.poll(
+        lambda: read_servers(host.path(params["socket"])),
+        lambda servers: servers is not None and all(server.checked for server in servers if selected(server)),
         params["wait"],
         interval=0.2,
     )
     return {
-        "running": found is not None,
-        "servers": [{**entry._asdict(), "up": entry.up} for entry in found or []],
+        "running": servers is not None,
+        "isolation": isolation(servers or []),
+        "servers": [{**server._asdict(), "up": server.up} for server in servers or [] if selected(server)],
     }
 
 

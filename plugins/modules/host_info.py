@@ -65,8 +65,6 @@ notes:
   - O(neighbors), O(vrrp_seconds), RV(sshd) and the processes of other users require root.
 seealso:
   - module: quorum.kube.preflight
-  - plugin: quorum.kube.interface_for
-    plugin_type: filter
 """
 
 EXAMPLES = r"""

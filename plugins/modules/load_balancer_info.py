@@ -7,52 +7,31 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: load_balancer_info
-short_description: Whether a host holds the endpoint's address, and the exact states of the balancer's services
-description:
-  - Tells whether the host itself answers for the endpoint's address.
-  - Tells the state of each unit as systemd has it, so that a unit that is C(inactive) or C(activating) never passes for
-    an active one.
+short_description: Get the load balancer services of a host and whether it holds the VIP
+description: Returns whether the host has the virtual IP (VIP), and the exact systemd state of each unit.
 options:
-  address:
-    description: The endpoint's address, IPv4 or IPv6, without a prefix length.
-    type: str
-    required: true
-  units:
-    description: Units whose states are told. A unit that the host does not have is left out of the result.
-    type: list
-    elements: str
-    default: [haproxy, keepalived]
-extends_documentation_fragment:
-  - quorum.kube.attributes
-  - quorum.kube.attributes.info_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+  address: {type: str, required: true, description: The VIP without a prefix length.}
+  units: {type: list, elements: str, default: [haproxy, keepalived], description: Units whose state to return.}
+extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Ask whether this host holds the address
+- name: Fail if keepalived is not running
   quorum.kube.load_balancer_info:
     address: 172.19.170.100
-  register: balancer
-
-- name: Stop where keepalived does not run
-  ansible.builtin.assert:
-    that: balancer.units.keepalived.active == 'active'
+  register: load_balancer
+  failed_when: load_balancer.units.keepalived.active != 'active'
 """
 
 RETURN = r"""
-holds_vip:
-  description: Whether the address is one of this host's own.
-  returned: success
-  type: bool
-  sample: true
+holds_vip: {type: bool, returned: success, description: Whether this host holds the VIP.}
 units:
-  description: For each unit that the host has, its state and sub-state, and both as one text.
+  description: State of each unit that exists on the host.
   returned: success
   type: dict
   sample: {"haproxy": {"active": "active", "sub": "running", "text": "active (running)"}}
 """
-
 
 from ..module_utils._clients.endpoint import is_local
 from ..module_utils._host.host import Host
@@ -68,9 +47,7 @@ ARGUMENT_SPEC = {
 
 
 def work(host: Host, params: Params) -> Result:
-    """Asks the kernel for the address and systemd for the units."""
-    problems = not_addresses({"address": params["address"]})
-    if problems:
+    if problems := not_addresses({"address": params["address"]}):
         raise InputError(problems)
     units = {}
     for name in params["units"]:
@@ -81,7 +58,6 @@ def work(host: Host, params: Params) -> Result:
 
 
 def main() -> None:
-    """Runs the module."""
     run(work, ARGUMENT_SPEC)
 
 

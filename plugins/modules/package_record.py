@@ -38,10 +38,10 @@ packages: {type: list, elements: str, returned: success, description: Packages t
 apt: {type: bool, returned: success, description: Whether the host uses apt and can therefore purge packages.}
 """
 
-import os
 import re
 
 from ..module_utils._host.host import Host
+from ..module_utils._host.packages import DEPENDENCY, REQUESTED, removable_packages, simulate_apt, uses_apt
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
@@ -49,17 +49,6 @@ ARGUMENT_SPEC = {
     "packages": {"type": "list", "elements": "str", "default": []},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
-# The contents of the record's files.
-REQUESTED = "installed by quorum.kube\n"
-DEPENDENCY = "came along\n"
-# By default, apt keeps packages that are only suggested, such as perl for debconf.
-AUTOREMOVE = ["--option", "APT::AutoRemove::SuggestsImportant=false", "--autoremove", "remove"]
-
-
-def simulate_apt(host: Host, arguments: list[str], pattern: str) -> set[str]:
-    """Return the matches in a dry run of apt-get; none if it is missing or fails, which the real run reports."""
-    result = host.run(["apt-get", "--simulate", *arguments], env={"LC_ALL": "C"})
-    return set() if result.rc else set(re.findall(pattern, result.stdout, re.MULTILINE))
 
 
 def record(host: Host, directory: str, packages: list[str]) -> Result:
@@ -73,17 +62,10 @@ def record(host: Host, directory: str, packages: list[str]) -> Result:
     return {"changed": bool(missing), "packages": sorted(reasons)}
 
 
-def removable(host: Host, directory: str) -> Result:
-    reasons = {os.path.basename(path): host.read(path) for path in host.glob(f"{directory}/*")}
-    requested = [name for name, reason in reasons.items() if reason == REQUESTED]
-    unneeded = simulate_apt(host, [*AUTOREMOVE, *requested], r"^Remv ([^\s:]+)") if requested else set()
-    return {"packages": sorted({*requested, *unneeded.intersection(reasons)})}
-
-
 def work(host: Host, params: Params) -> Result:
-    path = params["path"]
-    result = record(host, path, params["packages"]) if params["state"] == "present" else removable(host, path)
-    return {**result, "apt": host.which("apt-get") is not None}
+    if params["state"] == "absent":
+        return {"packages": removable_packages(host, params["path"]), "apt": uses_apt(host)}
+    return {**record(host, params["path"], params["packages"]), "apt": uses_apt(host)}
 
 
 def main() -> None:

@@ -7,103 +7,53 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: vrrp_info
-short_description: Who holds a virtual address, as seen from one host
+short_description: Get the host that holds a VIP
 description:
-  - Tells whether the host has the address, whether its keepalived really runs, and which other hosts say that they
-    have it.
-  - The adverts of other hosts are read where they reach the network card, before the host's firewall. Two holders that
-    do not hear each other because a firewall drops IP protocol 112 are therefore seen.
+  - Returns whether this host holds the virtual IP (VIP), whether keepalived runs, and which other hosts advertise it.
+  - Captures VRRP advertisements before the host's firewall, so it detects a split brain that the firewall causes.
+  - Advertisements are unicast, so run it on a host of the virtual router.
 options:
-  address:
-    description: The virtual address, without a prefix length.
-    type: str
-    required: true
-  interface:
-    description: The interface on which the hosts send their adverts.
-    type: str
-    required: true
-  vrid:
-    description: The virtual router's number.
-    type: int
-    required: true
-  listen:
-    description: Seconds to listen. It must be longer than the interval between two adverts.
-    type: float
-    default: 0.7
-  wait:
-    description: Seconds to wait at most until there is exactly one holder. With V(0) the host is looked at once.
-    type: int
-    default: 0
-notes:
-  - Adverts go from host to host. A host outside the virtual router hears none and knows only of itself.
-extends_documentation_fragment:
-  - quorum.kube.attributes
-  - quorum.kube.attributes.info_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+  address: {type: str, required: true, description: The VIP without a prefix length.}
+  interface: {type: str, required: true, description: Interface on which the advertisements arrive.}
+  vrid: {type: int, required: true, description: VRRP router ID (C(virtual_router_id) in keepalived.conf).}
+  listen: {type: float, default: 0.7, description: Seconds to capture. Must exceed the advertisement interval.}
+  wait: {type: int, default: 0, description: Seconds to wait until exactly one host holds the VIP.}
+extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Ask who holds the address
+- name: Verify that exactly one host holds the VIP
   quorum.kube.vrrp_info:
     address: 172.19.170.100
     interface: eth0
-    vrid: "{{ 'guide' | quorum.kube.vrid('172.19.170.100') }}"
+    vrid: 77
   register: vip
-
-- name: Stop when it is not exactly one
-  ansible.builtin.assert:
-    that: vip.problems | length == 0
-    fail_msg: "{{ vip.problems | join('; ') }}"
+  failed_when: vip.problems | length > 0
 """
 
 RETURN = r"""
-holds_vip:
-  description: Whether this host has the address.
-  returned: always
-  type: bool
-  sample: true
-other_holders:
-  description: Addresses of other hosts that advertise themselves as the holder.
-  returned: always
-  type: list
-  elements: str
-  sample: []
-service:
-  description: What systemd says of keepalived.
-  returned: always
-  type: str
-  sample: active
-problems:
-  description: Why there is not exactly one holder. Empty when there is.
-  returned: always
-  type: list
-  elements: str
-  sample: []
+holds_vip: {type: bool, returned: success, description: Whether this host holds the VIP.}
+other_holders: {type: list, elements: str, returned: success, description: Addresses of other hosts that advertise it.}
+service: {type: str, returned: success, description: State of the keepalived unit., sample: active}
+problems: {type: list, elements: str, returned: success, description: Empty if keepalived runs and one host is active.}
 """
 
 import ctypes
-import json
 import select
 import socket
 import struct
 import time
-from typing import Any
+from collections.abc import Iterator
 
 from ..module_utils._host.host import Host
+from ..module_utils._host.info import interfaces
 from ..module_utils._host.services import Service
+from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.vrrp import PROTOCOL, Advertisement, ip4_payload, parse_advertisement
-from ..module_utils._net.vrrp_holders import Seen, problems, routers
-
-ETHERTYPES = {4: 0x0800, 6: 0x86DD}
-PROTOCOL_OFFSETS = {4: 9, 6: 6}
-IP6_HEADER = 40
-SO_ATTACH_FILTER = 26
-# Classic BPF, linux/filter.h.
-LOAD_BYTE = 0x30
-JUMP_IF_EQUAL = 0x15
-RETURN_VALUE = 0x06
+from ..module_utils._net.keepalived import VipState, active_routers, vip_problems
+from ..module_utils._net.parameters import not_addresses, parse_address
+from ..module_utils._net.vrrp import PROTOCOL, Advertisement, parse_packet
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},
@@ -112,65 +62,45 @@ ARGUMENT_SPEC = {
     "listen": {"type": "float", "default": 0.7},
     "wait": {"type": "int", "default": 0},
 }
+ETHERTYPES = {4: 0x0800, 6: 0x86DD}
+PROTOCOL_OFFSETS = {4: 9, 6: 6}
+SO_ATTACH_FILTER = 26
+# Classic BPF, linux/filter.h.
+LOAD_BYTE = 0x30
+JUMP_IF_EQUAL = 0x15
+RETURN_VALUE = 0x06
 
 
-def listener(interface: str, version: int) -> socket.socket:
-    """A socket for the VRRP packets that reach the interface, before any firewall; the kernel passes no others on."""
-    steps = (
-        (LOAD_BYTE, 0, 0, PROTOCOL_OFFSETS[version]),
+def capture(interface: str, ip_version: int, seconds: float) -> Iterator[Advertisement]:
+    """Yield the advertisements that reach the interface. A packet socket receives them before any firewall."""
+    only_vrrp = (
+        (LOAD_BYTE, 0, 0, PROTOCOL_OFFSETS[ip_version]),
         (JUMP_IF_EQUAL, 0, 1, PROTOCOL),
         (RETURN_VALUE, 0, 0, 0xFFFF),
         (RETURN_VALUE, 0, 0, 0),
     )
-    program = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *step) for step in steps))
-    opened = socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, 0)
-    opened.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", len(steps), ctypes.addressof(program)))
-    opened.bind((interface, ETHERTYPES[version]))
-    return opened
-
-
-def advert(packet: bytes, version: int) -> Any:
-    """The advert in an IP packet, or None."""
-    if version == 4:
-        source, payload = ip4_payload(packet)
-    else:
-        source, payload = socket.inet_ntop(socket.AF_INET6, packet[8:24]), packet[IP6_HEADER:]
-    return parse_advertisement(payload, source)
-
-
-def heard(interface: str, version: int, seconds: float) -> list[Advertisement]:
-    """The adverts that reach the interface while the time runs."""
-    found = []
-    end = time.monotonic() + seconds
-    with listener(interface, version) as opened:
-        while (left := end - time.monotonic()) > 0:
-            if select.select([opened], [], [], left)[0]:
-                found.append(advert(opened.recv(2048), version))
-    return [one for one in found if one]
-
-
-def held(host: Host, address: str) -> bool:
-    """Whether an interface of the host has the address."""
-    dummy, out, dummy = host.run(["ip", "-json", "address", "show"], check=True)
-    wanted = socket.getaddrinfo(address, None, flags=socket.AI_NUMERICHOST)[0][4][0]
-    return any(one.get("local") == wanted for link in json.loads(out or "[]") for one in link.get("addr_info", []))
-
-
-def seen(host: Host, params: Params) -> Seen:
-    address, interface = params["address"], params["interface"]
-    adverts = heard(interface, 6 if ":" in address else 4, params["listen"])
-    return Seen(Service(host, "keepalived").show().active, held(host, address), routers(adverts, params["vrid"]))
+    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in only_vrrp))
+    deadline = time.monotonic() + seconds
+    with socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, 0) as raw:
+        raw.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", len(only_vrrp), ctypes.addressof(code)))
+        raw.bind((interface, ETHERTYPES[ip_version]))
+        while (remaining := deadline - time.monotonic()) > 0 and select.select([raw], [], [], remaining)[0]:
+            if advertisement := parse_packet(raw.recv(2048), ip_version):
+                yield advertisement
 
 
 def work(host: Host, params: Params) -> Result:
-    address = params["address"]
-    now = host.poll(lambda: seen(host, params), lambda now: not problems(address, now), params["wait"], interval=0)
-    return {
-        "service": now.service,
-        "holds_vip": now.held,
-        "other_holders": now.heard,
-        "problems": problems(address, now),
-    }
+    vip = params["address"]
+    if problems := not_addresses({"address": vip}):
+        raise InputError(problems)
+
+    def read_state() -> VipState:
+        others = active_routers(capture(params["interface"], 6 if ":" in vip else 4, params["listen"]), params["vrid"])
+        local = [parse_address(entry["address"]) for interface in interfaces() for entry in interface["addresses"]]
+        return VipState(Service(host, "keepalived").show().active, parse_address(vip) in local, others)
+
+    state = host.poll(read_state, lambda state: not vip_problems(vip, state), params["wait"], interval=0)
+    return {**state._asdict(), "problems": vip_problems(vip, state)}
 
 
 def main() -> None:

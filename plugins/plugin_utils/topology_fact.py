@@ -10,11 +10,13 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._net.external_lb import plan
 from ..module_utils._net.urls import url
 from .inventory.findings import ERROR
 from .inventory.hostvars import read_inventory
 from .inventory.topology import API_PORT, ClusterHost, Topology
 from .preflight import check_inventory
+from .preflight.probes import external_lb_options
 from .preflight.role_options import role_options
 
 _PLAIN_SETTINGS = (
@@ -62,6 +64,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "url": url("https", str(settings["kube_ha_address"]), topology.port),
         "api_port": API_PORT,
         "vrid": topology.vrid,
+        "external_lb_proxies": _external_lb_proxies(topology),
         "etcd_mode": topology.etcd_mode,
         "etcd_endpoints": topology.etcd_endpoints,
         "etcd_allow_even_members": settings["kube_etcd_allow_even_members"] or "even-members" in ignored_checks,
@@ -75,6 +78,12 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "nodes": list(topology.nodes),
         **_host_lists(topology),
     }
+
+
+def _external_lb_proxies(topology: Topology) -> dict[str, Any]:
+    """Return the address and port of each host's local haproxy, or None if its method needs none."""
+    options = external_lb_options(topology)
+    return {host.name: plan(options, host.name)["proxy"] for host in topology.hosts} if options else {}
 
 
 def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:

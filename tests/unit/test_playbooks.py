@@ -44,23 +44,23 @@ def test_the_inventory_sets_the_batch_size(playbook, variable):
 
 
 @pytest.mark.parametrize(
-    ("seen", "expected"),
+    ("result", "expected"),
     [
         pytest.param(
             {"downtime": 0.64, "failed_count": 3, "connections": 310},
-            "was without an answer for 0.64 s at most, and 3 of its 310 connections got none",
+            "measured 0.64 s of downtime, and 3 of 310 connections failed",
             id="measured",
         ),
-        pytest.param({"msg": "no connection"}, "has not said what it saw", id="lost"),
+        pytest.param({"msg": "no connection"}, "returned no result", id="lost"),
     ],
 )
-def test_the_failover_test_tells_what_its_client_saw(seen, expected):
-    site = {"__topology": {"address": "10.77.0.100"}, "__holders": ["m1"], "__new": ["m2"], "__client": "n1"}
+def test_the_failover_test_reports_the_result_of_its_client(result, expected):
+    site = {"__topology": {"address": "10.77.0.100"}, "__active": ["m1"], "__new": ["m2"], "__client": "n1"}
     texts = plays("failover_test")[0]["tasks"][-1]["vars"]
-    heard = trust_as_template(texts["__heard"])
+    measured = trust_as_template(texts["__measured"])
 
-    assert f"10.77.0.100 went from m1 to m2, the client on n1 {expected}" == templated(
-        texts["__told"], {**site, "__failover_seen": seen, "__heard": heard}
+    assert f"10.77.0.100 moved from m1 to m2; the client on n1 {expected}" == templated(
+        texts["__summary"], {**site, "__failover_result": result, "__measured": measured}
     )
 
 

@@ -1,6 +1,6 @@
 ---
 # A network such as users bring, in few lines: on each node a pod writes the bridge for pods and keeps the routes to the other nodes. No image has
-# a shell where there is no registry, so the image is the one that holds pods, and the programs are the node's own.
+# a shell where there is no registry, so the image is the one that holds pods, and the binaries are the node's own.
 apiVersion: v1
 kind: List
 items:

@@ -1,11 +1,11 @@
 ---
-- name: Stop the API server of one master
+- name: Stop the API server of one control plane node
   ansible.builtin.systemd_service:
     name: lab-apiserver.service
     state: stopped
   when: inventory_hostname == groups.kube_control_plane[0]
 
-- name: "L12: Every connection answers while any API server lives"
+- name: "L12: Every connection succeeds while any API server lives"
   quorum.kube.endpoint_probe:
     host: "{{ kube_ha_name }}"
     port: "{{ kube_ha_port }}"
@@ -30,7 +30,7 @@
     state: started
   when: inventory_hostname == groups.kube_control_plane[0]
 
-- name: Wait until it answers
+- name: Wait until it responds
   quorum.kube.endpoint_probe:
     host: "{{ ansible_host }}"
     server_name: "{{ kube_ha_name }}"
@@ -40,7 +40,7 @@
   failed_when: own.state != 'healthy'
   when: inventory_hostname in groups.kube_control_plane
 
-- name: Every connection answers again
+- name: Every connection succeeds again
   quorum.kube.endpoint_probe:
     host: "{{ kube_ha_name }}"
     port: "{{ kube_ha_port }}"

@@ -1,4 +1,4 @@
-"""Asks twice over one connection, while the watcher is restarted in between and its rule goes and comes."""
+"""Verify that a connection survives while the watcher removes and restores its rule."""
 
 import http.client
 import ssl
@@ -7,7 +7,7 @@ import sys
 import time
 
 
-def ask(connection):
+def request(connection):
     connection.request("GET", "/readyz")
     response = connection.getresponse()
     response.read()
@@ -16,11 +16,11 @@ def ask(connection):
 
 context = ssl.create_default_context(cafile="/etc/kubernetes/pki/ca.crt")
 connection = http.client.HTTPSConnection(sys.argv[1], int(sys.argv[2]), timeout=5, context=context)
-before = ask(connection)
+before = request(connection)
 subprocess.run(["systemctl", "stop", "quorum-kube-lb-redirect"], check=True)
-between = ask(connection)
+between = request(connection)
 subprocess.run(["systemctl", "start", "quorum-kube-lb-redirect"], check=True)
 time.sleep(3)
-after = ask(connection)
+after = request(connection)
 assert before == between == after, (before, between, after)
 assert before[0] == 200, before

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import re
 import shlex
@@ -41,6 +42,11 @@ def write_config_files(host: Host, files: Sequence[Mapping[str, str]]) -> dict[s
             texts = (before or "", content) if mode & 0o077 else ("", "(only root may read it)\n")
             diff.append(file_diff(path, *texts))
     return {"changed": bool(written), "written": written, "diff": diff}
+
+
+def checksums(host: Host, paths: Sequence[str]) -> list[str]:
+    """Return the SHA-256 checksum of each text file. A missing file counts as empty."""
+    return [hashlib.sha256(host.read(path).encode()).hexdigest() for path in paths]
 
 
 def _option_problems(file: Mapping[str, str]) -> Iterator[Problem]:

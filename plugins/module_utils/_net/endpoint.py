@@ -5,151 +5,125 @@
 
 from __future__ import annotations
 
-import ipaddress
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from statistics import median
 from typing import Any, NamedTuple, Optional
+
+from .parameters import parse_address
 
 OK = "ok"
 TIMEOUT = "timeout"
 REFUSED = "refused"
 RESET = "reset"
 UNREACHABLE = "unreachable"
-RESOLVE = "name not resolved"
-TLS = "tls"
-NAME = "name not in certificate"
-
-FINE = "healthy"
-HAIRPIN = "hairpin"
-PARTIAL = "partial"
-DOWN = "down"
-UNREADY = "unready"
-
-
-class Attempt(NamedTuple):
-    """How one new connection ended: `kind` is `ok`, or the reason; `status` is the HTTP code where one was read."""
-
-    kind: str
-    milliseconds: float
-    status: Optional[int] = None
-    detail: str = ""
 
 
 class Backend(NamedTuple):
-    """One API server asked directly, without the balancer; `own` says that its address is this host's."""
+    """An API server behind a load balancer."""
 
     name: str
     address: str
     port: int
-    own: bool
+
+
+class Attempt(NamedTuple):
+    """The result of one connection. `kind` is `ok` or the type of failure; `certificate` is set if it was verified."""
+
+    kind: str
+    milliseconds: float
+    detail: str = ""
+    certificate: Optional[dict[str, Any]] = None
+
+
+class BackendResult(NamedTuple):
+    """The result of a direct connection to a backend. It is `local` if this host has its address."""
+
+    name: str
+    address: str
+    port: int
+    local: bool
     kind: str
     detail: str = ""
 
 
-class ProbeResult(NamedTuple):
-    """What the counts mean, in one word and in one sentence."""
-
-    verdict: str
-    text: str
+def parse_backends(items: Iterable[Mapping[str, Any]]) -> list[Backend]:
+    """Convert the backends of a role variable. The default port is 6443."""
+    return [Backend(str(item["name"]), str(item["address"]), int(item.get("port", 6443))) for item in items]
 
 
-def http_kind(status: int) -> str:
-    """The kind of an answer with an unwanted HTTP code."""
-    return f"http {status}"
+def subject_alt_names(certificate: Mapping[str, Any]) -> list[str]:
+    """Return the SANs of a certificate from `SSLSocket.getpeercert`."""
+    return [value for _kind, value in certificate.get("subjectAltName", ())]
 
 
-def covered(names: Sequence[str], host: str) -> bool:
-    """Whether a certificate with these subject alternative names serves `host`.
+def verify_hostname(sans: Sequence[str], host: str) -> bool:
+    """Return whether the SANs cover `host`, like VerifyHostname in Go's crypto/x509, which Kubernetes clients use.
 
-    As Go's `crypto/x509` (VerifyHostname) decides, which Kubernetes' clients use: an address must be listed as an
-    address, a wildcard stands for exactly one label at the left, the common name never counts.
+    An IP address must be listed as such, a wildcard matches only the first label, and the common name never counts.
     """
-    address = _address(host)
-    if address is not None:
-        return any(_address(name) == address for name in names)
+    if address := parse_address(host.strip("[]")):
+        return address in map(parse_address, sans)
     labels = host.lower().rstrip(".").split(".")
-    return any(_name_matches(name.lower().rstrip(".").split("."), labels) for name in names if _address(name) is None)
+    patterns = [san.lower().rstrip(".").split(".") for san in sans if not parse_address(san)]
+    return "" not in labels and (labels in patterns or (len(labels) > 1 and ["*", *labels[1:]] in patterns))
 
 
-def _address(text: str) -> Any:
-    try:
-        return ipaddress.ip_address(text.strip("[]"))
-    except ValueError:
-        return None
+def certificate_summary(attempts: Iterable[Attempt], names: Sequence[str]) -> dict[str, Any]:
+    """Describe the first verified certificate, and which of the names it covers."""
+    certificate = next((attempt.certificate for attempt in attempts if attempt.certificate), {})
+    sans = subject_alt_names(certificate)
+    covers = {name: verify_hostname(sans, name) for name in names if certificate}
+    return {"verified": bool(certificate), "names": sans, "expires": certificate.get("notAfter", ""), "covers": covers}
 
 
-def _name_matches(pattern: Sequence[str], labels: Sequence[str]) -> bool:
-    if len(pattern) != len(labels) or "" in labels:
-        return False
-    first_fits = pattern[0] == labels[0] or (pattern[0] == "*" and len(pattern) > 1)
-    return first_fits and list(pattern[1:]) == list(labels[1:])
-
-
-def errors(attempts: Sequence[Attempt]) -> dict[str, int]:
-    """How often each kind of failure occurred, the most frequent first."""
-    found: dict[str, int] = {}
-    for attempt in attempts:
-        if attempt.kind != OK:
-            found[attempt.kind] = found.get(attempt.kind, 0) + 1
-    return dict(sorted(found.items(), key=lambda item: (-item[1], item[0])))
+def count_errors(attempts: Sequence[Attempt]) -> dict[str, int]:
+    """Return the number of failures by kind, the most frequent first."""
+    return dict(Counter(sorted(attempt.kind for attempt in attempts if attempt.kind != OK)).most_common())
 
 
 def latency(attempts: Sequence[Attempt]) -> dict[str, float]:
-    """Shortest, middle and longest time of the answers in milliseconds; empty when none answered."""
+    """Return the minimum, median and maximum milliseconds of the successful attempts, if there are any."""
     times = [attempt.milliseconds for attempt in attempts if attempt.kind == OK]
     if not times:
         return {}
     return {"min": round(min(times), 1), "median": round(median(times), 1), "max": round(max(times), 1)}
 
 
-def judge(attempts: Sequence[Attempt], backends: Sequence[Backend]) -> ProbeResult:
-    """Says what the failures mean, and calls time-outs a hairpin only where nothing else explains them.
+def diagnose(attempts: Sequence[Attempt], backends: Sequence[BackendResult]) -> tuple[str, str]:
+    """Return the state of the endpoint and a message.
 
-    A hairpin is a balancer that hands a host's own connection back to it with the source address unchanged: the kernel
-    drops a packet that claims to come from itself, so exactly those connections time out (kubernetes/kubeadm#1685).
-    It is the explanation when this host is a live backend, no other backend is silent when asked directly, and some
-    connections do answer or this host is the only live backend.
+    Timeouts are a hairpin failure (kubernetes/kubeadm#1685) only if nothing else explains them: this host is a healthy
+    backend, no backend drops direct connections, and some connections succeed unless this is the only healthy backend.
     """
-    failures = errors(attempts)
-    failed, total = sum(failures.values()), len(attempts)
+    errors = count_errors(attempts)
+    failed, timeouts, total = sum(errors.values()), errors.get(TIMEOUT, 0), len(attempts)
     if not failed:
-        return ProbeResult(FINE, f"{total} of {total} answer")
-    alive = [backend for backend in backends if backend.kind == OK]
-    silent = [backend for backend in backends if backend.kind != OK]
-    if backends and not alive:
-        return ProbeResult(UNREADY, f"{failed} of {total} fail: no API server answers{_directly(backends)}")
-    own = next((backend for backend in alive if backend.own), None)
-    timeouts = failures.pop(TIMEOUT, 0)
-    if own and timeouts and not _explained(silent) and (timeouts < total or len(alive) == 1):
-        besides = f"; besides, {_kinds(failures)}" if failures else ""
-        return ProbeResult(
-            HAIRPIN,
-            f"{timeouts} of {total} fail: hairpin. {_hairpin_reason(own, alive)}{besides}{_directly(silent)}",
+        return "healthy", f"{total} of {total} succeed"
+    healthy = [backend for backend in backends if backend.kind == OK]
+    unhealthy = [backend for backend in backends if backend.kind != OK]
+    if backends and not healthy:
+        return "unready", f"{failed} of {total} fail: no API server responds{_direct_results(backends)}"
+    local = next((backend for backend in healthy if backend.local), None)
+    backend_drops = any(backend.kind in (TIMEOUT, UNREACHABLE) for backend in unhealthy)
+    if local and timeouts and not backend_drops and (timeouts < total or len(healthy) == 1):
+        del errors[TIMEOUT]
+        share = "the only healthy backend" if len(healthy) == 1 else f"one of {len(healthy)} healthy backends"
+        others = f"; also {_format_errors(errors)}" if errors else ""
+        return "hairpin", (
+            f"{timeouts} of {total} fail: hairpin. This host ({local.address}) is {share}, and its kernel drops "
+            f"the connections that the load balancer sends back to it{others}{_direct_results(unhealthy)}"
         )
-    verdict = DOWN if failed == total else PARTIAL
-    pinned = " (or the balancer pins all connections of this host to itself)" if own and timeouts == total else ""
-    kinds = _kinds(errors(attempts))
-    return ProbeResult(verdict, f"{failed} of {total} fail: {kinds}{_directly(backends)}{pinned}")
+    message = f"{failed} of {total} fail: {_format_errors(errors)}{_direct_results(backends)}"
+    if local and timeouts == total:
+        message += " (or the load balancer pins all connections of this host to itself)"
+    return "down" if failed == total else "partial", message
 
 
-def _explained(silent: Sequence[Backend]) -> bool:
-    return any(backend.kind in (TIMEOUT, UNREACHABLE) for backend in silent)
+def _format_errors(errors: Mapping[str, int]) -> str:
+    return ", ".join(f"{count} x {kind}" for kind, count in errors.items())
 
 
-def _kinds(failures: dict[str, int]) -> str:
-    return ", ".join(f"{count} x {kind}" for kind, count in failures.items())
-
-
-def _hairpin_reason(own: Backend, alive: Sequence[Backend]) -> str:
-    place = "the only backend that answers" if len(alive) == 1 else f"one of {len(alive)} backends that answer"
-    return (
-        f"This host ({own.address}) is {place}, and what the balancer sends back to it carries its own source address, "
-        "which the kernel drops"
-    )
-
-
-def _directly(backends: Sequence[Backend]) -> str:
-    if not backends:
-        return ""
-    told = [f"{backend.name} {backend.detail or backend.kind}" for backend in backends]
-    return f"; asked directly: {', '.join(told)}"
+def _direct_results(backends: Sequence[BackendResult]) -> str:
+    results = ", ".join(f"{backend.name} {backend.detail or backend.kind}" for backend in backends)
+    return f"; direct connections: {results}" if backends else ""

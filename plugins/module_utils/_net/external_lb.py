@@ -1,178 +1,152 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What one host needs to reach the API although the provider's balancer may send its connections back to it."""
+"""Plan how a host reaches the API if the external load balancer cannot hairpin."""
 
 from __future__ import annotations
 
-import ipaddress
-from collections.abc import Iterable, Mapping, Sequence
+import json
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem
+from .endpoint import Backend, parse_backends
+from .parameters import parse_address
 from .urls import host_port
 
-LOCAL_PROXY = "local_proxy"
-LOCAL_ADDRESS = "local_address"
-REDIRECT = "redirect"
-HOSTS_NAME = "hosts_name"
-METHODS = (HOSTS_NAME, LOCAL_ADDRESS, LOCAL_PROXY, REDIRECT)
+METHODS = ("hosts_name", "local_address", "local_proxy", "redirect")
+# Each component is a systemd unit, quorum-kube-lb-NAME.service.
+COMPONENTS = ("address", "forward", "health", "redirect")
 
 
-class Backend(NamedTuple):
-    """An API server behind the balancer."""
-
-    name: str
-    address: str
-    port: int
-
-
-class Balancer(NamedTuple):
-    """The provider's balancer and the way around it, with every value checked."""
+class LoadBalancer(NamedTuple):
+    """The variables of the role external_lb, without their prefix."""
 
     method: str
     name: str
     address: str
     port: int
-    backends: tuple[Backend, ...]
+    backends: Sequence[Backend]
     proxy_address: str
     proxy_port: int
 
-    def own(self, host: str) -> Optional[Backend]:
-        """The API server of this host; None on a host without one."""
-        return next((backend for backend in self.backends if backend.name == host), None)
+
+class HostState(NamedTuple):
+    """What is already on a host."""
+
+    components: Sequence[str] = ()
+    hosts_block: bool = False
+    has_nft: bool = False
+    owns_nft: bool = False  # the role installed the package
+    nft_in_use: bool = False  # by a service that the role does not manage
+    firewalld: bool = False
+    drop_chains: Sequence[Mapping[str, str]] = ()
 
 
-def parse_load_balancer(settings: Mapping[str, Any]) -> Balancer:
-    """The balancer; raises InputError with everything that is wrong with it."""
-    problems = [problem for problem in _problems(settings) if problem is not None]
-    if problems:
-        raise InputError(problems)
-    backends = tuple(
-        Backend(str(item["name"]), str(item["address"]), int(item.get("port", 6443))) for item in settings["backends"]
-    )
-    return Balancer(
+def parse_load_balancer(settings: Mapping[str, Any]) -> LoadBalancer:
+    """Return the validated settings. Raise InputError with all problems."""
+    lb = LoadBalancer(
         method=str(settings["method"]),
-        name=str(settings["name"]),
+        name=str(settings["name"] or ""),
         address=str(settings["address"]),
         port=int(settings["port"]),
-        backends=backends,
+        backends=parse_backends(settings["backends"]),
         proxy_address=str(settings["proxy_address"]),
         proxy_port=int(settings["proxy_port"]),
     )
+    if problems := list(_problems(lb)):
+        raise InputError(problems)
+    return lb
 
 
-def _problems(settings: Mapping[str, Any]) -> Iterable[Optional[Problem]]:
-    method, name, port = settings["method"], settings["name"], int(settings["port"])
-    yield _unless(method in METHODS, "method", repr(method), f"one of {', '.join(METHODS)}")
-    yield _unless(
-        bool(name) or method not in (LOCAL_PROXY, HOSTS_NAME),
-        "name",
-        "nothing",
-        f"the endpoint's name, because {method} maps it in the hosts file",
-    )
-    yield _unless(_ip(settings["address"]) is not None, "address", repr(settings["address"]), "an IP address")
-    yield _unless(1 <= port <= 65535, "port", str(port), "a port from 1 to 65535")
-    yield _unless(bool(settings["backends"]), "backends", "none", "at least one API server")
-    for index, item in enumerate(settings["backends"]):
+def _problems(lb: LoadBalancer) -> Iterator[Problem]:
+    if lb.method not in METHODS:
+        yield Problem("method", repr(lb.method), f"one of {', '.join(METHODS)}")
+    if not lb.name and lb.method in ("local_proxy", "hosts_name"):
+        yield Problem("name", "nothing", f"the endpoint's name, because {lb.method} maps it in the hosts file")
+    if not parse_address(lb.address):
+        yield Problem("address", repr(lb.address), "an IP address")
+    if not 1 <= lb.port <= 65535:
+        yield Problem("port", str(lb.port), "a port from 1 to 65535")
+    if not lb.backends:
+        yield Problem("backends", "none", "at least one API server")
+    for index, backend in enumerate(lb.backends):
         place = f"backends[{index}].address"
-        address = item["address"]
-        yield _unless(_ip(address) is not None, place, repr(address), "an IP address")
-        yield _unless(
-            address != settings["address"],
-            place,
-            str(address),
-            "the API server's own address, not the balancer's: the host's haproxy would send to the balancer and loop",
-        )
-    proxy = _ip(settings["proxy_address"])
-    yield _unless(
-        proxy is not None and proxy.version == 4 and proxy.is_loopback and str(proxy) != "127.0.0.1",
-        "proxy_address",
-        repr(settings["proxy_address"]),
-        "an address of 127.0.0.0/8 other than 127.0.0.1, which reaches this host's API server alone",
-    )
-    yield _unless(
-        settings["proxy_port"] not in {port, *(int(item.get("port", 6443)) for item in settings["backends"])},
-        "proxy_port",
-        str(settings["proxy_port"]),
-        "a port that neither the load balancer nor an API server uses",
-    )
+        if not parse_address(backend.address):
+            yield Problem(place, repr(backend.address), "an IP address")
+        if backend.address == lb.address:
+            yield Problem(place, backend.address, "the API server's address; that of the load balancer would loop")
+    proxy = parse_address(lb.proxy_address)
+    if not (proxy and proxy.version == 4 and proxy.is_loopback) or lb.proxy_address == "127.0.0.1":
+        expected = "an address of 127.0.0.0/8 other than 127.0.0.1, which reaches only the local API server"
+        yield Problem("proxy_address", repr(lb.proxy_address), expected)
+    if lb.proxy_port in {lb.port, *(backend.port for backend in lb.backends)}:
+        yield Problem("proxy_port", str(lb.proxy_port), "a port that neither the load balancer nor an API server uses")
 
 
-def _unless(right: bool, place: str, found: str, expected: str) -> Optional[Problem]:
-    return None if right else Problem(place, found, expected)
-
-
-def _ip(text: Any) -> Any:
-    try:
-        return ipaddress.ip_address(str(text))
-    except ValueError:
-        return None
-
-
-def plan(settings: Mapping[str, Any], host: str, ready: Optional[Sequence[str]] = None) -> dict[str, Any]:
-    """What `host` gets. `ready` names the API servers that answer now; None when nobody has asked.
-
-    `proxy` is where the host's own haproxy listens (None: it needs none), `pieces` are the parts that stand on the
-    host, `forwards` what the piece `forward` rewrites, and `name_address` what the endpoint's name is mapped to.
-    """
-    balancer = parse_load_balancer(settings)
-    own = balancer.own(host)
-    proxy = _proxy(balancer, own)
-    forwards = _forwards(balancer, proxy) if proxy and proxy["port"] != balancer.port else []
-    held = balancer.method == LOCAL_ADDRESS and own is not None
-    redirected = balancer.method == REDIRECT and own is not None
-    pieces = [name for name, wanted in (("address", held), ("forward", forwards), ("redirect", redirected)) if wanted]
+def plan(settings: Mapping[str, Any], hostname: str, ready: Optional[Sequence[str]] = None) -> dict[str, Any]:
+    """Return what the method needs on a host. `ready` names the API servers that respond, if that is known."""
+    lb = parse_load_balancer(settings)
+    local = next((backend for backend in lb.backends if backend.name == hostname), None)
+    holds_address = local is not None and lb.method == "local_address"
+    proxy = forward = None
+    if holds_address or lb.method == "local_proxy":
+        address = lb.address if holds_address else lb.proxy_address
+        # kube-apiserver binds its port on all addresses, so haproxy needs another one.
+        forward = _forward_rule(lb, address) if local and local.port == lb.port else None
+        proxy = {"address": address, "port": lb.proxy_port if forward else lb.port}
+    needed = {"address": holds_address, "forward": forward, "redirect": local and lb.method == "redirect"}
     return {
-        "own": own._asdict() if own else {},
+        "local": local._asdict() if local else {},
         "proxy": proxy,
-        "pieces": pieces,
-        "forwards": forwards,
-        "name_address": _name_address(balancer, own, ready),
-        "probe_host": balancer.name or balancer.address,
+        "components": [name for name in needed if needed[name]],
+        "forward": forward,
+        "name_address": _name_address(lb, local, ready) if lb.name else "",
     }
 
 
-def _proxy(balancer: Balancer, own: Optional[Backend]) -> Optional[dict[str, Any]]:
-    """Where haproxy listens; not on the port of an API server, which takes it on all addresses of its host."""
-    if balancer.method == LOCAL_PROXY:
-        address = balancer.proxy_address
-    elif balancer.method == LOCAL_ADDRESS and own is not None:
-        address = balancer.address
-    else:
-        return None
-    shared = own is not None and own.port == balancer.port
-    return {"address": address, "port": balancer.proxy_port if shared else balancer.port}
+def _forward_rule(lb: LoadBalancer, proxy: str) -> dict[str, Any]:
+    return {
+        "family": "ip6" if ":" in proxy else "ip",
+        "addresses": [address for address in dict.fromkeys((proxy, lb.address)) if (":" in address) == (":" in proxy)],
+        "port": lb.port,
+        "target": host_port(proxy, lb.proxy_port),
+        "routed": lb.method == "local_address",  # traffic from pods cannot be routed to a loopback address
+    }
 
 
-def _forwards(balancer: Balancer, proxy: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Which connections of the host reach haproxy on the port that it could take.
-
-    Pods (`routed`) are served only where haproxy's address is no loopback address, to which nothing can be routed.
-    """
-    version = ipaddress.ip_address(proxy["address"]).version
-    asked = dict.fromkeys((str(proxy["address"]), balancer.address))
-    return [
-        {
-            "family": "ip6" if version == 6 else "ip",
-            "addresses": [address for address in asked if ipaddress.ip_address(address).version == version],
-            "port": balancer.port,
-            "target": host_port(proxy["address"], proxy["port"]),
-            "routed": balancer.method == LOCAL_ADDRESS,
-        }
-    ]
+def _name_address(lb: LoadBalancer, local: Optional[Backend], ready: Optional[Sequence[str]]) -> str:
+    # A joining node uses the load balancer. The first node must find itself although no API server responds yet.
+    if lb.method == "hosts_name" and local and (not ready or local.name in ready):
+        return local.address
+    return lb.proxy_address if lb.method == "local_proxy" else lb.address
 
 
-def _name_address(balancer: Balancer, own: Optional[Backend], ready: Optional[Sequence[str]]) -> str:
-    """What the endpoint's name means on the host; empty when there is no name.
+def drop_chains(listing: str) -> list[dict[str, str]]:
+    """Return the input chains with the policy drop in the output of `nft --json list chains`."""
+    chains = (entry.get("chain", {}) for entry in json.loads(listing)["nftables"])
+    return [chain for chain in chains if chain.get("hook") == "input" and chain.get("policy") == "drop"]
 
-    With hosts_name a master whose own API server is down is sent to the balancer as long as another one answers: so it
-    can still join, and the first one finds itself although nobody answers yet.
-    """
-    if not balancer.name:
-        return ""
-    if balancer.method == LOCAL_PROXY:
-        return balancer.proxy_address
-    if balancer.method == HOSTS_NAME and own is not None and (not ready or own.name in ready):
-        return own.address
-    return balancer.address
+
+def required_changes(host: HostState, components: Collection[str], open_firewall: bool) -> dict[str, Any]:
+    """Return the changes after which the host has only these components, and `health` if its firewall needs it."""
+    desired = [*components, *(["health"] if open_firewall and host.drop_chains else [])]
+    needs_nft = any(name != "address" for name in desired)
+    release_nft = host.owns_nft and not needs_nft
+    tables = dict.fromkeys(f"nftables table {chain['table']}" for chain in host.drop_chains)
+    return {
+        "managed": bool(host.components or host.hosts_block or host.owns_nft or host.firewalld),
+        "components": desired,
+        "obsolete": [name for name in host.components if name not in desired],
+        "install_nft": needs_nft and not host.has_nft,
+        "remove_nft": release_nft and not (host.nft_in_use or host.firewalld),
+        "remove_record": release_nft,
+        "firewalls": [*(["firewalld"] if host.firewalld else []), *tables],
+        "drop_chains": host.drop_chains,
+    }
+
+
+def firewalld_rule(source: str, port: int) -> str:
+    """Return the rich rule that accepts health checks from a subnet."""
+    family = "ipv6" if ":" in source else "ipv4"
+    return f'rule family="{family}" source address="{source}" port port="{port}" protocol="tcp" accept'

@@ -1,173 +1,127 @@
 ---
 argument_specs:
   main:
-    short_description: Reach the API through a provider's balancer
-    description:
-      - Counts the connections that the balancer answers, says whether the failures are a hairpin, puts one way around it on the host and takes the others away.
-      - Proves at the end that every connection to the endpoint answers, unless no API server is up yet.
-    author: [The quorum.kube authors]
+    short_description: Reach the API through an external load balancer that cannot hairpin
+    description: Sets up one method and removes the others. Verifies the endpoint, unless no API server runs yet.
     options: &options
       external_lb_method:
-        description: >-
-          The way around the balancer. local_proxy gives every host an haproxy of its own on loopback, local_address gives the masters one at the
-          balancer's address, redirect keeps a master's connections at home while its API server is ready, hosts_name maps the endpoint's name to each
-          master itself.
+        description: How to avoid hairpin connections. V(local_proxy) runs haproxy on a loopback address of every host.
+          On control plane nodes, V(local_address) runs haproxy on the load balancer's address, V(redirect) uses the
+          local API server while it is ready, and V(hosts_name) resolves the endpoint's name to the node itself.
         type: str
         default: local_proxy
         choices: [hosts_name, local_address, local_proxy, redirect]
       external_lb_name:
-        description: >-
-          The endpoint's name, which the API servers' certificates must have. Needed by local_proxy and hosts_name.
+        description: Name of the API endpoint, a SAN of the API servers. Required for V(local_proxy) and V(hosts_name).
         type: str
         default: ""
       external_lb_address:
-        description: >-
-          The balancer's address, IPv4 or IPv6. Must be given.
+        description: IPv4 or IPv6 address of the load balancer. Required.
         type: str
         default: ""
       external_lb_port:
-        description: >-
-          The balancer's port, which is the endpoint's on every host.
+        description: Port of the load balancer, and of the API endpoint on every host.
         type: int
         default: 6443
       external_lb_backends:
-        description: >-
-          The API servers behind the balancer. At least one must be given.
+        description: API servers behind the load balancer. At least one is required.
         type: list
         elements: dict
         default: []
         options:
-          name: {type: str, required: true, description: Its name; on its own host the value of external_lb_hostname.}
-          address: {type: str, required: true, description: Its own address.}
-          port: {type: int, default: 6443, description: Its own port.}
+          name: {type: str, required: true, description: Name of the API server.}
+          address: {type: str, required: true, description: IP address of the API server.}
+          port: {type: int, default: 6443, description: Port of the API server.}
       external_lb_hostname:
-        description: >-
-          Which of external_lb_backends is this host's own; any other name on a host without an API server.
+        description: Name of this host in O(external_lb_backends), if it runs an API server.
         type: str
         default: "{{ inventory_hostname }}"
       external_lb_proxy_address:
-        description: >-
-          For local_proxy, the loopback address that this host's haproxy listens on; not 127.0.0.1.
+        description: Loopback address of haproxy for V(local_proxy). Must not be 127.0.0.1.
         type: str
         default: 127.0.64.43
       external_lb_proxy_port:
-        description: >-
-          Where haproxy listens on a host whose API server has the endpoint's port.
+        description: Port of haproxy on hosts whose API server uses the port of the endpoint.
         type: int
         default: 8443
       external_lb_ca_path:
-        description: >-
-          The authority that signed the API servers' certificates, on the host. Certificates are not verified while it does not exist.
+        description: CA certificate of the API servers on the host. The tests verify nothing until it exists.
         type: path
         default: /etc/kubernetes/pki/ca.crt
       external_lb_client_certificate:
-        description: >-
-          A client certificate on the host, for API servers that refuse anonymous requests.
+        description: Client certificate on the host, for API servers that reject anonymous requests.
         type: str
         default: ""
       external_lb_client_key:
-        description: >-
-          The key of external_lb_client_certificate, on the host.
+        description: Private key of O(external_lb_client_certificate).
         type: str
         default: ""
       external_lb_check_path:
-        description: >-
-          The path that an API server answers with 200 while it takes requests.
+        description: Path at which a ready API server returns 200.
         type: str
         default: /readyz
       external_lb_probe_attempts:
-        description: >-
-          How many connections are counted before and after.
+        description: Number of test connections before and after the change.
         type: int
         default: 24
       external_lb_probe_timeout:
-        description: >-
-          Seconds that each of them may take.
+        description: Timeout of a test connection in seconds.
         type: float
         default: 3.0
       external_lb_probe_wait:
-        description: >-
-          Seconds for which the endpoint is counted anew after a change, until every connection answers.
+        description: Seconds to repeat the test after the change until every connection succeeds.
         type: int
         default: 30
       external_lb_watch_interval:
-        description: >-
-          For redirect, seconds between two looks at the local API server.
+        description: Seconds between two checks of the local API server for V(redirect).
         type: float
         default: 1.0
       external_lb_watch_timeout:
-        description: >-
-          For redirect, seconds that one look may take.
+        description: Timeout of a check of the local API server in seconds.
         type: float
         default: 2.0
       external_lb_watch_rise:
-        description: >-
-          For redirect, how many good looks in a row turn the redirect on.
+        description: Number of consecutive successful checks that turn the redirect on.
         type: int
         default: 2
       external_lb_watch_fall:
-        description: >-
-          For redirect, how many bad looks in a row turn it off.
+        description: Number of consecutive failed checks that turn the redirect off.
         type: int
         default: 3
-      external_lb_health_check_ranges:
-        description: >-
-          Where the provider's health checks come from. A firewall on a master must let them reach the API server.
+      external_lb_health_check_ranges: &health_check_ranges
+        description: Source subnets of the provider's health checks.
         type: list
         elements: str
         default: [100.64.0.0/10]
-      external_lb_health_check_port:
-        description: The port that they ask on the masters.
+      external_lb_health_check_port: &health_check_port
+        description: Port of the provider's health checks on the control plane nodes.
         type: int
         default: 6443
       external_lb_firewall_managed:
-        description: >-
-          Whether a firewall found on a master (firewalld, or a chain of nftables that drops) is made to let them in; else it is only reported.
+        description: Whether to accept the health checks in firewalld and nftables. If false, the role only warns.
         type: bool
         default: true
-      external_lb_nftables_package:
-        description: >-
-          The distribution's package of nftables.
+      external_lb_nftables_package: &nftables_package
+        description: Name of the nftables package. Uninstall removes it only if the role installed it.
         type: str
         default: nftables
-      external_lb_nft:
-        description: >-
-          The program nft on the host.
+      external_lb_nft: &nft
+        description: Path of the nft binary.
         type: path
         default: /usr/sbin/nft
       external_lb_python:
-        description: >-
-          The Python that runs the watcher of redirect on the host.
+        description: Python interpreter on the host for the watcher of V(redirect).
         type: path
         default: /usr/bin/python3
-
   prepare:
-    short_description: Count, and hold the balancer's address for haproxy
-    description:
-      - What must come before this host's haproxy is configured. The entry point main comes after it.
-    author: [The quorum.kube authors]
+    short_description: Test the load balancer and prepare the host for haproxy
+    description: Run it before the role haproxy, and C(main) afterward.
     options: *options
-
   uninstall:
-    short_description: Take every way around the balancer away
-    description:
-      - Removes the parts of all methods and the endpoint's name from the hosts file. haproxy is removed by its own role.
-    author: [The quorum.kube authors]
+    short_description: Uninstall all methods
+    description: Removes all components and the entry in /etc/hosts. The role haproxy uninstalls haproxy.
     options:
-      external_lb_nft:
-        description: The program nft on the host.
-        type: path
-        default: /usr/sbin/nft
-      external_lb_nftables_package:
-        description: The distribution's package of nftables, which is removed when this role has installed it.
-        type: str
-        default: nftables
-      external_lb_health_check_ranges:
-        description: Where the provider's health checks come from; what let them in is taken away.
-        type: list
-        elements: str
-        default: [100.64.0.0/10]
-      external_lb_health_check_port:
-        description: The port that they ask on the masters.
-        type: int
-        default: 6443
+      external_lb_health_check_ranges: *health_check_ranges
+      external_lb_health_check_port: *health_check_port
+      external_lb_nftables_package: *nftables_package
+      external_lb_nft: *nft

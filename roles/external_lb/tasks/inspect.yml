@@ -1,17 +1,18 @@
 ---
-- name: Look for what the host has
-  ansible.builtin.command:
-    argv:
-      - sh
-      - -c
-      - |
-        ls -d /etc/systemd/system/quorum-kube-lb-*.service {{ [external_lb_nft, __external_lb_package_record] | map('quote') | join(' ') }}
-        grep -l '^# BEGIN quorum.kube external_lb' /etc/hosts
-        systemctl is-active --quiet firewalld.service && echo firewalld
-        for service in nftables quorum-kube-routes; do
-          systemctl is-enabled --quiet $service.service 2>/dev/null && echo nftables
-        done
-  register: __external_lb_found
-  changed_when: false
-  failed_when: false
-  check_mode: false
+- name: Check the settings and the host
+  quorum.kube.external_lb_host_info:
+    nft: "{{ external_lb_nft }}"
+    health_check_ranges: "{{ external_lb_health_check_ranges }}"
+    health_check_port: "{{ external_lb_health_check_port }}"
+    ready: "{{ __external_lb_before.backends | selectattr('kind', 'eq', 'ok') | map(attribute='name') }}"
+    settings:
+      hostname: "{{ external_lb_hostname }}"
+      method: "{{ external_lb_method }}"
+      name: "{{ external_lb_name }}"
+      address: "{{ external_lb_address }}"
+      port: "{{ external_lb_port }}"
+      backends: "{{ external_lb_backends }}"
+      proxy_address: "{{ external_lb_proxy_address }}"
+      proxy_port: "{{ external_lb_proxy_port }}"
+      firewall_managed: "{{ external_lb_firewall_managed | bool }}"
+  register: __external_lb_host

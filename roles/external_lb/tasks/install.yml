@@ -1,11 +1,14 @@
 ---
-- name: Remember that the package was not there before
+- name: Save a record of the installation
   quorum.kube.config_files:
     files:
-      - path: "{{ __external_lb_package_record }}"
+      - path: "{{ __external_lb_host.package_record }}"
         content: "installed by quorum.kube\n"
 
-- name: Install nftables' package
+- name: Install the nftables package
   ansible.builtin.package:
     name: "{{ external_lb_nftables_package }}"
     state: present
+
+- name: Get the firewall chains, which only nft can list
+  ansible.builtin.import_tasks: inspect.yml

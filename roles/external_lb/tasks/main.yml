@@ -1,65 +1,32 @@
 ---
-- name: Count what answers through the balancer now
+- name: Test the load balancer, unless prepare already did
   ansible.builtin.include_tasks:
     file: measure.yml
     apply:
-      tags: [external_lb, external_lb_measure]
+      tags: [external_lb, external_lb_measure, external_lb_configure]
   when: __external_lb_before is not defined
   tags: [external_lb, external_lb_measure, external_lb_configure]
 
-- name: Look for what the host has
-  ansible.builtin.import_tasks: inspect.yml
+- name: Configure the method
+  ansible.builtin.import_tasks: configure.yml
   tags: [external_lb, external_lb_configure]
 
-- name: Install nftables
-  ansible.builtin.include_tasks:
-    file: install.yml
-    apply:
-      tags: [external_lb, external_lb_configure]
-  when: external_lb_nft not in __external_lb_found.stdout_lines and __external_lb_needs_nft
-  tags: [external_lb, external_lb_configure]
-
-- name: Let the provider's health checks in
-  ansible.builtin.include_tasks:
-    file: firewall.yml
-    apply:
-      tags: [external_lb, external_lb_configure]
-  when: __external_lb_plan.own | length > 0 and external_lb_health_check_ranges | length > 0
-  tags: [external_lb, external_lb_configure]
-
-- name: Put the parts of the chosen way in place
-  ansible.builtin.include_tasks:
-    file: parts.yml
-    apply:
-      tags: [external_lb, external_lb_configure]
-  when: __external_lb_kept | length > 0
-  vars:
-    __external_lb_wanted: "{{ __external_lb_kept }}"
-  tags: [external_lb, external_lb_configure]
-
-- name: Map the endpoint's name
-  ansible.builtin.import_tasks: name.yml
-  tags: [external_lb, external_lb_configure]
-
-- name: Take away what another method left
-  ansible.builtin.include_tasks:
-    file: remove.yml
-    apply:
-      tags: [external_lb, external_lb_configure]
-  loop: "{{ __external_lb_standing | difference(__external_lb_kept) }}"
-  loop_control:
-    loop_var: __external_lb_piece
-  tags: [external_lb, external_lb_configure]
-
-- name: Remove the package that another method needed
-  ansible.builtin.include_tasks:
-    file: remove_package.yml
-    apply:
-      tags: [external_lb, external_lb_configure]
-  when: __external_lb_package_record in __external_lb_found.stdout_lines and not __external_lb_needs_nft
-  tags: [external_lb, external_lb_configure]
-
-- name: Prove that every connection to the endpoint answers
-  ansible.builtin.import_tasks: prove.yml
+- name: Verify the API endpoint
   when: not ansible_check_mode
   tags: [external_lb, external_lb_prove]
+  block:
+    - name: Test the connections to the API endpoint
+      quorum.kube.endpoint_probe:
+        host: "{{ external_lb_name or external_lb_address }}"
+        wait: "{{ external_lb_probe_wait }}"
+      module_defaults:
+        quorum.kube.endpoint_probe: "{{ __external_lb_probe }}"
+      register: __external_lb_after
+
+    - name: Verify that every connection succeeds
+      ansible.builtin.assert:
+        that: __external_lb_after.state in ['healthy', 'unready']
+        fail_msg: &result >-
+          {{ external_lb_name or external_lb_address }}:{{ external_lb_port }} from {{ external_lb_hostname }}
+          with {{ external_lb_method }}: {{ __external_lb_after.message }}
+        success_msg: *result

@@ -1,17 +1,17 @@
 ---
-- name: Count what answers through the balancer now
-  ansible.builtin.include_tasks:
-    file: measure.yml
-    apply:
-      tags: [external_lb, external_lb_measure]
+- name: Test the load balancer
+  ansible.builtin.import_tasks: measure.yml
   tags: [external_lb, external_lb_measure, external_lb_configure]
 
-- name: Hold the balancer's address where this host's haproxy will listen on it
-  ansible.builtin.include_tasks:
-    file: parts.yml
-    apply:
-      tags: [external_lb, external_lb_configure]
-  when: "'address' in __external_lb_plan.pieces"
-  vars:
-    __external_lb_wanted: [address]
+- name: Get the required components
+  ansible.builtin.import_tasks: inspect.yml
+  tags: [external_lb, external_lb_configure]
+
+- name: Configure the load balancer's address for haproxy
+  quorum.kube.service_config:
+    name: quorum-kube-lb-address.service
+    config: "{{ __external_lb_files.address }}"
+    files: "{{ __external_lb_files.address | map(attribute='path') }}"
+    apply: restart
+  when: "'address' in __external_lb_host.components"
   tags: [external_lb, external_lb_configure]

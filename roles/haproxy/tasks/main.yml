@@ -1,26 +1,59 @@
 ---
-- name: Check the values and the host before anything changes
-  ansible.builtin.import_tasks: preflight.yml
+- name: Check the settings and the host
+  quorum.kube.haproxy_host_info:
+    binary: "{{ haproxy_program }}"
+    config: "{{ haproxy_config_path }}"
+    settings:
+      hostname: "{{ haproxy_hostname }}"
+      backends: "{{ haproxy_backends }}"
+      bind_addresses: "{{ haproxy_bind_addresses }}"
+      bind_port: "{{ haproxy_bind_port | int }}"
+      status_port: "{{ haproxy_status_port | int }}"
+      backend_verify: "{{ haproxy_backend_verify }}"
+      backend_ca_file: "{{ haproxy_backend_ca_file }}"
+  register: __haproxy_host
   tags: [haproxy, haproxy_preflight, haproxy_install, haproxy_permit, haproxy_configure, haproxy_run]
 
-- name: Keep what the host has of its own
-  ansible.builtin.import_tasks: back_up_config.yml
+# This is the first change, so that uninstall can restore the host after an interrupted run.
+- name: Save the unmanaged configuration
+  ansible.builtin.copy:
+    src: "{{ haproxy_config_path }}"
+    dest: "{{ __haproxy_host.back_up_to }}"
+    remote_src: true
+    force: false
+    mode: preserve
+  when: __haproxy_host.back_up_to is not none
   tags: [haproxy, haproxy_install, haproxy_configure]
 
-- name: Install haproxy
-  ansible.builtin.include_tasks:
-    file: install.yml
-    apply:
-      tags: [haproxy, haproxy_install]
-  when: not __haproxy_installed
+- name: Save the list of packages that haproxy adds
+  quorum.kube.package_record:
+    path: "{{ __haproxy_host.package_record }}"
+    packages: ["{{ haproxy_package }}"]
+  when: not __haproxy_host.installed
   tags: [haproxy, haproxy_install]
 
-- name: Allow haproxy its addresses and ports
-  ansible.builtin.include_tasks:
-    file: permit.yml
-    apply:
-      tags: [haproxy, haproxy_permit]
-  when: haproxy_bind_nonlocal | bool or __haproxy_selinux_needed
+- name: Install haproxy
+  ansible.builtin.package:
+    name: "{{ haproxy_package }}"
+    state: present
+  when: not __haproxy_host.installed
+  tags: [haproxy, haproxy_install]
+
+- name: Enable binding to nonlocal addresses
+  ansible.posix.sysctl:
+    name: net.{{ item }}.ip_nonlocal_bind
+    value: "1"
+    sysctl_file: "{{ __haproxy_host.sysctl_file }}"
+  loop: "{{ __haproxy_host.ip_families }}"
+  when: haproxy_bind_nonlocal | bool
+  tags: [haproxy, haproxy_permit]
+
+- name: Enable all ports for haproxy in SELinux
+  ansible.posix.seboolean:
+    name: haproxy_connect_any
+    state: true
+    persistent: true
+  when: haproxy_selinux_managed | bool and __haproxy_host.selinux_denies
   tags: [haproxy, haproxy_permit]
 
 - name: Configure and run haproxy

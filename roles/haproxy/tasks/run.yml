@@ -1,35 +1,25 @@
 ---
-# Written and taken in by one call, and where something changes by one host after the other. A run that is killed leaves at most one host between.
-- name: Run haproxy with a configuration that it accepts without a warning, and with the service's settings
+# Changes roll out host by host, so an interrupted run leaves at most one host with files that it has not loaded.
+- name: Configure and start or reload haproxy
   quorum.kube.service_config:
     name: haproxy
-    config: "{{ __haproxy_files if __haproxy_configurable else [] }}"
-    files:
-      - "{{ haproxy_config_path }}"
-      - "{{ haproxy_backend_ca_file }}"
-    drop_ins:
-      - "{{ __haproxy_drop_in }}"
-  throttle: "{{ 0 if __haproxy_settled else 1 }}"
+    config: "{{ __haproxy_files if __haproxy_host.configurable else [] }}"
+    files: ["{{ haproxy_config_path }}", "{{ haproxy_backend_ca_file }}"]
+    drop_ins: ["{{ __haproxy_host.drop_in }}"]
+  throttle: "{{ 0 if __haproxy_checksums == __haproxy_host.checksums else 1 }}"
 
-- name: Wait until every API server has been checked
+- name: Wait for the first health checks
   quorum.kube.haproxy_info:
     wait: 10
   register: haproxy_state
-  when: __haproxy_configurable
+  when: __haproxy_host.configurable
 
-- name: See that this balancer serves what the others serve
-  ansible.builtin.assert:
-    that: not __haproxy_cut_off
-    fail_msg: >-
-      haproxy on {{ inventory_hostname }} reaches no ready API server, and one is behind
-      {{ __haproxy_others | selectattr('up') | map(attribute='name') | join(', ') }}:
-      {{ __haproxy_api_servers | map(attribute='name') | zip(__haproxy_api_servers | map(attribute='check')) | map('join', ' ') | join(', ') }}
-    quiet: true
-  when: not ansible_check_mode
+- name: Fail if only other load balancers reach an API server
+  ansible.builtin.fail:
+    msg: "{{ haproxy_state.isolation }}"
+  when: not ansible_check_mode and haproxy_state.isolation | length > 0
 
-- name: Tell that the API servers' certificates are not verified yet
+- name: Warn about unverified API servers
   ansible.builtin.debug:
-    msg: >-
-      {{ haproxy_backend_ca_file }} is not on {{ inventory_hostname }} yet: the health check asks only whether the API servers' ports answer.
-      Run this role again when the cluster's authority exists.
-  when: not __haproxy_tls
+    msg: The health check tests only the TCP port. Run this role again once {{ haproxy_backend_ca_file }} exists.
+  when: __haproxy_host.health_check == 'tcp'

@@ -1,17 +1,13 @@
 ---
-- name: Look for what this role has set up
-  ansible.builtin.command:
-    argv: "{{ ['ls', '-1d'] + __haproxy_asked }}"
-  register: __haproxy_found
-  changed_when: false
-  failed_when: false
-  check_mode: false
+- name: Remove haproxy
   tags: [haproxy, haproxy_uninstall]
+  block:
+    - name: Get the state of haproxy
+      quorum.kube.haproxy_host_info:
+        binary: "{{ haproxy_program }}"
+        config: "{{ haproxy_config_path }}"
+      register: __haproxy_host
 
-- name: Put the host back
-  ansible.builtin.include_tasks:
-    file: revert.yml
-    apply:
-      tags: [haproxy, haproxy_uninstall]
-  when: __haproxy_ours
-  tags: [haproxy, haproxy_uninstall]
+    - name: Restore the host
+      ansible.builtin.include_tasks: revert.yml
+      when: __haproxy_host.managed

@@ -1,78 +1,62 @@
 ---
 # Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
 
-# All hosts that may hold the address, this one included, as a list of name and address. The addresses are of the
-# virtual address's family. Keys: name, address.
+# All hosts that can hold the VIP, including this one, with addresses of the VIP's family. Keys: name, address.
 keepalived_hosts: []
 
-# This host's name in keepalived_hosts.
+# Name of this host in keepalived_hosts.
 keepalived_hostname: "{{ inventory_hostname }}"
 
-# The address that one of the hosts holds, IPv4 or IPv6, without a prefix length.
+# Virtual IP (VIP), IPv4 or IPv6, without a prefix length. Required.
 keepalived_virtual_address: ""
 
-# More addresses of either family that go wherever the virtual address goes.
+# More addresses of either family that move with the VIP.
 keepalived_additional_addresses: []
 
-# Names the cluster. The virtual router's number comes from it and from the virtual address, so that two clusters on one
-# network differ.
+# Name of the cluster, for the default router ID.
 keepalived_cluster_name: kubernetes
 
-# The virtual router's number, 1 to 255. Set it when another virtual router of the network has the computed one:
-# preflight hears that.
-keepalived_vrid: "{{ keepalived_cluster_name | quorum.kube.vrid(keepalived_virtual_address) }}"
+# VRRP router ID, 1 to 255. If empty, it is derived from the cluster name and the VIP.
+keepalived_vrid: ""
 
-# The interface in the subnet of the virtual address. Empty: found by that subnet, never by the default route.
+# Interface for the VIP. If empty, the one in the VIP's subnet, regardless of the default route.
 keepalived_interface: ""
 
-# This host's interfaces, as quorum.kube.host_info tells them, where they are known already. Where there are none, the
-# host is asked.
-keepalived_interfaces: []
-
-# Other interfaces without whose link this host gives the address away, such as the one to the API servers on a host
-# with two.
+# Other interfaces whose link failure releases the VIP, such as the one to the API servers.
 keepalived_track_interfaces: []
 
-# Seconds between two advertisements, in steps of 0.01. Three missing ones and up to one more interval move the address.
+# Seconds between VRRP advertisements, in steps of 0.01. A failover takes three to four intervals.
 keepalived_advert_interval_seconds: 0.2
 
-# Port on 127.0.0.1 where haproxy says whether this host may hold the address, and how many checks in a row (one a
-# second) count. Three checks are more than haproxy needs to be started again, and more than it needs to find one API
-# server dead.
+# Port of haproxy's /healthz on 127.0.0.1, which keepalived checks every second.
 keepalived_check_port: 8404
 
-# Port on 127.0.0.1 where haproxy says whether this host may hold the address, and how many checks in a row (one a
-# second) count. Three checks are more than haproxy needs to be started again, and more than it needs to find one API
-# server dead.
+# Number of consecutive failed checks that release the VIP. Three outlast a restart of haproxy.
 keepalived_check_fall: 3
 
-# Port on 127.0.0.1 where haproxy says whether this host may hold the address, and how many checks in a row (one a
-# second) count. Three checks are more than haproxy needs to be started again, and more than it needs to find one API
-# server dead.
+# Number of consecutive successful checks before the host can hold the VIP again.
 keepalived_check_rise: 2
 
-# Seconds between two announcements of the held address to the network (gratuitous ARP or neighbour advertisement).
+# Seconds between gratuitous ARP messages or IPv6 neighbor advertisements for the VIP.
 keepalived_garp_refresh_seconds: 60
 
-# Who lets VRRP (IP protocol 112) through this host's firewall: "none" (others do), "firewalld", or "nft" (first rule of
-# keepalived_nft_chain).
+# Firewall in which to accept VRRP (IP protocol 112). Choices: none, firewalld, nft.
 keepalived_firewall: none
 
-# Who lets VRRP (IP protocol 112) through this host's firewall: "none" (others do), "firewalld", or "nft" (first rule of
-# keepalived_nft_chain).
+# Family, table and chain for the rule of keepalived_firewall=nft.
 keepalived_nft_chain: "inet filter input"
 
-# Package, program and paths of the distribution. SELinux lets keepalived run scripts of keepalived_script_dir only.
+# Name of the keepalived package.
 keepalived_package: keepalived
 
-# Package, program and paths of the distribution. SELinux lets keepalived run scripts of keepalived_script_dir only.
+# Path of the keepalived binary.
 keepalived_program: /usr/sbin/keepalived
 
-# Package, program and paths of the distribution. SELinux lets keepalived run scripts of keepalived_script_dir only.
+# Path of the keepalived configuration.
 keepalived_config_path: /etc/keepalived/keepalived.conf
 
-# Package, program and paths of the distribution. SELinux lets keepalived run scripts of keepalived_script_dir only.
+# Directory of the scripts. SELinux lets keepalived run scripts only from the default.
 keepalived_script_dir: /usr/libexec/keepalived
 
-# The user of the check script. It owns nothing and cannot log in.
+# User that runs the check script. If missing, it is created without a home or a login shell.
 keepalived_script_user: keepalived_script

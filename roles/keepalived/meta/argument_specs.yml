@@ -1,141 +1,96 @@
 ---
 argument_specs:
   main:
-    short_description: An address that one of several hosts holds
-    description:
-      - Installs keepalived, writes its configuration when keepalived accepts it without a complaint, and reloads it; the address stays where it is.
-      - Ends when exactly one host holds the address.
+    short_description: Set up a virtual IP with keepalived
+    description: Installs, configures and reloads keepalived, and verifies that exactly one host holds the VIP.
     options:
       keepalived_hosts:
-        description:
-          - All hosts that may hold the address, this one included, as a list of name and address.
-          - The addresses are of the virtual address's family.
+        description: All hosts that can hold the VIP, including this one, with addresses of the VIP's family.
         type: list
-        default: []
         elements: dict
+        default: []
         options:
-          name:
-            description: The host's name.
-            type: str
-            required: true
-          address:
-            description: Its address.
-            type: str
-            required: true
+          name: {type: str, required: true, description: Name of the host.}
+          address: {type: str, required: true, description: IP address of the host.}
       keepalived_hostname:
-        description:
-          - This host's name in keepalived_hosts.
+        description: Name of this host in O(keepalived_hosts).
         type: str
         default: "{{ inventory_hostname }}"
       keepalived_virtual_address:
-        description:
-          - The address that one of the hosts holds, IPv4 or IPv6, without a prefix length.
+        description: Virtual IP (VIP), IPv4 or IPv6, without a prefix length. Required.
         type: str
         default: ""
       keepalived_additional_addresses:
-        description:
-          - More addresses of either family that go wherever the virtual address goes.
+        description: More addresses of either family that move with the VIP.
         type: list
-        default: []
         elements: str
+        default: []
       keepalived_cluster_name:
-        description:
-          - Names the cluster.
-          - The virtual router's number comes from it and from the virtual address, so that two clusters on one network differ.
+        description: Name of the cluster, for the default router ID.
         type: str
         default: kubernetes
       keepalived_vrid:
-        description:
-          - 'The virtual router''s number, 1 to 255. Set it when another virtual router of the network has the computed one: preflight hears that.'
-        type: str
-        default: "{{ keepalived_cluster_name | quorum.kube.vrid(keepalived_virtual_address) }}"
-      keepalived_interface:
-        description:
-          - The interface in the subnet of the virtual address.
-          - 'Empty: found by that subnet, never by the default route.'
+        description: VRRP router ID, 1 to 255. If empty, it is derived from the cluster name and the VIP.
         type: str
         default: ""
-      keepalived_interfaces:
-        description: This host's interfaces, as M(quorum.kube.host_info) tells them, where they are known already. Where there are none, the host is asked.
-        type: list
-        elements: dict
-        default: []
+      keepalived_interface:
+        description: Interface for the VIP. If empty, the one in the VIP's subnet, regardless of the default route.
+        type: str
+        default: ""
       keepalived_track_interfaces:
-        description:
-          - Other interfaces without whose link this host gives the address away, such as the one to the API servers on a host with two.
+        description: Other interfaces whose link failure releases the VIP, such as the one to the API servers.
         type: list
-        default: []
         elements: str
+        default: []
       keepalived_advert_interval_seconds:
-        description:
-          - Seconds between two advertisements, in steps of 0.01. Three missing ones and up to one more interval move the address.
+        description: Seconds between VRRP advertisements, in steps of 0.01. A failover takes three to four intervals.
         type: float
         default: 0.2
       keepalived_check_port:
-        description:
-          - Port on 127.0.0.1 where haproxy says whether this host may hold the address, and how many checks in a row (one a second) count.
-          - Three checks are more than haproxy needs to be started again, and more than it needs to find one API server dead.
+        description: Port of haproxy's /healthz on 127.0.0.1, which keepalived checks every second.
         type: int
         default: 8404
       keepalived_check_fall:
-        description:
-          - Port on 127.0.0.1 where haproxy says whether this host may hold the address, and how many checks in a row (one a second) count.
-          - Three checks are more than haproxy needs to be started again, and more than it needs to find one API server dead.
+        description: Number of consecutive failed checks that release the VIP. Three outlast a restart of haproxy.
         type: int
         default: 3
       keepalived_check_rise:
-        description:
-          - Port on 127.0.0.1 where haproxy says whether this host may hold the address, and how many checks in a row (one a second) count.
-          - Three checks are more than haproxy needs to be started again, and more than it needs to find one API server dead.
+        description: Number of consecutive successful checks before the host can hold the VIP again.
         type: int
         default: 2
       keepalived_garp_refresh_seconds:
-        description:
-          - Seconds between two announcements of the held address to the network (gratuitous ARP or neighbour advertisement).
+        description: Seconds between gratuitous ARP messages or IPv6 neighbor advertisements for the VIP.
         type: int
         default: 60
       keepalived_firewall:
-        description:
-          - 'Who lets VRRP (IP protocol 112) through this host''s firewall: "none" (others do), "firewalld", or "nft" (first rule of keepalived_nft_chain).'
+        description: Firewall in which to accept VRRP (IP protocol 112).
         type: str
         default: none
         choices: [none, firewalld, nft]
       keepalived_nft_chain:
-        description:
-          - 'Who lets VRRP (IP protocol 112) through this host''s firewall: "none" (others do), "firewalld", or "nft" (first rule of keepalived_nft_chain).'
+        description: Family, table and chain for the rule of O(keepalived_firewall=nft).
         type: str
-        default: inet filter input
+        default: "inet filter input"
       keepalived_package:
-        description:
-          - Package, program and paths of the distribution.
-          - SELinux lets keepalived run scripts of keepalived_script_dir only.
+        description: Name of the keepalived package.
         type: str
         default: keepalived
       keepalived_program:
-        description:
-          - Package, program and paths of the distribution.
-          - SELinux lets keepalived run scripts of keepalived_script_dir only.
+        description: Path of the keepalived binary.
         type: path
         default: /usr/sbin/keepalived
       keepalived_config_path:
-        description:
-          - Package, program and paths of the distribution.
-          - SELinux lets keepalived run scripts of keepalived_script_dir only.
+        description: Path of the keepalived configuration.
         type: path
         default: /etc/keepalived/keepalived.conf
       keepalived_script_dir:
-        description:
-          - Package, program and paths of the distribution.
-          - SELinux lets keepalived run scripts of keepalived_script_dir only.
+        description: Directory of the scripts. SELinux lets keepalived run scripts only from the default.
         type: path
         default: /usr/libexec/keepalived
       keepalived_script_user:
-        description:
-          - The user of the check script.
-          - It owns nothing and cannot log in.
+        description: User that runs the check script. If missing, it is created without a home or a login shell.
         type: str
         default: keepalived_script
   uninstall:
-    short_description: Put the host back to what it was before keepalived was set up
-    description:
-      - A package that this role has installed is removed; a configuration that was there before is put back.
+    short_description: Uninstall keepalived
+    description: Removes the packages that the role installed, and restores a previous configuration.

@@ -1,5 +1,5 @@
 ---
-- name: Let VRRP through firewalld
+- name: Enable VRRP in firewalld
   ansible.posix.firewalld:
     rich_rule: "{{ __keepalived_firewalld_rule }}"
     state: enabled
@@ -7,7 +7,7 @@
     immediate: true
   when: keepalived_firewall == 'firewalld'
 
-- name: Write the script that knows the chain of nftables
+- name: Write the script that adds the nftables rule
   quorum.kube.config_files:
     files:
       - path: "{{ keepalived_script_dir }}/allow_vrrp"
@@ -15,9 +15,9 @@
         mode: "0755"
   when: keepalived_firewall == 'nft'
 
-- name: Let VRRP through the chain of nftables
+- name: Enable VRRP in nftables
   ansible.builtin.command:
     cmd: "{{ keepalived_script_dir }}/allow_vrrp {{ keepalived_nft_chain }}"
-  register: __keepalived_allowed
-  changed_when: "'added' in __keepalived_allowed.stdout"
+  register: __keepalived_nft_rule
+  changed_when: "'added' in __keepalived_nft_rule.stdout"
   when: keepalived_firewall == 'nft'

@@ -1,26 +1,49 @@
 ---
-- name: Check the values and the host before anything changes
-  ansible.builtin.import_tasks: preflight.yml
-  tags: [keepalived, keepalived_preflight, keepalived_install, keepalived_configure, keepalived_firewall, keepalived_run]
+- name: Check the settings and the host
+  quorum.kube.keepalived_host_info:
+    binary: "{{ keepalived_program }}"
+    config: "{{ keepalived_config_path }}"
+    script_dir: "{{ keepalived_script_dir }}"
+    script_user: "{{ keepalived_script_user }}"
+    interface: "{{ keepalived_interface }}"
+    settings:
+      hosts: "{{ keepalived_hosts }}"
+      hostname: "{{ keepalived_hostname }}"
+      vip: "{{ keepalived_virtual_address }}"
+      vrid: "{{ keepalived_vrid | string }}"
+      cluster: "{{ keepalived_cluster_name }}"
+  register: __keepalived_host
+  tags:
+    [keepalived, keepalived_preflight, keepalived_install, keepalived_configure, keepalived_firewall, keepalived_run]
 
-- name: Keep what the host has of its own
-  ansible.builtin.import_tasks: back_up_config.yml
+# This is the first change, so that uninstall can restore the host after an interrupted run.
+- name: Save the unmanaged configuration
+  ansible.builtin.copy:
+    src: "{{ keepalived_config_path }}"
+    dest: "{{ __keepalived_host.back_up_to }}"
+    remote_src: true
+    force: false
+    mode: preserve
+  when: __keepalived_host.back_up_to is not none
   tags: [keepalived, keepalived_install, keepalived_configure]
 
-- name: Install keepalived
-  ansible.builtin.include_tasks:
-    file: install.yml
-    apply:
-      tags: [keepalived, keepalived_install]
-  when: not __keepalived_installed
+- name: Save the list of packages that keepalived adds
+  quorum.kube.package_record:
+    path: "{{ __keepalived_host.package_record }}"
+    packages: ["{{ keepalived_package }}"]
+  when: not __keepalived_host.installed
   tags: [keepalived, keepalived_install]
 
-- name: Let VRRP through the firewall
-  ansible.builtin.include_tasks:
-    file: firewall.yml
-    apply:
-      tags: [keepalived, keepalived_firewall]
-  when: keepalived_firewall != 'none' and __keepalived_configurable
+- name: Install keepalived
+  ansible.builtin.package:
+    name: "{{ keepalived_package }}"
+    state: present
+  when: not __keepalived_host.installed
+  tags: [keepalived, keepalived_install]
+
+- name: Configure the firewall
+  ansible.builtin.import_tasks: firewall.yml
+  when: __keepalived_host.configurable
   tags: [keepalived, keepalived_firewall]
 
 - name: Configure and run keepalived

@@ -1,17 +1,15 @@
 ---
-- name: Look for what this role has set up
-  ansible.builtin.command:
-    argv: "{{ ['ls', '-1d'] + __keepalived_asked }}"
-  register: __keepalived_found
-  changed_when: false
-  failed_when: false
-  check_mode: false
+- name: Remove keepalived
   tags: [keepalived, keepalived_uninstall]
+  block:
+    - name: Get the state of keepalived
+      quorum.kube.keepalived_host_info:
+        binary: "{{ keepalived_program }}"
+        config: "{{ keepalived_config_path }}"
+        script_dir: "{{ keepalived_script_dir }}"
+        script_user: "{{ keepalived_script_user }}"
+      register: __keepalived_host
 
-- name: Put the host back
-  ansible.builtin.include_tasks:
-    file: revert.yml
-    apply:
-      tags: [keepalived, keepalived_uninstall]
-  when: __keepalived_ours
-  tags: [keepalived, keepalived_uninstall]
+    - name: Restore the host
+      ansible.builtin.include_tasks: revert.yml
+      when: __keepalived_host.managed

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
-# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# GNU General Public License v3.0+ (update LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The watcher that the role external_lb puts on masters for the method redirect."""
+"""The watcher that the role external_lb installs on control plane nodes for the method redirect."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def settings(balancer="172.19.170.200", own="172.19.170.183"):
 
 
 @pytest.mark.parametrize(
-    ("seen", "expected"),
+    ("checks", "expected"),
     [
         ("+", "-"),
         ("++", "-+"),
@@ -37,10 +37,10 @@ def settings(balancer="172.19.170.200", own="172.19.170.183"):
         ("++---++", "-+++--+"),
     ],
 )
-def test_the_redirect_follows_the_api_server_only_after_it_was_seen_in_a_row(watcher, seen, expected):
+def test_the_redirect_follows_the_api_server_only_after_it_was_seen_in_a_row(watcher, checks, expected):
     state = watcher.Hysteresis(rise=2, fall=3)
 
-    assert expected == "".join("+" if state.see(mark == "+") else "-" for mark in seen)
+    assert expected == "".join("+" if state.update(mark == "+") else "-" for mark in checks)
 
 
 def test_L12_the_rule_is_there_only_while_the_redirect_is_on_and_what_keeps_old_connections_stays(watcher):
@@ -69,8 +69,8 @@ def test_ipv6_targets_are_in_brackets(watcher):
     )
 
 
-def test_an_api_server_that_is_not_there_is_not_ready_and_the_reason_is_told(watcher):
+def test_an_api_server_that_is_not_there_is_not_ready_and_the_reason_is_returned(watcher):
     given = {**settings(own="127.0.0.1"), "ca_path": "", "timeout": 1.0, "path": "/readyz"}
     given["own"]["port"] = 9
 
-    assert "refused" in watcher.state_of_api(given)
+    assert "refused" in watcher.readiness_error(given)

@@ -6,12 +6,16 @@
 from __future__ import annotations
 
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
+from ansible_collections.quorum.kube.plugins.modules import haproxy_host_info, keepalived_host_info
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
+MODULES = {"haproxy": haproxy_host_info, "keepalived": keepalived_host_info}
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 HOSTS = [{"name": f"master-{last - 182}", "address": f"172.19.170.{last}"} for last in (183, 184, 185)]
 HOSTS6 = [{"name": f"master-{last}", "address": f"fd77::{last}"} for last in (1, 2, 3)]
@@ -31,26 +35,27 @@ def templar(role, **given):
     return Templar(loader=DataLoader(), variables={**SHARED, **read[0], **read[1], **given})
 
 
+def inspect(role, entry_point="main", paths=(), **given):
+    """Run the first task of an entry point on a host that has these paths."""
+    task = yaml.safe_load((ROLES / role / "tasks" / f"{entry_point}.yml").read_text())[0]
+    options = task.get("block", [task])[0][f"quorum.kube.{role}_host_info"]
+    with TemporaryDirectory() as root:
+        host = FakeHost(Path(root))
+        host.add_script("getent", "exit 2")
+        for path in ("/proc/net/tcp", *paths):
+            host.write(path, "")
+        return host.run_module(MODULES[role], **templar(role, **given).template(trusted(options)))
+
+
 def rendered(role, template, **given):
     text = (ROLES / role / "templates" / template).read_text()
-    return templar(role, **given).template(trust_as_template(text), escape_backslashes=False)
-
-
-def value(role, name, **given):
-    return templar(role, **given).template(trust_as_template("{{ " + name + " }}"))
-
-
-def found(*paths):
-    return {"stdout_lines": list(paths)}
+    variables = {**given, f"__{role}_host": inspect(role, **given)}
+    return templar(role, **variables).template(trust_as_template(text), escape_backslashes=False)
 
 
 def haproxy(**given):
-    ca = "/etc/kubernetes/pki/ca.crt"
-    return rendered(
-        "haproxy",
-        "haproxy.cfg.j2",
-        **{"haproxy_backends": HOSTS, "haproxy_load_balancers": HOSTS, "__haproxy_found": found(ca), **given},
-    )
+    defaults = {"haproxy_backends": HOSTS, "haproxy_load_balancers": HOSTS, "paths": ["/etc/kubernetes/pki/ca.crt"]}
+    return rendered("haproxy", "haproxy.cfg.j2", **{**defaults, **given})
 
 
 def keepalived(**given):
@@ -109,7 +114,7 @@ def test_members_follow_the_list_and_the_other_balancers_leave_this_one_out_l6()
         pytest.param(
             {"haproxy_backend_server_name": ""},
             "verify required ca-file /etc/kubernetes/pki/ca.crt",
-            id="any name of the authority",
+            id="any name of the CA",
         ),
         pytest.param(
             {"haproxy_check_client_pem": "/etc/haproxy/probe.pem"},
@@ -117,18 +122,16 @@ def test_members_follow_the_list_and_the_other_balancers_leave_this_one_out_l6()
             id="with a client certificate L11",
         ),
         pytest.param({"haproxy_backend_verify": "none"}, "verify none", id="not verified"),
-        pytest.param({"__haproxy_found": found()}, "", id="before the authority exists"),
-        pytest.param(
-            {"__haproxy_found": found(), "haproxy_backend_verify": "none"}, "verify none", id="not verified and no file"
-        ),
+        pytest.param({"paths": []}, "", id="before the CA exists"),
+        pytest.param({"paths": [], "haproxy_backend_verify": "none"}, "verify none", id="not verified and no file"),
     ],
 )
-def test_the_check_asks_of_the_certificate_what_was_chosen(given, expected):
+def test_the_check_verifies_the_certificate_as_configured(given, expected):
     text = haproxy(**given, haproxy_load_balancers=[])
     (line,) = lines(text, "default-server ")
-    asked = line.removeprefix("default-server check").partition(" inter ")[0].strip()
+    options = line.removeprefix("default-server check").partition(" inter ")[0].strip()
 
-    assert (expected, bool(expected)) == (asked, "http-check expect status 200" in text)
+    assert (expected, bool(expected)) == (options, "http-check expect status 200" in text)
 
 
 @pytest.mark.parametrize(
@@ -139,28 +142,14 @@ def test_the_check_asks_of_the_certificate_what_was_chosen(given, expected):
         pytest.param(16443, False, False, id="SELinux is off"),
     ],
 )
-def test_selinux_is_told_of_ports_that_it_does_not_know_l10(port, selinux, expected):
-    switch = found("/sys/fs/selinux/enforce") if selinux else found()
-    given = {"haproxy_backends": HOSTS, "haproxy_bind_port": port, "__haproxy_found": switch}
+def test_selinux_must_allow_ports_that_it_does_not_know_l10(port, selinux, expected):
+    paths = ["/sys/fs/selinux/enforce"] if selinux else []
 
-    assert expected == value("haproxy", "__haproxy_selinux_needed", **given)
+    assert expected == inspect("haproxy", paths=paths, haproxy_backends=HOSTS, haproxy_bind_port=port)["selinux_denies"]
 
 
 def test_the_socket_lies_where_selinux_expects_it_l10():
     assert ["stats socket /run/haproxy/admin.sock mode 660 level admin"] == lines(haproxy(), "stats socket")
-
-
-@pytest.mark.parametrize(
-    ("backends", "port", "expected"),
-    [
-        pytest.param(HOSTS, 6443, ["172.19.170.183"], id="the port of the host's own API server"),
-        pytest.param(HOSTS, 8443, [], id="another port"),
-        pytest.param(HOSTS[1:], 6443, [], id="a host without an API server"),
-        pytest.param([{**HOSTS[0], "port": 7443}], 6443, [], id="an API server on a port of its own"),
-    ],
-)
-def test_the_port_of_the_hosts_own_api_server_is_a_clash_l2(backends, port, expected):
-    assert expected == value("haproxy", "__haproxy_clashes", haproxy_backends=backends, haproxy_bind_port=port)
 
 
 def test_priorities_do_not_depend_on_the_order_of_the_inventory_k7():
@@ -202,13 +191,17 @@ def test_strict_mode_that_forbids_pings_and_unicast_is_not_set_k10():
     ("traces", "expected"),
     [
         pytest.param([], False, id="a blank host"),
-        pytest.param(["config_path"], False, id="a configuration of the host's own"),
-        pytest.param(["config_path", "before"], True, id="killed before the package was installed"),
-        pytest.param(["package_record", "config_path"], True, id="killed before the configuration was written"),
+        pytest.param(["config_path"], False, id="an unmanaged configuration"),
+        pytest.param(["config_path", "before"], True, id="interrupted before the package was installed"),
+        pytest.param(["package_record", "config_path"], True, id="interrupted before the configuration was written"),
     ],
 )
-def test_a_host_on_which_a_run_was_killed_can_be_taken_back(role, traces, expected):
-    names = {"config_path": f"{role}_config_path"}
-    paths = [value(role, names.get(trace, f"__{role}_{trace}")) for trace in traces]
+def test_an_interrupted_run_can_be_uninstalled(role, traces, expected):
+    config = templar(role).available_variables[f"{role}_config_path"]
+    paths = {
+        "config_path": config,
+        "before": f"{config}.before-quorum.kube",
+        "package_record": f"/var/lib/quorum.kube/{role}.installed/{role}",
+    }
 
-    assert expected == value(role, f"__{role}_ours", **{f"__{role}_found": found(*paths)})
+    assert expected == inspect(role, "uninstall", [paths[trace] for trace in traces])["managed"]

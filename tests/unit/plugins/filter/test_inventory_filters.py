@@ -20,9 +20,6 @@ NAMES = {
         }
         for number in (1, 2, 3)
     },
-    "interfaces": [
-        {"name": "eth0", "up": True, "loopback": False, "addresses": [{"address": "10.77.0.11", "prefix": 24}]}
-    ],
 }
 
 
@@ -47,9 +44,6 @@ def test_an_unresolved_value_is_reported_with_the_other_errors():
         ("{{ (hostvars | quorum.kube.topology(groups)).load_balancers }}", ["m1", "m2", "m3"]),
         ("{{ groups | quorum.kube.cluster_hosts }}", ["m1", "m2", "m3"]),
         ("{{ groups | quorum.kube.cluster_hosts(['kube_node']) }}", []),
-        ("{{ 'guide' | quorum.kube.vrid('172.19.170.100') }}", 77),
-        ("{{ ['m2', 'm1'] | quorum.kube.vrrp_priorities }}", {"m1": 254, "m2": 248}),
-        ("{{ '10.77.0.100' | quorum.kube.interface_for(interfaces) }}", "eth0"),
         ("{{ hostvars | quorum.kube.inventory_nodes(groups) | map(attribute='kind') | unique }}", ["Node"]),
         ("{{ hostvars | quorum.kube.declared_nodes(groups, ['m2']) | map(attribute='name') }}", ["m2"]),
     ],

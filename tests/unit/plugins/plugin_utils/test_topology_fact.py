@@ -110,6 +110,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "external_lb_method": "local_proxy",
         "external_lb_proxy_address": "127.0.64.43",
         "external_lb_proxy_port": 8443,
+        "external_lb_proxies": {},
         "etcd_allow_even_members": False,
         "source": "urls",
         "source_dir": "",

@@ -11,10 +11,9 @@ import threading
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._clients.endpoint import (
     ProbeRequest,
-    ask,
+    failed_attempt,
     is_local,
     resolve,
-    resolve_or_say,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._clients.http import tls_context
 
@@ -40,12 +39,12 @@ def listener():
             thread.join(5)
 
 
-def question(timeout=2.0):
+def probe_request(timeout=2.0):
     return ProbeRequest("api.k8s.example.com", "/readyz", (200,), timeout, tls_context())
 
 
 def kind(port, timeout=2.0):
-    return ask(resolve("127.0.0.1", port)[0], question(timeout)).attempt.kind
+    return probe_request(timeout).send("127.0.0.1", port).kind
 
 
 def test_a_closed_port_is_refused():
@@ -59,11 +58,11 @@ def test_a_peer_that_never_speaks_times_out_in_the_time_given(listener):
     done = threading.Event()
     port = listener(lambda connection: done.wait(5))
 
-    reply = ask(resolve("127.0.0.1", port)[0], question(0.2))
+    attempt = probe_request(0.2).send("127.0.0.1", port)
     done.set()
 
-    assert "timeout" == reply.attempt.kind
-    assert 150 < reply.attempt.milliseconds < 1500
+    assert "timeout" == attempt.kind
+    assert 150 < attempt.milliseconds < 1500
 
 
 def test_a_peer_that_closes_at_once_is_a_reset(listener):
@@ -81,12 +80,14 @@ def test_a_peer_that_speaks_something_else_is_a_tls_failure(listener):
     assert "tls" == kind(port)
 
 
-def test_a_name_that_nobody_knows_has_no_address_and_a_reason():
-    places, reason = resolve_or_say("nobody.invalid", 6443)
+def test_an_unknown_name_has_no_address_and_a_reason():
+    with pytest.raises(socket.gaierror) as caught:
+        resolve("unknown.invalid")
+    attempt = failed_attempt(caught.value)
 
-    assert [] == places
-    assert reason
+    assert "name not resolved" == attempt.kind
+    assert attempt.detail
 
 
-def test_own_addresses_are_told_from_others():
+def test_only_addresses_of_this_host_are_local():
     assert [True, False] == [is_local("127.0.0.1"), is_local("192.0.2.1")]

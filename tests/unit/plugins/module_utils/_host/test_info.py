@@ -6,18 +6,15 @@
 from __future__ import annotations
 
 import os
-import pathlib
 import socket
 
 import pytest
-import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._host import info
+from ansible_collections.quorum.kube.plugins.module_utils._net.installation import Installation
 
-ROLES = pathlib.Path(__file__).parents[5] / "roles"
 
-
-def of_role(role, variable):
-    return yaml.safe_load((ROLES / role / "vars" / "main.yml").read_text())[variable]
+def drop_in(service):
+    return Installation(lambda path: False, service, "", "").drop_in
 
 
 EXTERNAL_LB_UNIT = "/etc/systemd/system/quorum-kube-lb-forward.service"
@@ -29,8 +26,8 @@ EXTERNAL_LB_BLOCK = "127.0.0.1 localhost\n# BEGIN quorum.kube external_lb\n192.0
     [
         pytest.param([], "127.0.0.1 localhost\n", [], id="a blank host"),
         pytest.param(["/etc/systemd/system/haproxy.service"], "", [], id="a haproxy of the distribution"),
-        pytest.param([of_role("haproxy", "__haproxy_drop_in")], "", ["haproxy"], id="haproxy"),
-        pytest.param([of_role("keepalived", "__keepalived_drop_in")], "", ["keepalived"], id="keepalived"),
+        pytest.param([drop_in("haproxy")], "", ["haproxy"], id="haproxy"),
+        pytest.param([drop_in("keepalived")], "", ["keepalived"], id="keepalived"),
         pytest.param([EXTERNAL_LB_UNIT], "", ["external_lb"], id="a method with a unit"),
         pytest.param([], EXTERNAL_LB_BLOCK, ["external_lb"], id="a method in the hosts file"),
     ],

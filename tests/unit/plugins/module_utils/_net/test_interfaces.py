@@ -35,7 +35,7 @@ CLUSTER = interface("eth1", "10.77.0.11/24", "fd77::11/64", "fe80::2/64")
             "10.77.0.100",
             [CLUSTER, interface("quorum0", "10.77.0.100/32")],
             "eth1",
-            id="the address itself on a dummy says nothing",
+            id="the address itself on a dummy is ignored",
         ),
         pytest.param(
             "10.77.0.100",
@@ -47,7 +47,7 @@ CLUSTER = interface("eth1", "10.77.0.11/24", "fd77::11/64", "fe80::2/64")
             "10.77.0.100",
             [interface("eth1", "10.77.0.11/24", "10.77.0.100/24")],
             "eth1",
-            id="the holder of the virtual address",
+            id="the host holds the VIP",
         ),
     ],
 )
@@ -80,7 +80,7 @@ def test_the_one_interface_in_the_subnet_is_found_k5(target, interfaces, expecte
         ),
     ],
 )
-def test_none_and_several_are_refused_with_what_there_is_k5(target, interfaces, expected):
+def test_none_and_several_are_rejected_with_the_existing_subnets_k5(target, interfaces, expected):
     with pytest.raises(InputError) as caught:
         interface_for(target, interfaces)
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Waiting sockets, from tables as the kernel prints them on a little-endian host."""
+"""Listening sockets, from tables as the kernel prints them on a little-endian host."""
 
 from __future__ import annotations
 
@@ -43,9 +43,9 @@ UDP = f"""{HEAD}
             [Listener("tcp", "::", 8443, 77), Listener("tcp", "fd77::11", 6443, 78)],
             id="IPv6",
         ),
-        pytest.param("udp", UDP, [Listener("udp", "127.0.0.1", 323, 50)], id="a socket with a peer serves nobody else"),
+        pytest.param("udp", UDP, [Listener("udp", "127.0.0.1", 323, 50)], id="a connected socket is skipped"),
         pytest.param("tcp", "", [], id="no table"),
     ],
 )
-def test_waiting_sockets_are_told_l2(protocol, table, expected):
+def test_listening_sockets_are_parsed_l2(protocol, table, expected):
     assert expected == listeners(protocol, table)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Advertisements, router numbers and priorities."""
+"""Advertisements, router IDs and priorities."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ V3_IP6 = "31 05 64 01 00 64 0000 fd77 0000 0000 0000 0000 0000 0000 0100"
         pytest.param(V2, "fe80::1", None, id="version 2 is for IPv4 only"),
         pytest.param("41" + V3[2:], "10.0.0.9", None, id="unknown version"),
         pytest.param("32" + V3[2:], "10.0.0.9", None, id="no advertisement"),
-        pytest.param("3100" + V3[5:], "10.0.0.9", None, id="router number zero"),
+        pytest.param("3100" + V3[5:], "10.0.0.9", None, id="router ID zero"),
         pytest.param("", "10.0.0.9", None, id="empty"),
     ],
 )
@@ -51,15 +51,15 @@ def test_the_payload_begins_after_the_options_of_the_packet():
     ("name", "address", "expected"),
     [("guide", "172.19.170.100", 77), ("guide", "172.19.170.101", 72), ("other", "172.19.170.100", 79)],
 )
-def test_the_router_number_depends_on_name_and_address_k13(name, address, expected):
+def test_the_router_id_depends_on_name_and_address_k13(name, address, expected):
     assert expected == default_vrid(name, address)
 
 
-def test_spellings_of_one_address_give_one_router_number():
+def test_spellings_of_one_address_give_one_router_id():
     assert default_vrid("guide", "fd77::100") == default_vrid("guide", "FD77:0:0:0:0:0:0:0100")
 
 
-def test_router_numbers_are_valid_and_spread():
+def test_router_ids_are_valid_and_spread():
     found = {default_vrid(f"cluster-{number}", "10.0.0.1") for number in range(5000)}
 
     assert set(range(1, 256)) == found
@@ -71,7 +71,7 @@ def test_router_numbers_are_valid_and_spread():
         pytest.param(
             ["master-1", "master-2", "master-3"],
             {"master-1": 254, "master-2": 248, "master-3": 242},
-            id="numbers are places",
+            id="numbers are slots",
         ),
         pytest.param(
             ["master-1", "master-3"],
@@ -81,10 +81,10 @@ def test_router_numbers_are_valid_and_spread():
         pytest.param(
             ["lb-1", "master-1", "master-2", "master-3"],
             {"lb-1": 254, "master-1": 236, "master-2": 248, "master-3": 242},
-            id="who loses its place takes one that nobody wants",
+            id="the loser of a collision gets an unclaimed slot",
         ),
         pytest.param(["m1.k8s.lan", "m2.k8s.lan"], {"m1.k8s.lan": 254, "m2.k8s.lan": 248}, id="full names"),
-        pytest.param(["alpha"], {"alpha": 146}, id="no number: a place from the hash"),
+        pytest.param(["alpha"], {"alpha": 146}, id="no number: a slot from the hash"),
         pytest.param([], {}, id="no hosts"),
     ],
 )
@@ -106,28 +106,28 @@ def test_priorities_are_distinct_and_valid_k7_r10(count):
     assert all(1 <= priority <= 254 for priority in found.values())
 
 
-def test_more_hosts_than_priorities_are_refused():
+def test_more_hosts_than_priorities_are_rejected():
     with pytest.raises(ValueError, match="255 hosts: VRRP has room for 254 distinct priorities"):
         priorities(f"host-{number}" for number in range(255))
 
 
-def test_scaling_from_three_to_five_and_back_renumbers_nobody_r10():
+def test_scaling_from_three_to_five_and_back_changes_no_priority_r10():
     three = priorities(["m1", "m2", "m3"])
     five = priorities(["m1", "m2", "m3", "m4", "m5"])
 
     assert three == {name: five[name] for name in three}
 
 
-OURS = "vrrp_instance kube_api {\n    virtual_router_id 51\n    virtual_ipaddress {\n        192.0.2.1/32\n    }\n}\n"
+CONFIG = "vrrp_instance kube_api {\n    virtual_router_id 51\n    virtual_ipaddress {\n        192.0.2.1/32\n    }\n}\n"
 
 
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        pytest.param(OURS, True, id="the router"),
-        pytest.param(OURS.replace("51", "5"), False, id="another number"),
-        pytest.param(OURS.replace("192.0.2.1/", "192.0.2.11/"), False, id="another address"),
-        pytest.param(OURS.replace("    virtual_router_id", "    # virtual_router_id"), False, id="a comment"),
+        pytest.param(CONFIG, True, id="the router"),
+        pytest.param(CONFIG.replace("51", "5"), False, id="another number"),
+        pytest.param(CONFIG.replace("192.0.2.1/", "192.0.2.11/"), False, id="another address"),
+        pytest.param(CONFIG.replace("    virtual_router_id", "    # virtual_router_id"), False, id="a comment"),
         pytest.param("", False, id="no configuration"),
     ],
 )

@@ -1,5 +1,5 @@
 ---
-- name: Look at the parts, the tables, the interface, the name, the services and the packages
+- name: Get the parts, the tables, the interface, the name, the services and the packages
   ansible.builtin.shell:
     executable: /bin/bash
     cmd: |
@@ -41,7 +41,7 @@
       - "{{ ('nft: ' ~ ('/usr/sbin/nft' if own_nft or tables | length > 0 else '')) | trim }}"
       - "{{ ('block: ' ~ ('/etc/hosts' if kube_ha_mode == 'external' else '')) | trim }}"
 
-- name: "L12: Every connection answers, as curl sees it"
+- name: "L12: Every connection succeeds, as curl sees it"
   ansible.builtin.shell:
     executable: /bin/bash
     cmd: |
@@ -50,7 +50,7 @@
       done
   changed_when: false
 
-- name: "L16: The balancer's health checks come through the firewall"
+- name: "L16: The load balancer's health checks come through the firewall"
   ansible.builtin.command:
     cmd: nft list chain inet filter input
   register: chain

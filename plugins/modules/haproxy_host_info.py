@@ -1,0 +1,82 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: haproxy_host_info
+short_description: "Internal: get the steps that install or uninstall haproxy on a host"
+description: Fails with all problems that prevent haproxy from running.
+options:
+  binary: {type: path, required: true, description: Path of haproxy.}
+  config: {type: path, required: true, description: Path of its configuration.}
+  settings: {type: dict, description: Role variables without their prefix. Omit them to plan the uninstall.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the steps that uninstall haproxy
+  quorum.kube.haproxy_host_info:
+    binary: /usr/sbin/haproxy
+    config: /etc/haproxy/haproxy.cfg
+"""
+
+RETURN = r"""
+installed: {type: bool, returned: success, description: Whether the binary exists.}
+health_check: {type: str, returned: with O(settings), description: "V(verified) or V(unverified) HTTPS, or V(tcp)."}
+checksums: {type: list, elements: str, returned: with O(settings), description: SHA-256 of the managed files.}
+files: {type: list, elements: str, returned: without O(settings), description: "Files to remove, in this order."}
+"""
+
+from ..module_utils._host.config_files import checksums
+from ..module_utils._host.host import Host
+from ..module_utils._host.info import listening
+from ..module_utils._host.packages import removable_packages, uses_apt
+from ..module_utils._kube.api.errors import InputError
+from ..module_utils._module import Params, Result, run
+from ..module_utils._net.endpoint import parse_backends
+from ..module_utils._net.haproxy import Settings, health_check
+from ..module_utils._net.installation import Installation
+
+ARGUMENT_SPEC = {
+    "binary": {"type": "path", "required": True},
+    "config": {"type": "path", "required": True},
+    "settings": {"type": "dict"},
+}
+CHROOT = "/var/lib/haproxy"
+SYSCTL_FILE = "/etc/sysctl.d/90-quorum-kube-haproxy.conf"
+
+
+def work(host: Host, params: Params) -> Result:
+    haproxy = Installation(host.exists, "haproxy", params["binary"], params["config"])
+    if params["settings"] is None:
+        packages = removable_packages(host, haproxy.package_record)
+        files = [CHROOT, SYSCTL_FILE] if packages else [SYSCTL_FILE]
+        return {**haproxy.uninstall_plan(packages, files), "apt": uses_apt(host)}
+    settings = Settings(**{**params["settings"], "backends": parse_backends(params["settings"]["backends"])})
+    ca_exists = host.exists(settings.backend_ca_file)
+    new_ports = not host.exists(haproxy.drop_in) or settings.adds_ports(host.read(haproxy.config))
+    if problems := list(settings.problems(ca_exists, listening(host) if new_ports else [])):
+        raise InputError(problems)
+    return {
+        **haproxy.install_plan(host.check_mode),
+        "checksums": checksums(host, [haproxy.config, haproxy.drop_in]),
+        "health_check": health_check(settings.backend_verify, ca_exists),
+        "selinux_denies": host.exists("/sys/fs/selinux/enforce") and settings.selinux_denies(),
+        "ip_families": ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"],
+        "sysctl_file": SYSCTL_FILE,
+    }
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()
