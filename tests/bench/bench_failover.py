@@ -207,7 +207,7 @@ def stopped() -> float:
 
 
 def overloaded() -> float:
-    """K19: every API server returns 429 for 20 s, then 500; the VIP must stay, and clients hear the answer."""
+    """K19: every API server returns 429 for 20 s, then 500; the VIP must stay, and clients get the response."""
     for name in CONTROL_PLANE:
         lab("stub", name, "200")
     time.sleep(4)
@@ -259,7 +259,7 @@ def without_balancer() -> float:
 
 
 def unplugged() -> float:
-    """K21: the active host's cable is pulled and put back; there is one active_host afterwards."""
+    """K21: the active host's cable is unplugged and plugged in; exactly one host is active afterward."""
     victim = active_host()
     with watched() as downtime:
         lab("unplug", victim)
@@ -321,7 +321,7 @@ MEASURES = (
     ("active host's keepalived stopped", stopped, PLANNED),
     ("K12 R3 L5: haproxy and keepalived reloaded on all hosts", reloaded, PLANNED),
     (f"K12 K2: {REBOOTS} reboots of the active host, one of another host", rebooted, PLANNED),
-    (f"K19: all answer 429, then 500 for {UNREADY} s; the VIP stays", overloaded, KILLED_WORST),
+    (f"K19: all return 429, then 500 for {UNREADY} s; the VIP stays", overloaded, KILLED_WORST),
     ("K21: active host's API server killed, and the VIP stays", without_api, PLANNED),
     ("K21: active host's port 6443 drops all packets, and the VIP stays", with_mute_api, MUTED),
     ("K1: active host's haproxy stopped", without_balancer, BALANCER_DEAD),
