@@ -23,7 +23,9 @@ action_groups:
     - etcd_host_info
     - etcd_key_files
     - etcd_member
+    - etcd_restore_info
     - etcd_service
+    - etcd_upgrade_info
     - etcd_wal_info
     - eviction_info
     - eviction_table

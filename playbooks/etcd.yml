@@ -1,19 +1,18 @@
 ---
-# etcd on the hosts of the group etcd (on the control plane without such a group), and the API servers' certificates for it.
-# Nothing happens where nobody wants it: with kube_bootstrap none and no group etcd, or with kube_etcd stacked.
-# A mistake on one host stops all of them before anything changes; a host that is down does not, but then no other member is restarted.
-# A change goes from member to member, the leader last.
-# Ansible knows the inventory's variables where it reads `serial` only when a play has run before: the first one reads the site.
-- name: Read the site of etcd
+# Sets up etcd on the group etcd (default: the control plane), and issues the API servers' client certificates.
+# Does nothing with kube_etcd: stacked, or with kube_bootstrap: none and no group etcd.
+# A problem on one host stops all hosts before anything changes. A host that is down only prevents restarts.
+# The first play exists because `serial` can read inventory variables only after a play has run.
+- name: Topology for etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [etcd]
 
-- name: Run etcd
+- name: Members of etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -31,18 +30,18 @@
       when: __topology.etcd_mode == 'external'
       tags: always
 
-- name: Let the API servers reach etcd
+- name: Client certificates for etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [etcd]
 
   tasks:
-    - name: Give the API server its certificate for etcd
+    - name: Set up the API server as a client of etcd
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: client

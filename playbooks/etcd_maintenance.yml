@@ -1,17 +1,17 @@
 ---
-# Gives the members of etcd room, one at a time with the leader last, and heals a cluster that is full and read-only.
-- name: Maintain etcd
+# Defragments one etcd member at a time, the leader last, and makes a full cluster writable again.
+- name: Maintenance of etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars_files: [steps/etcd_values.yml]
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
-    - name: Give the members room
+    - name: Run the maintenance
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: maintenance

@@ -1,9 +1,9 @@
 ---
-# Replaces everything that is in etcd by a snapshot, on all members at once.
-#   etcd_restore_snapshot  the snapshot, on the controller
-#   etcd_restore_confirm   the cluster's name, kube_cluster_name
-# Everything is tried, and the restored data lies ready on every member, before the API servers and the members stop. Old data is moved aside.
-- name: Try everything that a restore needs
+# Replaces everything in etcd with a snapshot, on all members at once. The old data is moved aside.
+#   etcd_restore_snapshot  path of the snapshot on the controller
+#   etcd_restore_confirm   the value of kube_cluster_name
+# Nothing stops until all checks have passed and the restored data is staged on every member.
+- name: Checks before the restore
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -11,24 +11,24 @@
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_restore]
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
-    - name: Refuse to restore a part of the members
+    - name: Fail if a member is excluded
       ansible.builtin.assert:
         that: __topology.etcd | difference(ansible_play_hosts_all) | length == 0
         fail_msg: >-
-          {{ __topology.etcd | difference(ansible_play_hosts_all) | join(', ') }} left out (expected every member in the run:
-          those that are not restored can never join)
+          {{ __topology.etcd | difference(ansible_play_hosts_all) | join(', ') }} excluded
+          (expected all members in the run: one that is not restored can never join)
         quiet: true
 
   tasks:
-    - name: Try the tools and the snapshot
+    - name: Check and stage the restore
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: restore_check
 
-- name: Stop the API servers
+- name: Shutdown of the control plane
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
@@ -40,7 +40,7 @@
         name: quorum.kube.etcd
         tasks_from: stop_api_servers
 
-- name: Restore the members
+- name: Restore of etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -48,12 +48,12 @@
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_restore]
   tasks:
-    - name: Run the members with the restored data
+    - name: Restart the members with the restored data
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: restore
 
-- name: Start the API servers
+- name: Startup of the control plane
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true

@@ -1,7 +1,7 @@
 ---
-# Gives etcd another authority: everybody trusts both, then certificates come from the new one, then everybody trusts that one alone.
-# Members restart twice, one at a time, and API servers once. A run that was killed is run again and goes on where it was.
-- name: Make the next authority
+# Rotates the etcd CA in three phases: trust both CAs, issue certificates with the new one, trust only the new one.
+# Members restart twice, one at a time, and API servers once. You can repeat an interrupted run.
+- name: New etcd CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -9,30 +9,31 @@
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_rotate_ca]
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [etcd]
 
-    - name: Refuse to leave a host with the old authority
+    - name: Fail if a member or an API server is excluded
       ansible.builtin.assert:
-        that: left_out | length == 0
-        fail_msg: "{{ left_out | join(', ') }} left out (expected every member and every API server in the run: they would not trust the others)"
+        that: __excluded | length == 0
+        fail_msg: "{{ __excluded | join(', ') }} excluded (expected all members and API servers: they need the new CA)"
         quiet: true
       vars:
-        left_out: "{{ (__topology.etcd + __topology.control_plane) | unique | difference(groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane'])
-                      | intersect(query('ansible.builtin.inventory_hostnames', ansible_limit | default('all')))) }}"
+        __excluded: >-
+          {{ (__topology.etcd + __topology.control_plane) | unique
+          | difference(query('ansible.builtin.inventory_hostnames', ansible_limit | default('all'))) }}
 
   tasks:
-    - name: Trust both authorities from now on
+    - name: Create the new CA and trust both
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: rotate_begin
 
-- name: Bring both to every member
+- name: Both CAs on the members
   ansible.builtin.import_playbook: etcd.yml
 
-- name: Let the API servers read both
+- name: Both CAs in the API servers
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
@@ -45,12 +46,12 @@
         name: quorum.kube.etcd
         tasks_from: stop_api_servers
 
-    - name: Start it
+    - name: Start the API server
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: start_api_servers
 
-- name: Change who signs
+- name: Switch of the signing key
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -58,15 +59,15 @@
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_rotate_ca]
   tasks:
-    - name: Let the next authority sign
+    - name: Sign with the new CA from now on
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: rotate_switch
 
-- name: Make every certificate anew
+- name: Certificates from the new CA
   ansible.builtin.import_playbook: etcd.yml
 
-- name: Drop the old authority
+- name: Removal of the old CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -74,10 +75,10 @@
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_rotate_ca]
   tasks:
-    - name: Trust the new authority alone
+    - name: Remove the old CA
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: rotate_end
 
-- name: Take the old one from every member
+- name: Only the new CA on the members
   ansible.builtin.import_playbook: etcd.yml

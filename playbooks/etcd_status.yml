@@ -1,17 +1,17 @@
 ---
-# Says how the members of etcd are and changes nothing.
-- name: Say how etcd is
+# Shows a table of the etcd members. Changes nothing.
+- name: Status of etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
   vars_files: [steps/etcd_values.yml]
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
-    - name: Ask the members
+    - name: Get the status of the members
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: status
@@ -21,8 +21,9 @@
 
     - name: Show the members
       ansible.builtin.debug:
-        msg: "{{ (__views | first).members | quorum.kube.etcd_table(__days) }}"
+        msg: "{{ (__clusters | selectattr('reachable') or __clusters)[0].members | quorum.kube.etcd_table(__days) }}"
       vars:
-        __views: "{{ ansible_play_hosts | map('extract', hostvars, 'etcd_cluster') | selectattr('answering') | list or [etcd_cluster] }}"
-        __days: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'etcd_certificate_days'))) }}"
+        __clusters: "{{ ansible_play_hosts | map('extract', hostvars, 'etcd_cluster') }}"
+        __days: >-
+          {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, 'etcd_certificate_days'))) }}
       run_once: true

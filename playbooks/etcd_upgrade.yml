@@ -1,20 +1,20 @@
 ---
-# Brings the members of etcd to etcd_version, one at a time with the leader last, after a snapshot. The rules are those of etcd: one line of
-# releases (3.5, 3.6, 3.7) at a time, from a patch that is ready for it.
-- name: Upgrade etcd
+# Saves a snapshot, then updates one etcd member at a time to etcd_version, the leader last.
+# etcd supports only steps of one minor version, from a recent patch version.
+- name: Upgrade of etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
   vars_files: [steps/etcd_values.yml]
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [etcd]
 
   tasks:
-    - name: Run the release that is wanted
+    - name: Update etcd to the desired version
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: upgrade

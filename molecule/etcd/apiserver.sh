@@ -2,13 +2,13 @@
 # Starts the real kube-apiserver of this release on this cluster of etcd, waits until it is ready, writes and reads through it, and stops it.
 # apiserver.sh VERSION ENDPOINTS
 set -u
-folder=$(mktemp -d)
-cd "$folder" || exit 1
+directory=$(mktemp -d)
+cd "$directory" || exit 1
 openssl genrsa -out sa.key 2048 2>/dev/null
 echo 'token,admin,admin,system:masters' >tokens
 "/opt/lab/programs/kubernetes-v$1/kube-apiserver" --etcd-servers="$2" --etcd-cafile=/etc/kubernetes/etcd/ca.crt \
     --etcd-certfile=/etc/kubernetes/etcd/client.crt --etcd-keyfile=/etc/kubernetes/etcd/client.key \
-    --secure-port=16443 --cert-dir="$folder" --token-auth-file=tokens --authorization-mode=RBAC \
+    --secure-port=16443 --cert-dir="$directory" --token-auth-file=tokens --authorization-mode=RBAC \
     --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=sa.key --service-account-signing-key-file=sa.key \
     --service-cluster-ip-range=10.96.0.0/16 --endpoint-reconciler-type=none --disable-admission-plugins=ServiceAccount >log 2>&1 &
 pid=$!
@@ -24,5 +24,5 @@ ask -o /dev/null -H 'Content-Type: application/json' -d "$kind" $api/api/v1/name
 ask $api/api/v1/namespaces/default/configmaps/verify | grep -q '"written": *"yes"' || status=1
 kill $pid; wait $pid 2>/dev/null
 if [ $status -ne 0 ]; then tail -20 log; fi
-rm -rf "$folder"
+rm -rf "$directory"
 exit $status

@@ -1,6 +1,6 @@
 ---
 # A writer writes every 50 ms through all members while they are changed.
-- name: Write, and change a flag
+- name: Writer before a flag change
   hosts: etcd
   gather_facts: false
   become: true
@@ -12,18 +12,18 @@
     - name: Start the writer
       ansible.builtin.include_tasks: steps/write.yml
 
-    - name: Remember what runs
+    - name: Get the PID and the certificate serial
       ansible.builtin.shell:
         cmd: pgrep -x etcd; openssl x509 -in /etc/etcd/pki/server.crt -noout -serial
       register: before
       changed_when: false
 
-- name: Lose a worker
+- name: Loss of a worker
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: End it at once
+    - name: Kill the worker
       ansible.builtin.command:
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", kill, node-1]
       changed_when: true
@@ -33,7 +33,7 @@
   vars:
     etcd_extra_flags: {max-txn-ops: 256}
 
-- name: See what the writer saw, and damage certificates
+- name: Result of the flag change
   hosts: etcd
   gather_facts: false
   become: true
@@ -42,14 +42,14 @@
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     addresses: "{{ site.etcd_members | map(attribute='address') }}"
   tasks:
-    - name: See what runs
+    - name: Verify a new PID and the same certificate
       ansible.builtin.shell:
         cmd: pgrep -x etcd; openssl x509 -in /etc/etcd/pki/server.crt -noout -serial
       register: after
       changed_when: false
       failed_when: after.stdout_lines[0] == before.stdout_lines[0] or after.stdout_lines[1] != before.stdout_lines[1]
 
-    - name: "E24: no acknowledged write is lost, and writes stood still no longer than an election"
+    - name: "E24: no acknowledged write is lost, and downtime is at most one election"
       ansible.builtin.include_tasks: steps/written.yml
 
     - name: Start the writer
@@ -61,19 +61,19 @@
       changed_when: true
       when: inventory_hostname == 'master-2'
 
-    - name: Remember the certificates
+    - name: Get the PID and the checksums
       ansible.builtin.shell:
         cmd: pgrep -x etcd; cd /etc/etcd/pki; for file in *.crt *.key; do sha256sum $file; done
       register: before
       changed_when: false
 
-- name: "E7 E8: reach the members under a further name; what is lost is made again"
+- name: "E7 E8: add SANs and reissue the lost files"
   ansible.builtin.import_playbook: quorum.kube.etcd
   vars:
     etcd_extra_flags: {max-txn-ops: 256}
     etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
 
-- name: See the certificates
+- name: Result of the renewal
   hosts: etcd
   gather_facts: false
   become: true
@@ -82,13 +82,13 @@
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
     addresses: "{{ site.etcd_members | map(attribute='address') }}"
   tasks:
-    - name: Read the certificates
+    - name: Get the PID and the checksums
       ansible.builtin.shell:
         cmd: pgrep -x etcd; cd /etc/etcd/pki; for file in *.crt *.key; do sha256sum $file; done
       register: after
       changed_when: false
 
-    - name: "E7 E8: exactly those were made whose names changed or that were lost; no process was restarted"
+    - name: "E7 E8: only changed or lost certificates are issued, without a restart"
       ansible.builtin.assert:
         that: before.stdout_lines | difference(after.stdout_lines) | map('split') | map('last') | sort == gone
         fail_msg: "{{ before.stdout_lines | difference(after.stdout_lines) | join('; ') }}"
@@ -97,7 +97,7 @@
         # On master-2 there was no peer.crt; its backup.key is new, which makes backup.crt another's.
         gone: "{{ ['backup.crt', 'server.crt'] if inventory_hostname == 'master-2' else ['peer.crt', 'server.crt'] }}"
 
-    - name: "E8: the running member shows the new names"
+    - name: "E8: the running member serves the new SANs"
       ansible.builtin.shell:
         executable: /bin/bash
         cmd: >-
@@ -107,12 +107,12 @@
       changed_when: false
       failed_when: served.stdout is not search('DNS:etcd.k8s.example.com') or served.stdout is not search('IP Address:10.99.0.1')
 
-    - name: "A renewal has no gap: no write is lost"
+    - name: A renewal causes no downtime and loses no write
       ansible.builtin.include_tasks: steps/written.yml
       vars:
         limit_ms: 500
 
-- name: Make a change that fails
+- name: Bad change
   hosts: etcd
   gather_facts: false
   become: true
@@ -133,42 +133,42 @@
           ansible.builtin.include_role:
             name: quorum.kube.etcd
       rescue:
-        - name: Keep what was told
+        - name: Save the error message
           ansible.builtin.set_fact:
-            told: "{{ ansible_failed_result.msg }}"
+            failure: "{{ ansible_failed_result.msg }}"
 
-    - name: "E24 E28: it stopped at the first member and told its log; the other members were not begun"
+    - name: "E24 E28: the run stops at the first member and shows its log"
       ansible.builtin.assert:
         that:
-          - all | select('search', '(?s)the process ended.*election-timeout.*should be at least') | length == 1
-          - "all | select('search', 'not begun: master-[123]: .*expected every other member in health') | length == 2"
+          - all | select('search', '(?s)the process exited.*election-timeout.*should be at least') | length == 1
+          - "all | select('search', 'not attempted: master-[123]: .*expected all other members healthy') | length == 2"
         fail_msg: "{{ all | join('; ') }}"
         quiet: true
       run_once: true
       vars:
-        all: "{{ ['master-1', 'master-2', 'master-3'] | map('extract', hostvars, 'told') }}"
+        all: "{{ ['master-1', 'master-2', 'master-3'] | map('extract', hostvars, 'failure') }}"
 
-    - name: The others run as before, and a boot would find the unit of before
+    - name: The other members still run, with their previous unit
       ansible.builtin.shell:
         cmd: pgrep -x etcd; grep -c election-timeout=1000 /etc/systemd/system/etcd.service
       register: left
       changed_when: false
-      failed_when: told is search('not begun') and left.stdout_lines != [after.stdout_lines[0], '1']
+      failed_when: failure is search('not attempted') and left.stdout_lines != [after.stdout_lines[0], '1']
 
-- name: "Put the flag back: the member that did not start is the one that is changed"
+- name: Reverted flag
   ansible.builtin.import_playbook: quorum.kube.etcd
   vars:
     etcd_extra_flags: {max-txn-ops: 256}
     etcd_cert_sans: [etcd.k8s.example.com, 10.99.0.1]
 
-- name: See the cluster
+- name: Result of the revert
   hosts: etcd
   gather_facts: false
   become: true
   tasks:
-    - name: All members are in health, and only the one that did not start is new
+    - name: All members are healthy, and only the failed one has restarted
       ansible.builtin.command:
         cmd: pgrep -x etcd
       register: healed
       changed_when: false
-      failed_when: not etcd_cluster.healthy or (told is search('not begun')) != (healed.stdout_lines[0] == after.stdout_lines[0])
+      failed_when: not etcd_cluster.healthy or (failure is search('not attempted')) != (healed.stdout_lines[0] == after.stdout_lines[0])

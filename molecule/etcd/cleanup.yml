@@ -1,5 +1,5 @@
 ---
-- name: Take etcd back
+- name: Removal of etcd
   hosts: etcd
   gather_facts: false
   become: true
@@ -9,7 +9,7 @@
         name: quorum.kube.etcd
         tasks_from: uninstall
 
-    - name: Nothing of it is left but the data, moved aside
+    - name: Only the data remains, moved aside
       ansible.builtin.shell:
         cmd: >-
           ls -d /etc/etcd /etc/kubernetes/etcd /usr/local/bin/etcd* /etc/systemd/system/etcd* /var/lib/etcd /var/lib/quorum.kube/etcd* 2>/dev/null;

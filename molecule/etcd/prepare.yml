@@ -1,11 +1,11 @@
 ---
-- name: Have the programs
+- name: Binaries
   ansible.builtin.import_playbook: ../etcd_restore/steps/programs.yml
   vars:
     etcd_versions: [3.5.33, 3.6.14, 3.7.3]
     other_programs: [kube-apiserver]
 
-- name: Meet hosts that are not blank
+- name: Hosts with traces of etcd
   hosts: etcd
   gather_facts: false
   become: true
@@ -24,7 +24,7 @@
         name: etcd-server
       when: inventory_hostname == 'master-3'
 
-    - name: Try to make a cluster of them
+    - name: Run the playbook
       ansible.builtin.command:
         argv: "{{ ['ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') + ['quorum.kube.etcd'] }}"
       environment:
@@ -36,7 +36,7 @@
       changed_when: false
       failed_when: tried.rc == 0
 
-    - name: "E1 E36: every reason was told"
+    - name: "E1 E36: all problems are reported"
       ansible.builtin.assert:
         that: reasons | reject('in', tried.stdout ~ tried.stderr) | length == 0
         fail_msg: "{{ reasons | reject('in', tried.stdout ~ tried.stderr) | list }} not in {{ tried.stdout ~ tried.stderr }}"
@@ -44,10 +44,10 @@
       run_once: true
       vars:
         reasons:
-          - "master-2: /var/lib/etcd holds the data of member 8e9e05c52164694d of cluster cdf818194e3a8c32"
+          - "master-2: /var/lib/etcd contains the data of member 8e9e05c52164694d of cluster cdf818194e3a8c32"
           - "master-3: /usr/bin/etcd "
           - "/lib/systemd/system/etcd.service and runs"
-          - "master-3: port 2379 is taken by etcd"
+          - "master-3: port 2379 is in use by etcd"
 
     - name: No host was changed, and nothing was deleted
       ansible.builtin.shell:
@@ -58,14 +58,14 @@
       vars:
         expected: {master-1: "", master-2: /var/lib/etcd/member, master-3: /var/lib/etcd/default}
 
-    - name: Purge the package, as the message says
+    - name: Remove the package, as the message suggests
       ansible.builtin.apt:
         name: etcd-server
         state: absent
         purge: true
       when: inventory_hostname == 'master-3'
 
-    - name: Move the data aside, as the message says
+    - name: Move the data aside, as the message suggests
       ansible.builtin.command:
         cmd: mv /var/lib/etcd /var/lib/etcd.others
         removes: /var/lib/etcd

@@ -1,5 +1,5 @@
 ---
-- name: Write, and remember the old authority
+- name: Interrupted CA rotation
   hosts: etcd
   gather_facts: false
   become: true
@@ -11,15 +11,15 @@
     - name: Start the writer
       ansible.builtin.include_tasks: steps/write.yml
 
-    - name: Keep what the old authority has signed
+    - name: Save the old certificates
       ansible.builtin.command:
         cmd: cp -a /etc/etcd/pki /root/old-pki
       changed_when: true
 
-    - name: Kill a rotation as soon as one member trusts both authorities
+    - name: Kill a rotation as soon as one member trusts both CAs
       ansible.builtin.command:
         argv: >-
-          {{ [ansible_playbook_python, playbook_dir ~ '/../chaos/kill_at.py', 'quorum.kube.etcd : Give the member its certificates', 'ansible-playbook']
+          {{ [ansible_playbook_python, playbook_dir ~ '/../chaos/kill_at.py', "quorum.kube.etcd : Issue the member's certificates", 'ansible-playbook']
           + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') + ['--extra-vars', values | to_json, 'quorum.kube.etcd_rotate_ca'] }}
       environment:
         ANSIBLE_FORCE_COLOR: "0"
@@ -33,20 +33,20 @@
       become: false
       run_once: true
 
-- name: Give etcd another authority, where the killed run has left off
+- name: Resumed CA rotation
   ansible.builtin.import_playbook: quorum.kube.etcd_rotate_ca
   vars: *values
 
-- name: See who is trusted
+- name: Result of the rotation
   hosts: etcd
   gather_facts: false
   become: true
   any_errors_fatal: true
   tasks:
-    - name: "No write is lost through the whole rotation"
+    - name: No write is lost during the rotation
       ansible.builtin.include_tasks: steps/written.yml
 
-    - name: Every certificate is the new authority's, with the key of before, and the old authority's opens nothing
+    - name: All certificates are from the new CA, the keys stay, and old certificates are rejected
       ansible.builtin.shell:
         cmd: |
           cd /etc/etcd/pki
@@ -73,12 +73,12 @@
       become: false
       run_once: true
 
-- name: See where the authority's key is kept
+- name: Host of the CA key
   hosts: node-2
   gather_facts: false
   become: true
   tasks:
-    - name: "E30: the host of choice keeps the key that signs, sealed, and for root alone"
+    - name: "E30: the key is encrypted and readable only for root"
       ansible.builtin.shell:
         cmd: cd /etc/quorum.kube/etcd-ca && stat -c '%a %U %n' */* && grep -l ENCRYPTED */*
       register: kept

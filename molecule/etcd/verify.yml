@@ -1,5 +1,5 @@
 ---
-- name: Verify what stands
+- name: Running cluster
   hosts: etcd
   gather_facts: false
   become: true
@@ -10,10 +10,10 @@
     endpoints: "{{ members | map(attribute='address') | map('regex_replace', '^(.*)$', 'https://\\1:2379') | list }}"
     credentials: "--cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/health.crt --key=/etc/etcd/pki/health.key"
   tasks:
-    - name: Ask the cluster
+    - name: Get the state of the cluster
       quorum.kube.etcd_cluster_info:
-        members: "{{ members | json_query('[].{name: name, address: address}') }}"
-        own: "{{ inventory_hostname }}"
+        members: "{{ members }}"
+        member_name: "{{ inventory_hostname }}"
         wait: 20
       register: etcd
 
@@ -25,11 +25,11 @@
           - etcd.members | map(attribute='client_urls') | flatten | sort == endpoints | sort
           - etcd.members | map(attribute='status.version') | unique == ['3.6.14']
           - "etcd.quorum == {'voters': 3, 'needed': 2, 'healthy': 3}"
-          - etcd.standing == 'member'
+          - etcd.member_state == 'member'
           - etcd.healthy
           - lookup('file', etcd_ca_dir ~ '/cluster-id') | trim == etcd.cluster_id
 
-    - name: "E5: the first start got exactly what the inventory says"
+    - name: "E5: the initial cluster settings match the inventory"
       ansible.builtin.shell:
         executable: /bin/bash
         cmd: set -o pipefail; tr '\0' '\n' < /proc/$(pgrep -x etcd)/environ | grep ^ETCD_ | sort
@@ -56,21 +56,21 @@
         executable: /bin/bash
       changed_when: true
 
-    - name: "E31: nobody is served without a certificate of the cluster's authority, in plain text, or on the metrics' port"
+    - name: "E31: plain HTTP, clients without a valid certificate and data on the metrics port are rejected"
       ansible.builtin.shell:
         cmd: |
           umask 077; cd $(mktemp -d); status=0
-          refused() { if curl -sS --max-time 5 -o out "$@" 2>err; then echo "served: $*: $(head -c 200 out)"; status=1; fi; }
+          rejected() { if curl -sS --max-time 5 -o out "$@" 2>err; then echo "served: $*: $(head -c 200 out)"; status=1; fi; }
           openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout other.key -out other.crt -subj /CN=root -days 1 2>/dev/null
           for address in {{ own }} 127.0.0.1; do
-            refused http://$address:2379/version
-            refused -k https://$address:2379/version
-            refused -k --cert other.crt --key other.key https://$address:2379/version
+            rejected http://$address:2379/version
+            rejected -k https://$address:2379/version
+            rejected -k --cert other.crt --key other.key https://$address:2379/version
           done
-          refused -k https://{{ own }}:2380/members
-          refused -k --cert other.crt --key other.key https://{{ own }}:2380/members
-          refused http://{{ own }}:2381/metrics
-          refused -f -d '{}' http://127.0.0.1:2381/v3/cluster/member/list
+          rejected -k https://{{ own }}:2380/members
+          rejected -k --cert other.crt --key other.key https://{{ own }}:2380/members
+          rejected http://{{ own }}:2381/metrics
+          rejected -f -d '{}' http://127.0.0.1:2381/v3/cluster/member/list
           curl -sSf --max-time 5 http://127.0.0.1:2381/health || status=1
           curl -sSf --max-time 5 -o out http://127.0.0.1:2381/metrics || status=1
           exit $status
@@ -79,14 +79,14 @@
       changed_when: false
       failed_when: refusals.rc != 0 or '"health":"true"' not in refusals.stdout
 
-    - name: "E30: the authority's key is on no host, and each key is its owner's alone"
+    - name: "E30: no member has the CA key, and only its owner can read each key"
       ansible.builtin.shell:
         cmd: |
           set -o pipefail
-          authority=$(openssl x509 -in /etc/etcd/pki/ca.crt -noout -pubkey)
+          ca_key=$(openssl x509 -in /etc/etcd/pki/ca.crt -noout -pubkey)
           grep -rlE 'PRIVATE KEY' /etc /root /home /opt/etcd /srv /tmp /var/lib/etcd /var/lib/quorum.kube /var/tmp 2>/dev/null | while read -r key; do
             grep -q ENCRYPTED "$key" && echo "$key is encrypted"
-            test "$(openssl pkey -in "$key" -pubout 2>/dev/null)" = "$authority" && echo "$key is the authority's"
+            test "$(openssl pkey -in "$key" -pubout 2>/dev/null)" = "$ca_key" && echo "$key is the CA key"
           done
           stat -c '%a %U %n' /var/lib/etcd /etc/etcd/pki/*.key /etc/kubernetes/etcd/*.key
         executable: /bin/bash
@@ -102,7 +102,7 @@
           - 600 etcd /etc/etcd/pki/server.key
           - 600 root /etc/kubernetes/etcd/client.key
 
-    - name: "E29: no later run has started the member anew or made a certificate again"
+    - name: "E29: later runs restart nothing and reissue nothing"
       ansible.builtin.shell:
         cmd: |
           start="$(systemctl show -P ExecMainStartTimestamp etcd)"
@@ -117,16 +117,13 @@
         argv: [pgrep, -fc, -x, "/usr/local/bin/etcd .*--watch-progress-notify-interval=5s .*"]
       changed_when: false
 
-    - name: "E19: every release starts with the flags that it is given, and warns of none"
-      ansible.builtin.script:
-        cmd: release.sh {{ item }} {{ member | quorum.kube.etcd_flags(settings, item) | map('quote') | join(' ') }}
-      loop: "{{ ['3.5.33', '3.6.14', '3.7.3'] if inventory_hostname == 'master-1' else [] }}"
-      changed_when: false
-      vars:
-        member: {name: alone, address: 127.0.0.1}
+    - name: Get the flags of each minor version
+      quorum.kube.etcd_host_info:
+        version: "{{ item }}"
+        members: [{name: alone, address: 127.0.0.1}]
+        member_name: alone
+        data_dir: /tmp/release/data
         settings:
-          pki_dir: /etc/etcd/pki
-          data_dir: /tmp/release/data
           heartbeat_ms: 100
           election_ms: 1000
           quota_bytes: 2147483648
@@ -140,8 +137,18 @@
             advertise-client-urls: https://127.0.0.1:12379
             listen-peer-urls: https://127.0.0.1:12380
             listen-metrics-urls: http://127.0.0.1:12381
+      loop: "{{ ['3.5.33', '3.6.14', '3.7.3'] if inventory_hostname == 'master-1' else [] }}"
+      register: versions
 
-    - name: A real API server is ready on this cluster, with the files that the role gave the host
+    - name: "E19: each minor version starts with its flags and without warnings"
+      ansible.builtin.script:
+        cmd: release.sh {{ item.item }} {{ item.flags | map('quote') | join(' ') }}
+      loop: "{{ versions.results | default([]) }}"
+      loop_control:
+        label: "{{ item.item }}"
+      changed_when: false
+
+    - name: A real API server works with the client certificate
       ansible.builtin.script:
         cmd: apiserver.sh {{ kube_version }} {{ endpoints | join(',') }}
       changed_when: false

@@ -1,8 +1,8 @@
 """Writes to a cluster of etcd every 50 ms, through each endpoint in turn, until a file says stop; then counts.
 
-    writer.py FOLDER ENDPOINT...
+    writer.py DIRECTORY ENDPOINT...
 
-FOLDER gets `report.json`: how many writes were acknowledged and how many attempts failed, the longest time between two
+DIRECTORY gets `report.json`: how many writes were acknowledged and how many failed, the longest time between two
 acknowledged writes in milliseconds, every such time from 200 ms on with the moment of its end, and the acknowledged
 writes that the cluster does not hold any more.
 """
@@ -32,7 +32,7 @@ def context() -> ssl.SSLContext:
 
 
 class Client:
-    """One connection to one member, made anew after every failure, with the certificates that are there then."""
+    """One connection to one member, reopened after every failure, with the certificates that are there then."""
 
     def __init__(self, address: str) -> None:
         self._address = address
@@ -77,9 +77,9 @@ def held(clients: list[Client]) -> set[int]:
 
 
 def main() -> None:
-    folder = Path(sys.argv[1])
-    folder.mkdir(exist_ok=True)
-    stop = folder / "stop"
+    directory = Path(sys.argv[1])
+    directory.mkdir(exist_ok=True)
+    stop = directory / "stop"
     clients = [Client(address) for address in sys.argv[2:]]
     turns = itertools.cycle(clients)
     acknowledged, failed, longest = set(), 0, 0.0
@@ -105,7 +105,7 @@ def main() -> None:
         "gaps": gaps,
         "lost": sorted(acknowledged - held(clients)),
     }
-    (folder / "report.json").write_text(json.dumps(report))
+    (directory / "report.json").write_text(json.dumps(report))
 
 
 main()

@@ -1,18 +1,18 @@
 ---
-- name: Back up, refuse what would go wrong, and restore
+- name: Backup and restore
   hosts: master-1
   gather_facts: false
   become: true
   vars:
-    folder: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
+    directory: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
     copies: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/etcd-backup"
     scratch: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
     run: >-
-      {{ ['ansible-playbook', '--extra-vars=etcd_backup_keep=3', '--extra-vars=@' ~ folder ~ '/steps/values.yml']
-      + ['--extra-vars=@' ~ folder ~ '/steps/packages.yml'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
+      {{ ['ansible-playbook', '--extra-vars=etcd_backup_keep=3', '--extra-vars=@' ~ directory ~ '/steps/values.yml']
+      + ['--extra-vars=@' ~ directory ~ '/steps/packages.yml'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
     restore: "{{ run + ['quorum.kube.etcd_restore', '--extra-vars=etcd_restore_confirm=guide'] }}"
-    masters: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
-    members: "{{ dict(groups.kube_control_plane | zip(masters)) | dict2items('name', 'address') }}"
+    addresses: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
+    members: "{{ dict(groups.kube_control_plane | zip(addresses)) | dict2items('name', 'address') }}"
     etcdctl: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/health.crt --key=/etc/etcd/pki/health.key
     program: python3 /usr/local/lib/quorum.kube/etcd_backup.py
   tasks:
@@ -21,7 +21,7 @@
         cmd: for i in $(seq 100); do {{ etcdctl }} put /registry/$i $i >/dev/null || exit 1; done
       changed_when: true
 
-    - name: "E14: a snapshot that has been restored and counted, on the host and on the controller"
+    - name: "E14: save a verified snapshot and copy it to the controller"
       ansible.builtin.command:
         argv: "{{ run + ['quorum.kube.etcd_backup'] }}"
       delegate_to: localhost
@@ -30,7 +30,7 @@
       changed_when: true
       failed_when: saved.rc != 0 or saved.stdout is not search('100 keys at revision 101')
 
-    - name: "E10: the timer's unit saves one, and keeps the three newest by the times in their names; files of others stay"
+    - name: "E10: the timer retains the three newest snapshots by name, and unrelated files"
       ansible.builtin.shell:
         cmd: |
           set -e
@@ -49,14 +49,14 @@
         kept.rc != 0 or kept.stdout_lines | length != 4 or '20190101' in kept.stdout
         or 'etcd-other-20180101T000000Z-r5.db' not in kept.stdout
 
-    - name: "E23: variables of the environment lead nowhere"
+    - name: "E23: environment variables have no effect"
       ansible.builtin.command:
         cmd: "{{ program }} list"
       environment:
         ETCDCTL_ENDPOINTS: https://127.0.0.1:1
       changed_when: false
 
-    - name: A program that saves in vain says why and leaves nothing
+    - name: A failed backup reports the reason and leaves no file
       ansible.builtin.shell:
         cmd: |
           python3 -c "print(open('/etc/etcd/backup.json').read().replace(':2379', ':1'))" > /run/nowhere.json
@@ -64,7 +64,7 @@
           ls -A /var/backups/etcd
       register: vain
       changed_when: false
-      failed_when: vain.stdout is not search('no healthy member among .*0 answer') or '.part' in vain.stdout
+      failed_when: vain.stdout is not search('no healthy member among .*0 respond') or '.part' in vain.stdout
 
     - name: Find the copy
       ansible.builtin.find:
@@ -75,7 +75,7 @@
       register: found
       failed_when: found.matched != 1
 
-    - name: Make snapshots that are none
+    - name: Create invalid snapshots
       ansible.builtin.shell:
         cmd: |
           set -e
@@ -86,7 +86,7 @@
       become: false
       changed_when: true
 
-    - name: Remember what runs, write after the snapshot, and watch from then
+    - name: Write after the snapshot and get the PID
       ansible.builtin.shell:
         cmd: |
           {{ etcdctl }} put /registry/late 1 >/dev/null
@@ -95,22 +95,22 @@
       register: before
       changed_when: true
 
-    - name: "A cut snapshot, one of another cluster, and a confirmation that is missing are refused"
+    - name: A truncated snapshot, one of another cluster and a wrong confirmation are rejected
       ansible.builtin.command:
         argv: "{{ restore + ['--extra-vars=etcd_restore_snapshot=' ~ item.snapshot] + item.more | default([]) }}"
       delegate_to: localhost
       become: false
-      register: refused
+      register: rejected
       changed_when: false
-      failed_when: refused.rc == 0 or (refused.stdout ~ refused.stderr) is not search(item.text)
+      failed_when: rejected.rc == 0 or (rejected.stdout ~ rejected.stderr) is not search(item.text)
       loop:
-        - {snapshot: "{{ scratch }}/cut.db", text: it is cut}
-        - {snapshot: "{{ scratch }}/other.db", text: is of the cluster elsewhere}
+        - {snapshot: "{{ scratch }}/cut.db", text: it is truncated}
+        - {snapshot: "{{ scratch }}/other.db", text: is from the cluster elsewhere}
         - {snapshot: "{{ found.files[0].path }}", more: ["--extra-vars=etcd_restore_confirm=kubernetes"], text: because a restore replaces everything}
       loop_control:
         label: "{{ item.text }}"
 
-    - name: "E14: take a tool away on one host"
+    - name: "E14: remove etcdutl on one host"
       ansible.builtin.command:
         cmd: mv /usr/bin/etcdutl /usr/bin/etcdutl.away
       delegate_to: master-3
@@ -125,7 +125,7 @@
       changed_when: false
       failed_when: toolless.rc == 0 or (toolless.stdout ~ toolless.stderr) is not search('etcdutl. No such file')
 
-    - name: Bring it back
+    - name: Restore etcdutl
       ansible.builtin.command:
         cmd: mv /usr/bin/etcdutl.away /usr/bin/etcdutl
       delegate_to: master-3
@@ -145,7 +145,7 @@
       become: false
       changed_when: true
 
-    - name: "E14 E15: the snapshot's keys at a revision beyond all that were handed out, and a watch from before is told that it is compacted"
+    - name: "E14 E15: the keys are back at a higher revision, and older revisions are compacted"
       ansible.builtin.shell:
         cmd: |
           {{ etcdctl }} get /registry/ --prefix --count-only -w fields
@@ -159,16 +159,16 @@
         or restored.stdout is not search('required revision has been compacted') or restored.stdout is not search('/var/lib/etcd.before-2')
         or restored.stdout is not search('/srv/etcd.before-2[^/]+/wal') or '/srv/etcd/wal' not in restored.stdout
 
-    - name: Every member is in health, and no alarm is on
+    - name: All members are healthy
       quorum.kube.etcd_cluster_info:
         members: "{{ members }}"
       register: whole
       failed_when: not whole.healthy
 
-    - name: Lose the authority, and then everything but the copy of the snapshot
+    - name: Test the loss of the CA and of all hosts
       ansible.builtin.include_tasks: steps/lost.yml
 
-    - name: The restored cluster is the one that the role knows, and a run of it changes nothing
+    - name: A run on the restored cluster changes nothing
       ansible.builtin.command:
         argv: "{{ run + ['quorum.kube.etcd'] }}"
       delegate_to: localhost

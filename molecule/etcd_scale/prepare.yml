@@ -1,13 +1,13 @@
 ---
-- name: Have the programs
+- name: Binaries
   ansible.builtin.import_playbook: ../etcd_restore/steps/programs.yml
 
-- name: Publish the release as its project does
+- name: Download server
   hosts: node-2
   gather_facts: false
   become: true
   tasks:
-    - name: Pack it, list its checksum, and serve it, whole and cut
+    - name: Serve a complete and a truncated archive
       ansible.builtin.shell:
         cmd: |
           set -e -o pipefail
@@ -24,27 +24,27 @@
       vars:
         release: etcd-v3.6.14-linux-amd64
 
-- name: Refuse what is not the release
+- name: Invalid archives
   hosts: kube_control_plane
   gather_facts: false
   become: true
   tasks:
-    - name: "A forged archive does not have the checksum that is pinned, a cut one not the one that is listed"
+    - name: A forged archive fails the pinned checksum, a truncated one the listed checksum
       ansible.builtin.command:
         argv: >-
-          {{ ['ansible-playbook', 'quorum.kube.etcd', '--extra-vars=@' ~ folder ~ '/etcd_restore/steps/values.yml']
-          + ['--extra-vars=@' ~ folder ~ '/etcd_scale/steps/urls.yml', item] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
+          {{ ['ansible-playbook', 'quorum.kube.etcd', '--extra-vars=@' ~ directory ~ '/etcd_restore/steps/values.yml']
+          + ['--extra-vars=@' ~ directory ~ '/etcd_scale/steps/urls.yml', item] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
       delegate_to: localhost
       become: false
       run_once: true
-      register: refused
+      register: rejected
       changed_when: false
-      failed_when: refused.rc == 0 or (refused.stdout ~ refused.stderr) is not search('The checksum for .* did not match')
-      loop: ["--extra-vars=etcd_archive_checksum=", "--extra-vars=etcd_release_folder=cut"]
+      failed_when: rejected.rc == 0 or (rejected.stdout ~ rejected.stderr) is not search('The checksum for .* did not match')
+      loop: ["--extra-vars=etcd_archive_checksum=", "--extra-vars=etcd_release_directory=cut"]
       vars:
-        folder: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule"
+        directory: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule"
 
-    - name: "Nothing was installed, and nothing made"
+    - name: Nothing was installed or created
       ansible.builtin.shell:
         cmd: ls -d /usr/local/bin/etcd* /etc/etcd /var/lib/etcd
       register: left

@@ -4,12 +4,12 @@
   gather_facts: false
   become: true
   vars:
-    folder: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
+    directory: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
     run: >-
-      {{ ['ansible-playbook', '--extra-vars=@' ~ folder ~ '/../etcd_restore/steps/values.yml', '--extra-vars=@' ~ folder ~ '/steps/urls.yml']
+      {{ ['ansible-playbook', '--extra-vars=@' ~ directory ~ '/../etcd_restore/steps/values.yml', '--extra-vars=@' ~ directory ~ '/steps/urls.yml']
       + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
-    five: "{{ run + ['--inventory=' ~ folder ~ '/steps/five.yml'] }}"
+    five: "{{ run + ['--inventory=' ~ directory ~ '/steps/five.yml'] }}"
     addresses: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
     members: "{{ dict(groups.kube_control_plane | zip(addresses)) | dict2items('name', 'address') }}"
   tasks:
@@ -23,7 +23,7 @@
       become: false
       changed_when: true
 
-    - name: There are five voting members, all in health
+    - name: There are five voting members, all healthy
       quorum.kube.etcd_cluster_info:
         members: "{{ members }}"
       register: grown
@@ -45,7 +45,7 @@
       become: false
       changed_when: true
 
-    - name: The member has another identity at the same peer URL, and the others have theirs
+    - name: The member has another ID at the same peer URL, and the others have theirs
       quorum.kube.etcd_cluster_info:
         members: "{{ members }}"
       register: replaced
@@ -61,7 +61,7 @@
       become: false
       changed_when: true
 
-    - name: No acknowledged write is lost, and writes stood still no longer than an election
+    - name: No acknowledged write is lost, and downtime is at most one election
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
 
     - name: Stop two members
@@ -71,23 +71,23 @@
       loop: [node-1, node-2]
       changed_when: true
 
-    - name: "E9: a third one does not leave while two are down, and the numbers are told"
+    - name: "E9: a third one does not leave while two are down, and the message has the numbers"
       quorum.kube.etcd_member:
         members: "{{ members }}"
         member: master-3
         state: absent
-      register: refused
+      register: rejected
       failed_when: >-
-        refused is not failed or refused.msg != 'remove master-3: quorum would be lost: now 3 of 5 voting members healthy, quorum 3;
-        then 2 of 4 voting members healthy, quorum 3 (expected the members that are down started again, or removed, first)'
+        rejected is not failed or rejected.msg != 'remove master-3: quorum would be lost: now 3 of 5 voting members healthy, quorum 3;
+        then 2 of 4 voting members healthy, quorum 3 (expected a quorum: start or remove the failed members first)'
 
-    - name: "E3: a part of a name is nobody"
+    - name: "E3: a part of a name matches no member"
       quorum.kube.etcd_member:
         members: "{{ members }}"
         member: node
         state: absent
-      register: nobody
-      failed_when: nobody is failed or nobody is changed
+      register: no_match
+      failed_when: no_match is failed or no_match is changed
 
     - name: Start the writer
       ansible.builtin.include_tasks: ../etcd/steps/write.yml
@@ -99,7 +99,7 @@
       become: false
       changed_when: true
 
-    - name: There are three voting members, all in health
+    - name: There are three voting members, all healthy
       quorum.kube.etcd_cluster_info:
         members: "{{ members }}"
       register: shrunk
@@ -112,5 +112,5 @@
       loop: [node-1, node-2]
       changed_when: false
 
-    - name: No acknowledged write is lost, and writes stood still no longer than an election
+    - name: No acknowledged write is lost, and downtime is at most one election
       ansible.builtin.include_tasks: ../etcd/steps/written.yml

@@ -4,9 +4,9 @@
   gather_facts: false
   become: true
   vars:
-    folder: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
+    directory: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
     run: >-
-      {{ ['ansible-playbook', '--extra-vars=@' ~ folder ~ '/../etcd_restore/steps/values.yml', '--extra-vars=etcd_quota_bytes=33554432']
+      {{ ['ansible-playbook', '--extra-vars=@' ~ directory ~ '/../etcd_restore/steps/values.yml', '--extra-vars=etcd_quota_bytes=33554432']
       + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
     addresses: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
     members: "{{ dict(groups.kube_control_plane | zip(addresses)) | dict2items('name', 'address') }}"
@@ -16,7 +16,7 @@
     - name: Start the writer
       ansible.builtin.include_tasks: ../etcd/steps/write.yml
 
-    - name: "E18: two lines at once are refused with the way, and nothing has changed"
+    - name: "E18: skipping a minor version is rejected, and nothing has changed"
       ansible.builtin.command:
         argv: "{{ run + ['quorum.kube.etcd_upgrade', '-e', 'etcd_version=3.7.3'] }}"
       delegate_to: localhost
@@ -24,7 +24,7 @@
       register: far
       changed_when: false
       failed_when: >-
-        far.rc == 0 or (far.stdout ~ far.stderr) is not search('one line at a time. 3.6.14 first') or far.stdout is search('changed=[1-9]')
+        far.rc == 0 or (far.stdout ~ far.stderr) is not search('one minor version at a time. 3.6.14 first') or far.stdout is search('changed=[1-9]')
 
     - name: Kill an upgrade that has changed its first member
       ansible.builtin.include_tasks: steps/killed.yml
@@ -59,14 +59,14 @@
         release: 3.6.14
         others: 3.7.3
 
-    - name: Back by one line, as the documentation says
+    - name: Downgrade by one minor version
       ansible.builtin.command:
         argv: "{{ run + ['quorum.kube.etcd_upgrade', '-e', 'etcd_version=3.6.14', '-e', 'etcd_downgrade_allowed=true'] }}"
       delegate_to: localhost
       become: false
       changed_when: true
 
-    - name: No acknowledged write is lost, and writes stood still no longer than an election
+    - name: No acknowledged write is lost, and downtime is at most one election
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
 
     - name: Every member runs 3.6 again
@@ -114,4 +114,4 @@
       become: false
       register: table
       changed_when: false
-      failed_when: table.rc != 0 or table.stdout is not search('master-3 +(leader|follower) +3.6.14 .* 36[0-9]  well')
+      failed_when: table.rc != 0 or table.stdout is not search('master-3 +(leader|follower) +3.6.14 .* 36[0-9]  healthy')

@@ -1,5 +1,5 @@
 ---
-# What the playbooks of etcd tell its role, beside the role's own variables in the inventory.
+# The role variables that the etcd playbooks derive from the topology.
 etcd_members: "{{ __topology.etcd_members }}"
 etcd_cluster_name: "{{ __topology.cluster_name }}"
 etcd_allow_even_members: "{{ __topology.etcd_allow_even_members }}"

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The options of the modules that ask a cluster of etcd."""
+"""Options of the modules that connect to etcd."""
 
 from __future__ import annotations
 
@@ -10,33 +10,17 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options:
   members:
-    description: Every member that the inventory knows, also those that this run leaves out.
+    description: All members in the inventory, including excluded hosts. You can pass the role variable C(etcd_members).
     type: list
     elements: dict
     required: true
     suboptions:
-      name:
-        description: The member's name.
-        type: str
-        required: true
-      address:
-        description: The address under which clients and the other members reach it. Its URLs follow from it.
-        type: str
-        required: true
-  own:
-    description: The name in O(members) of the host on which the module runs. Empty for a host that is no member.
-    type: str
-    default: ""
-  ca:
-    description: Path of the authority's certificate on the host.
-    type: path
-    default: /etc/etcd/pki/ca.crt
-  certificate:
-    description: Path of the client certificate that is shown to the members.
-    type: path
-    default: /etc/etcd/pki/health.crt
-  key:
-    description: Path of its key.
-    type: path
-    default: /etc/etcd/pki/health.key
+      name: {type: str, required: true, description: Name of the member.}
+      address: {type: str, required: true, description: Address for clients and peers.}
+      addresses: {type: list, elements: str, description: Additional addresses. Ignored.}
+      names: {type: list, elements: str, description: Additional DNS names. Ignored.}
+  member_name: {type: str, default: "", description: Name of this host in O(members). Empty if it is not a member.}
+  ca_cert: {type: path, default: /etc/etcd/pki/ca.crt, description: Certificate of the etcd CA on the host.}
+  client_cert: {type: path, default: /etc/etcd/pki/health.crt, description: Client certificate on the host.}
+  client_key: {type: path, default: /etc/etcd/pki/health.key, description: Private key of O(client_cert).}
 """

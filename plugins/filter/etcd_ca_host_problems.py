@@ -7,57 +7,33 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: etcd_ca_host_problems
-short_description: Why a host may not keep the key of the authority of etcd
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - An empty list says that it may. A member may not, because who has the key reads and writes everything.
-positional: keeper, address, hosts
+short_description: "Internal: check whether a host may store the private key of the etcd CA"
+description: The host must be the controller, or a host of the inventory that is not a member.
+author: The quorum.kube authors (@quorum-kube)
+positional: members, address, hosts
 options:
-  _input:
-    description: The members, each with name and address.
-    type: list
-    elements: dict
-    required: true
-  keeper:
-    description: The host that is to keep the key.
-    type: str
-    required: true
-  address:
-    description: Where Ansible reaches it; empty for the controller.
-    type: str
-    required: true
-  hosts:
-    description: Every host of the inventory.
-    type: list
-    elements: str
-    required: true
-seealso:
-  - plugin: quorum.kube.etcd_ca_key_problems
-    plugin_type: filter
+  _input: {type: str, required: true, description: Name of the host.}
+  members: {type: list, elements: dict, required: true, description: Name and address of each member.}
+  address: {type: str, required: true, description: SSH address of the host. Empty for the controller.}
+  hosts: {type: list, elements: str, required: true, description: All hosts of the inventory.}
 """
 
 EXAMPLES = r"""
-- name: Refuse a keeper that is a member
-  ansible.builtin.assert:
-    that: etcd_members | quorum.kube.etcd_ca_host_problems('vault-1', '10.77.0.40', groups.all) | length == 0
+problems: "{{ 'vault-1' | quorum.kube.etcd_ca_host_problems(etcd_members, '10.77.0.40', groups.all) }}"
 """
 
 RETURN = r"""
-_value:
-  description: A sentence for each mistake.
-  type: list
-  elements: str
+_value: {type: list, elements: str, description: One message per problem.}
 """
 
-from ..module_utils._etcd.declared import ca_host_problems
+from ..module_utils._etcd.declared import DeclaredMembers, ca_host_problems
 from ..plugin_utils.plain import plain
 
 
-def etcd_ca_host_problems(members, keeper, address, hosts):
-    return [str(problem) for problem in ca_host_problems(plain(members), str(keeper), str(address), plain(hosts))]
+def etcd_ca_host_problems(ca_host: str, members: DeclaredMembers, address: str, hosts: list[str]) -> list[str]:
+    return list(map(str, ca_host_problems(plain(members), str(ca_host), str(address), plain(hosts))))
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"etcd_ca_host_problems": etcd_ca_host_problems}

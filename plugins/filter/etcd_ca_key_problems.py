@@ -7,64 +7,36 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: etcd_ca_key_problems
-short_description: Why the authority of etcd cannot sign
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Tells a key that is gone, and one that the passphrase does not open. An empty list says that the authority can sign,
-    or is yet to be made.
-positional: passphrase, place, certificate, unread
+short_description: "Internal: check whether the key of the etcd CA can sign certificates"
+description: Reports a missing key or a wrong passphrase. It is a filter because the key must never reach a member.
+author: The quorum.kube authors (@quorum-kube)
+positional: passphrase, location, ca_cert
 options:
-  _input:
-    description: The text of the key; empty where there is none.
-    type: str
-    required: true
-  passphrase:
-    description: The passphrase of the key; empty for a key that has none.
-    type: str
-    required: true
-  place:
-    description: Where the key lies, for the sentence.
-    type: str
-    required: true
-  certificate:
-    description: The certificate of the authority on the controller.
-    type: path
-    required: true
-  unread:
-    description: Why the key could not be read.
-    type: str
-    default: ""
-seealso:
-  - plugin: quorum.kube.etcd_ca_host_problems
-    plugin_type: filter
+  _input: {type: dict, required: true, description: Result of M(ansible.builtin.slurp) for the key.}
+  passphrase: {type: str, required: true, description: Passphrase of the key. Empty if it has none.}
+  location: {type: str, required: true, description: Host and path of the key for messages.}
+  ca_cert: {type: path, required: true, description: CA certificate on the controller.}
 """
 
 EXAMPLES = r"""
-- name: Refuse an authority that cannot sign
-  ansible.builtin.assert:
-    that: lookup('ansible.builtin.file', key) | quorum.kube.etcd_ca_key_problems(passphrase, key, 'ca.crt') == []
-  vars:
-    key: ca.key
-    passphrase: ""
+problems: "{{ slurped | quorum.kube.etcd_ca_key_problems('', 'localhost:/srv/ca.key', '/srv/ca.crt') }}"
 """
 
 RETURN = r"""
-_value:
-  description: A sentence for each mistake.
-  type: list
-  elements: str
+_value: {type: list, elements: str, description: One message per problem.}
 """
 
+from base64 import b64decode
 from pathlib import Path
 
 from ..plugin_utils.ca import key_problems
 
 
-def etcd_ca_key_problems(key, passphrase, place, certificate, unread=""):
-    return [str(told) for told in key_problems(str(place), str(key), str(unread), Path(certificate), str(passphrase))]
+def etcd_ca_key_problems(slurped: dict[str, str], passphrase: str, location: str, ca_cert: str) -> list[str]:
+    key = b64decode(slurped.get("content", "")).decode(errors="replace")
+    return list(map(str, key_problems(location, key, slurped.get("msg", ""), Path(ca_cert), str(passphrase))))
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"etcd_ca_key_problems": etcd_ca_key_problems}

@@ -7,87 +7,47 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: etcd_table
-short_description: The members of etcd as a table for people
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - One line a member, with its role, release, sizes in MiB, how far its revision is behind, and its alarms.
-  - The days are those that are left to the first of its certificates that ends.
+short_description: "Internal: format the status of etcd members as a table"
+description: Shows the role, version, database size, revision lag, certificate lifetime and health of each member.
+author: The quorum.kube authors (@quorum-kube)
 positional: days
 options:
-  _input:
-    description: The RV(quorum.kube.etcd_cluster_info#module:members) of M(quorum.kube.etcd_cluster_info).
-    type: list
-    elements: dict
-    required: true
-  days:
-    description: Days until the first certificate of a member ends, by its name.
-    type: dict
-    default: {}
+  _input: {type: list, elements: dict, required: true, description: Members from M(quorum.kube.etcd_cluster_info).}
+  days: {type: dict, required: true, description: Days until the first certificate of each member expires.}
 """
 
 EXAMPLES = r"""
-- name: Show the members
-  ansible.builtin.debug:
-    msg: "{{ etcd_cluster.members | quorum.kube.etcd_table({'master-1': 300}) }}"
+lines: "{{ etcd_cluster.members | quorum.kube.etcd_table({'master-1': 300}) }}"
 """
 
 RETURN = r"""
-_value:
-  description: The lines.
-  type: list
-  elements: str
-  sample:
-    - "member    role      release  MiB  in use  behind  days  state"
-    - "master-1  leader    3.6.14     2       1       0   300  well"
-    - "master-2  follower  3.6.14     2       1       0     ?  well"
+_value: {type: list, elements: str, description: Lines of the table.}
 """
 
-from ..plugin_utils.plain import plain
+from math import ceil
+from typing import Any
 
-HEADINGS = ("member", "role", "release", "MiB", "in use", "behind", "days", "state")
-RIGHT = {"MiB", "in use", "behind", "days"}
-
-
-def role(member):
-    if member["learner"]:
-        return "learner"
-    return "leader" if member["status"].get("leader") else "follower"
+HEADINGS = ("member", "role", "version", "MiB", "in use", "behind", "days", "state")
+ALIGNMENTS = "<<<>>>><"
 
 
-def row(member, newest, days):
-    status = member["status"]
+def _row(member: dict[str, Any], revision: int, days: dict[str, int]) -> tuple[str, ...]:
     name = member["name"] or ", ".join(member["peer_urls"])
-    if not status:
-        return (name, "-", "-", "-", "-", "-", str(days.get(name, "?")), member["ailment"])
-    return (
-        name,
-        role(member),
-        status["version"],
-        str(-(-status["size"] >> 20)),
-        str(-(-status["in_use"] >> 20)),
-        str(newest - status["revision"]),
-        str(days.get(name, "?")),
-        member["ailment"] or "well",
-    )
+    cells = ["-"] * 5
+    if status := member["status"]:
+        role = "learner" if member["learner"] else "leader" if status["leader"] else "follower"
+        sizes = [str(ceil(status[key] / 2**20)) for key in ("size", "in_use")]
+        cells = [role, status["version"], *sizes, str(revision - status["revision"])]
+    return (name, *cells, str(days.get(name, "?")), member["health_error"] or "healthy")
 
 
-def etcd_table(members, days=None):
-    found = plain(members)
-    newest = max((member["status"]["revision"] for member in found if member["status"]), default=0)
-    rows = [HEADINGS, *(row(member, newest, plain(days or {})) for member in found)]
-    widths = [max(len(cell) for cell in column) for column in zip(*rows)]
-    return [line(cells, widths) for cells in rows]
-
-
-def line(cells, widths):
-    padded = [
-        cell.rjust(width) if heading in RIGHT else cell.ljust(width)
-        for heading, cell, width in zip(HEADINGS, cells, widths)
-    ]
-    return "  ".join(padded).rstrip()
+def etcd_table(members: list[dict[str, Any]], days: dict[str, int]) -> list[str]:
+    revision = max((member["status"]["revision"] for member in members if member["status"]), default=0)
+    rows = [HEADINGS, *(_row(member, revision, days) for member in members)]
+    formats = [f"{alignment}{max(map(len, column))}" for alignment, column in zip(ALIGNMENTS, zip(*rows))]
+    return ["  ".join(map(format, row, formats)).rstrip() for row in rows]
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"etcd_table": etcd_table}

@@ -7,48 +7,32 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: etcd_urls
-short_description: Under which URLs members of etcd are reached
-author:
-  - The quorum.kube authors (@quorum-kube)
-description:
-  - Gives the URL at which clients, or the other members, reach each member; an IPv6 address stands in brackets.
-positional: side
+short_description: "Internal: get the client or peer URLs of etcd members"
+description: Encloses IPv6 addresses in brackets.
+author: The quorum.kube authors (@quorum-kube)
+positional: kind
 options:
-  _input:
-    description: The members, each with name and address.
-    type: list
-    elements: dict
-    required: true
-  side:
-    description: Who reaches them.
-    type: str
-    choices: [client, peer]
-    required: true
+  _input: {type: list, elements: dict, required: true, description: Name and address of each member.}
+  kind: {type: str, choices: [client, peer], required: true, description: Kind of the URLs.}
 """
 
 EXAMPLES = r"""
-- name: Show where peers reach the members
-  ansible.builtin.debug:
-    msg: "{{ [{'name': 'm1', 'address': '10.77.0.11'}] | quorum.kube.etcd_urls('peer') }}"
+peer_urls: "{{ etcd_members | quorum.kube.etcd_urls('peer') }}"
 """
 
 RETURN = r"""
-_value:
-  description: The URL of each member by its name, in the order of the members.
-  type: dict
-  sample: {m1: "https://10.77.0.11:2380"}
+_value: {type: dict, description: URLs by member name in the order of the input.}
 """
 
 from ..module_utils._etcd.urls import client_url, peer_url
 from ..plugin_utils.plain import plain
 
-SIDES = {"client": client_url, "peer": peer_url}
 
-
-def etcd_urls(members, side):
-    return {member["name"]: SIDES[side](member["address"]) for member in plain(members)}
+def etcd_urls(members: list[dict[str, str]], kind: str) -> dict[str, str]:
+    build_url = {"client": client_url, "peer": peer_url}[kind]
+    return {member["name"]: build_url(member["address"]) for member in plain(members)}
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"etcd_urls": etcd_urls}

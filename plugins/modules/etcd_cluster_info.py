@@ -7,64 +7,42 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_cluster_info
-short_description: The members of a cluster of etcd, who leads, and who is not in health
+short_description: Get the members, the leader and the health of an etcd cluster
 description:
-  - Asks every member over etcd's JSON gateway with a client certificate. No program is needed on the host.
-  - Members are known by their identity and their exact peer URL, never by a name or a part of an address.
-  - A cluster that does not answer is a result (RV(answering=false)), not a failure.
+  - Queries each member through etcd's JSON gateway, so the host needs no etcdctl.
+  - Does not fail if the cluster is unreachable, but returns RV(reachable=false).
 options:
-  data_dir:
-    description: The data directory of the host's own member, for RV(standing).
-    type: path
-    default: /var/lib/etcd
-  recorded:
-    description: The identity of the cluster that was made before. Empty when none is on record.
-    type: str
-    default: ""
-  wait:
-    description: Seconds to wait at most until every member is in health.
-    type: float
-    default: 0.0
-  seconds:
-    description: Seconds that a member has for its answer.
-    type: float
-    default: 3.0
+  data_dir: {type: path, default: /var/lib/etcd, description: Data directory of this host. Affects RV(member_state).}
+  known_cluster_id: {type: str, default: "", description: Cluster ID from an earlier run. Affects RV(member_state).}
+  wait: {type: float, default: 0.0, description: Seconds to wait until all members are healthy.}
+  timeout: {type: float, default: 3.0, description: Seconds to wait for the response of a member.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
   - quorum.kube.etcd
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Ask the members
+- name: Fail if a member is unhealthy
   quorum.kube.etcd_cluster_info:
     members:
       - {name: master-1, address: 172.19.170.183}
       - {name: master-2, address: 172.19.170.184}
       - {name: master-3, address: 172.19.170.185}
-    own: "{{ inventory_hostname }}"
   register: etcd
-
-- name: Show those that are not in health
-  ansible.builtin.debug:
-    msg: "{{ etcd.ill }}"
+  failed_when: not etcd.healthy
 """
 
 RETURN = r"""
-answering:
-  description: Whether a member told who the members are.
-  returned: always
-  type: bool
-  sample: true
-cluster_id:
-  description: The cluster's identity, in hexadecimal. Empty when nobody answers.
-  returned: always
-  type: str
-  sample: 4d8a1c2f6b7e9035
+reachable: {type: bool, returned: always, description: Whether any member returned the member list.}
+healthy: {type: bool, returned: always, description: Whether all members respond with a leader and without an alarm.}
+cluster_id: {type: str, returned: always, description: Hexadecimal ID of the cluster. Empty if it is unreachable.}
+leader: {type: str, returned: always, description: Name of the leader. Empty if there is none.}
+unhealthy: {type: list, elements: str, returned: always, description: One message per unhealthy member.}
+errors: {type: list, elements: str, returned: always, description: Errors of the requests to O(members).}
 members:
-  description: The members by name, each with its own answer.
+  description: The members, sorted by name. C(status) is empty if the member is unreachable.
   returned: always
   type: list
   elements: dict
@@ -75,7 +53,7 @@ members:
       client_urls: ["https://172.19.170.183:2379"]
       learner: false
       healthy: true
-      ailment: ""
+      health_error: ""
       status:
         version: 3.6.14
         leader: true
@@ -87,70 +65,43 @@ members:
         in_use: 1011712
         errors: []
         downgrade: ""
-leader:
-  description: Name of the member that leads. Empty when nobody does.
-  returned: always
-  type: str
-  sample: master-1
 quorum:
-  description: Voting members, how many of them must agree, and how many are in health.
+  description: How many members vote, how many of them must agree, and how many are healthy.
   returned: always
   type: dict
   sample: {voters: 3, needed: 2, healthy: 3}
-healthy:
-  description: Whether every member answers, knows a leader and has no alarm.
-  returned: always
-  type: bool
-  sample: true
-ill:
-  description: A sentence for each member that is not in health.
-  returned: always
-  type: list
-  elements: str
-  sample: ["master-3: https://172.19.170.185:2379: Connection refused"]
-unanswered:
-  description: Why members of the inventory gave no answer.
-  returned: always
-  type: list
-  elements: str
-  sample: []
-standing:
+is_learner: {type: bool, returned: always, description: Whether this host is a learner.}
+member_state:
   description:
-    - What the host is to the cluster. V(new) when there is no cluster, V(member) when it belongs to it,
-      V(joining) when the cluster waits for its first start, V(absent) when the cluster does not know it,
-      V(lost) when it was a member and its data is gone, V(unknown) when a cluster on record does not answer.
-    - Empty for a host that is no member by the inventory.
+    - State of this host. Empty unless O(member_name) is in O(members).
+    - V(member) if it has data, and the cluster lists it or is unreachable. V(absent) if the cluster does not list it.
+    - V(joining) if the cluster waits for its first start. V(lost) if it has started before and its data is gone.
+    - V(new) if it has no data and no member responds. With O(known_cluster_id), V(unknown) instead.
   returned: always
   type: str
-  sample: member
 """
 
-import os
-
-from ..module_utils._clients.etcd_cluster import OPTIONS, facts, own_peer_url, read
-from ..module_utils._etcd.member_state import standing
+from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient
+from ..module_utils._etcd.member_state import member_state
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
-    **OPTIONS,
+    **CLIENT_OPTIONS,
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
-    "recorded": {"type": "str", "default": ""},
+    "known_cluster_id": {"type": "str", "default": ""},
     "wait": {"type": "float", "default": 0.0},
-    "seconds": {"type": "float", "default": 3.0},
+    "timeout": {"type": "float", "default": 3.0},
 }
 
 
 def work(host: Host, params: Params) -> Result:
-    cluster = host.poll(
-        lambda: read(params, params["seconds"]), lambda cluster: facts(cluster)["healthy"], params["wait"], interval=0.3
-    )
-    url = own_peer_url(params)
-    has_data = os.path.isdir(host.path(os.path.join(params["data_dir"], "member")))
-    return {
-        **facts(cluster),
-        "standing": standing(cluster.members, url, has_data, params["recorded"]) if url else "",
-    }
+    client = EtcdClient.from_options(params, params["timeout"])
+    cluster = host.poll(client.read_cluster, lambda cluster: cluster.healthy, params["wait"], interval=0.3)
+    url, has_data = client.peer_url, host.exists(f"{params['data_dir']}/member")
+    local = cluster.find(url)
+    state = member_state(cluster.member_list, url, has_data, params["known_cluster_id"]) if url else ""
+    return {**cluster.as_dict(), "member_state": state, "is_learner": bool(local and local.member.learner)}
 
 
 def main() -> None:

@@ -7,206 +7,147 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_host_info
-short_description: What a host has of etcd, and what stands against a member on it
-description:
-  - Tells the programs and their versions, whose data is in the data directory, and everything that must be cleared away
-    before a member may start; all of it at once. Contacts no other host.
+short_description: "Internal: get the problems that prevent a host from running etcd"
+description: Checks the settings and the host, and plans the installation and the flags. Contacts no other host.
 options:
-  version:
-    description: The version that the host shall run.
-    type: str
-    required: true
-  program_dir:
-    description: Folder of the programs.
-    type: path
-    default: /usr/local/bin
-  data_dir:
-    description: The member's data directory.
-    type: path
-    default: /var/lib/etcd
-  wal_dir:
-    description: The folder of the member's log, where it is not in the data directory.
-    type: str
-    default: ""
-  unit_path:
-    description: Where the unit of a member of ours is.
-    type: path
-    default: /etc/systemd/system/etcd.service
-  initial_path:
-    description: The file that is written once, before a member of ours starts for the first time.
-    type: path
-    default: /etc/etcd/initial.env
-  authority:
-    description:
-      - The certificates of the authority that signs; empty when one is yet to be made. A member that runs with another
-        one is told. Not looked at when it is omitted.
-    type: str
-  ca_path:
-    description: The authorities that the host trusts.
-    type: path
-    default: /etc/etcd/pki/ca.crt
-  upgrade_allowed:
-    description: Whether another minor release may be installed over a member's.
-    type: bool
-    default: false
+  version: {type: str, description: Desired version of etcd. Omit it to get only RV(present).}
+  members: {type: list, elements: dict, default: [], description: Name and address of each member.}
+  member_name: {type: str, default: "", description: Name of this host in O(members).}
+  allow_even_members: {type: bool, default: false, description: Whether to accept an even number of members.}
+  upgrade_allowed: {type: bool, default: false, description: Whether to accept a change of the minor version.}
+  source: {type: dict, default: {}, description: "C(kind), C(directory), C(remote), C(url) and C(packages)."}
+  settings: {type: dict, default: {}, description: Unprefixed role variables that become flags.}
+  ca_cert: {type: str, default: "", description: PEM bundle of the CA. Empty if it does not exist yet.}
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of the binaries.}
+  data_dir: {type: path, default: /var/lib/etcd, description: Data directory.}
+  wal_dir: {type: str, default: "", description: WAL directory if it is outside O(data_dir).}
+  client_dir: {type: path, default: /etc/kubernetes/etcd, description: Directory of the API server's certificate.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
-author:
-  - The quorum.kube authors (@quorum-kube)
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Look for what the host has
+- name: Get the installed parts of etcd
   quorum.kube.etcd_host_info:
-    version: 3.6.14
-  register: host
-
-- name: Refuse a host that somebody else's etcd uses
-  ansible.builtin.assert:
-    that: host.obstacles | length == 0
-    fail_msg: "{{ host.obstacles | join('; ') }}"
+  register: etcd_host
 """
 
 RETURN = r"""
-programs:
-  description: The version of each program of ours that is there.
-  returned: always
-  type: dict
-  sample: {etcd: 3.6.14, etcdctl: 3.6.14, etcdutl: 3.6.14}
-ours:
-  description: Whether a member of ours was prepared here before.
-  returned: always
-  type: bool
-  sample: true
-has_data:
-  description: Whether the data directory holds a member's data.
-  returned: always
-  type: bool
-  sample: true
-owner:
-  description: The member and the cluster that wrote the data, in hexadecimal. Empty when it does not tell.
-  returned: always
-  type: dict
-  sample: {member: 8e9e05c52164694d, cluster: 4d8a1c2f6b7e9035}
-machine:
-  description: The machine's architecture as the kernel tells it.
-  returned: always
-  type: str
-  sample: x86_64
-apt:
-  description: Whether the host's packages come by apt.
-  returned: always
-  type: bool
-  sample: true
-obstacles:
-  description: A sentence for each thing that stands against a member of ours.
-  returned: always
-  type: list
-  elements: str
-  sample: ["port 2379 is taken by etcd, pid 311 (expected free)"]
+present: {type: dict, returned: always, description: "Whether C(member), C(unit), C(timer) and C(client) files exist."}
+problems: {type: list, elements: str, returned: with O(version), description: One message per problem.}
+binaries: {type: dict, returned: with O(version), description: Version of each binary in O(bin_dir).}
+installed: {type: bool, returned: with O(version), description: Whether all binaries have O(version).}
+install: {type: dict, returned: with O(version), description: Arguments of the installation tasks.}
+flags: {type: list, elements: str, returned: with O(version), description: Flags of etcd. Empty for invalid settings.}
+managed: {type: bool, returned: with O(version), description: Whether the role has configured a member here.}
+has_data: {type: bool, returned: with O(version), description: Whether O(data_dir) contains the data of a member.}
+data_owner: {type: str, returned: with O(version), description: Member and cluster that wrote the data.}
 """
 
 import os
 import re
-from typing import Optional
 
-from ..module_utils._etcd.certificates import foreign
-from ..module_utils._etcd.host_problems import EtcdHostState, obstacles
-from ..module_utils._etcd.wal import Owner, owner
+from ..module_utils._etcd.certificates import trusts_other_ca
+from ..module_utils._etcd.declared import member_problems, version_problems
+from ..module_utils._etcd.flags import build_flags
+from ..module_utils._etcd.host_problems import DesiredMember, EtcdHostState, host_problems
+from ..module_utils._etcd.install import BINARIES, Source, plan_install, source_problems
+from ..module_utils._etcd.paths import BACKUP_TIMER, CA_CERT, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
+from ..module_utils._etcd.wal import wal_owner
 from ..module_utils._host.host import Host
 from ..module_utils._host.info import listening
 from ..module_utils._module import Params, Result, run
 
-PROGRAMS = ("etcd", "etcdctl", "etcdutl")
-PACKAGED = "/usr/bin/etcd"
-WAL_START = 4096
-
 ARGUMENT_SPEC = {
-    "version": {"type": "str", "required": True},
-    "program_dir": {"type": "path", "default": "/usr/local/bin"},
+    "version": {"type": "str"},
+    "members": {"type": "list", "elements": "dict", "default": []},
+    "member_name": {"type": "str", "default": ""},
+    "allow_even_members": {"type": "bool", "default": False},
+    "upgrade_allowed": {"type": "bool", "default": False},
+    "source": {"type": "dict", "default": {}},
+    "settings": {"type": "dict", "default": {}},
+    "ca_cert": {"type": "str", "default": ""},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
     "wal_dir": {"type": "str", "default": ""},
-    "unit_path": {"type": "path", "default": "/etc/systemd/system/etcd.service"},
-    "initial_path": {"type": "path", "default": "/etc/etcd/initial.env"},
-    "authority": {"type": "str"},
-    "ca_path": {"type": "path", "default": "/etc/etcd/pki/ca.crt"},
-    "upgrade_allowed": {"type": "bool", "default": False},
+    "client_dir": {"type": "path", "default": "/etc/kubernetes/etcd"},
 }
+PACKAGED = "/usr/bin/etcd"
 
 
-def version_of(host: Host, path: str) -> str:
-    """The version that a program tells; empty when it tells none."""
-    command = [path, "version"] if path.endswith(("ctl", "utl")) else [path, "--version"]
-    code, out, dummy = host.run(command)
-    found = re.search(r"version: *v?(\d+\.\d+\.\d+)", out, re.IGNORECASE)
-    return found.group(1) if found and not code else ""
+def read_version(host: Host, binary: str) -> str:
+    """Return the version of a binary, or "" if it reports none."""
+    result = host.run([binary, "--version" if binary.endswith("etcd") else "version"])
+    match = re.search(r"version: *v?(\d+\.\d+\.\d+)", result.stdout, re.IGNORECASE)
+    return match[1] if match and not result.rc else ""
 
 
-def programs(host: Host, folder: str) -> dict[str, str]:
-    paths = {name: os.path.join(folder, name) for name in PROGRAMS}
-    return {name: version_of(host, path) for name, path in paths.items() if host.which(path)}
+def read_data_owner(host: Host, data_dir: str) -> str:
+    """Return the member and cluster that wrote the WAL, or "". Debian's package uses a subdirectory."""
+    for path in host.glob(f"{data_dir}/member/wal/*.wal") + host.glob(f"{data_dir}/*/member/wal/*.wal"):
+        with open(host.path(path), "rb") as file:
+            if owner := wal_owner(file.read(4096)):
+                return f"member {owner.member} of cluster {owner.cluster}"
+    return ""
 
 
-def unit(host: Host) -> tuple[str, int]:
-    """Where the unit comes from, and its main process."""
-    dummy, out, dummy = host.run(["systemctl", "show", "etcd", "--property=FragmentPath,MainPID"])
-    told = dict(line.partition("=")[::2] for line in out.splitlines())
-    return told.get("FragmentPath", ""), int(told.get("MainPID") or 0)
-
-
-def unit_log(text: str) -> str:
-    """The folder of the log that a unit names; empty when it is in the data directory."""
-    found = re.search(r'"--wal-dir=([^"]+)"', text)
-    return found.group(1) if found else ""
-
-
-def log_owner(host: Host, folder: str) -> Optional[Owner]:
-    """Whose log is in a data directory, in the place where etcd puts it or where Debian's package puts it."""
-    for pattern in ("member/wal/*.wal", "*/member/wal/*.wal"):
-        for path in host.glob(os.path.join(folder, pattern)):
-            with open(host.path(path), "rb") as file:
-                found = owner(file.read(WAL_START))
-            if found:
-                return found
-    return None
-
-
-def entries(host: Host, folder: str) -> list[str]:
-    """What is in a folder, but for what a file system has in its root and what was moved aside there."""
-    names = os.listdir(host.path(folder)) if os.path.isdir(host.path(folder)) else []
-    return sorted(name for name in names if name != "lost+found" and not name.startswith("."))
+def read_state(host: Host, desired: DesiredMember, version: str, packaged: bool, ca_cert: str) -> EtcdHostState:
+    """Return the state of a host on which `version` is installed."""
+    properties = host.run(["systemctl", "show", "etcd", "--property=FragmentPath,MainPID"]).stdout
+    unit = dict(line.partition("=")[::2] for line in properties.splitlines())
+    wal_flag = re.search(r'"--wal-dir=([^"]+)"', host.read(UNIT))
+    data_dir = host.path(desired.data_dir)
+    entries = os.listdir(data_dir) if os.path.isdir(data_dir) else []
+    return EtcdHostState(
+        managed=host.exists(INITIAL_ENV),
+        packaged=packaged,
+        unit_path=unit.get("FragmentPath", ""),
+        unit_pid=int(unit.get("MainPID") or 0),
+        # On a mount point, the role moves old data into hidden directories.
+        data=sorted(name for name in entries if name != "lost+found" and not name.startswith(".")),
+        data_owner=read_data_owner(host, desired.data_dir),
+        has_separate_wal=bool(desired.wal_dir and host.glob(f"{desired.wal_dir}/*.wal")),
+        unit_wal_dir=wal_flag[1] if wal_flag else "",
+        other_binaries={PACKAGED: read_version(host, PACKAGED)} if host.which(PACKAGED) and not packaged else {},
+        listening=listening(host),
+        version=version,
+        other_ca=trusts_other_ca(host.read(CA_CERT), ca_cert),
+    )
 
 
 def work(host: Host, params: Params) -> Result:
-    own = programs(host, params["program_dir"])
-    packaged = params["program_dir"] == os.path.dirname(PACKAGED)
-    others = {PACKAGED: version_of(host, PACKAGED)} if host.which(PACKAGED) and not packaged else {}
-    path, pid = unit(host)
-    data = entries(host, params["data_dir"])
-    found = log_owner(host, params["data_dir"])
-    look = EtcdHostState(
-        ours=host.exists(params["initial_path"]),
-        packaged=packaged,
-        unit_path=path,
-        unit_pid=pid,
-        data=data,
-        owner=f"member {found.member} of cluster {found.cluster}" if found else "",
-        log=bool(params["wal_dir"] and host.glob(os.path.join(params["wal_dir"], "*.wal"))),
-        unit_log=unit_log(host.read(params["unit_path"])),
-        others=others,
-        listening=listening(host),
-        running=own.get("etcd", ""),
-        foreign=params["authority"] is not None and foreign(host.read(params["ca_path"]), params["authority"]),
-    )
+    present = {
+        "member": any(map(host.exists, (PKI_DIR, PACKAGE_RECORD, UNIT, INITIAL_ENV))),
+        "unit": host.exists(UNIT),
+        "timer": host.exists(BACKUP_TIMER),
+        "client": host.exists(f"{params['client_dir']}/client.crt"),
+    }
+    version, name, source = params["version"], params["member_name"], Source(**params["source"])
+    if version is None:
+        return {"present": present}
+
+    desired = DesiredMember(version, params["data_dir"], params["wal_dir"], params["upgrade_allowed"])
+    settings = {**params["settings"], "data_dir": desired.data_dir, "wal_dir": desired.wal_dir}
+    problems = member_problems(params["members"], name, params["allow_even_members"])
+    problems += version_problems(version, settings.get("extra_flags", {})) + source_problems(source, version)
+    members = {str(member["name"]): member for member in params["members"]}
+
+    paths = {binary: os.path.join(params["bin_dir"], binary) for binary in BINARIES}
+    binaries = {binary: read_version(host, path) for binary, path in paths.items() if host.which(path)}
+    state = read_state(host, desired, binaries.get("etcd", ""), paths["etcd"] == PACKAGED, params["ca_cert"])
     return {
-        "programs": own,
-        "ours": look.ours,
-        "has_data": "member" in data,
-        "owner": found._asdict() if found else {},
-        "machine": os.uname().machine,
-        "apt": host.exists("/usr/bin/apt-get"),
-        "obstacles": obstacles(look, params),
+        "present": present,
+        "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
+        "binaries": binaries,
+        "installed": binaries == dict.fromkeys(BINARIES, version),
+        "install": plan_install(source, version, os.uname().machine, apt=host.exists("/usr/bin/apt-get")),
+        "flags": [] if problems else build_flags(members[name], settings, version),
+        "managed": state.managed,
+        "has_data": "member" in state.data,
+        "data_owner": state.data_owner,
     }
 
 

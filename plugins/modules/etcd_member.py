@@ -7,273 +7,159 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_member
-short_description: A host that is a voting member of a cluster of etcd, or a member that is none any more
+short_description: "Internal: add or remove an etcd member"
 description:
-  - V(present) brings the host on which the module runs into a cluster that runs. It is added as a learner, started,
-    and promoted when it is in sync. A member that was at this host before and is dead is removed first.
-  - V(absent) removes the member that O(member) names. When it leads, another one takes over first.
-  - Members are known by their identity and their exact peer URL, never by a part of a name or of an address.
-  - A change that would cost the cluster its quorum is refused with the numbers, before anything is done.
-  - A call that was killed can be made again and goes on where it stopped.
-  - Run V(present) on one host at a time (C(throttle) 1). etcd takes one learner at a time.
+  - V(present) removes a dead predecessor of this host, adds the host as a learner, starts it, and promotes it.
+    Run it on one host at a time, because etcd accepts only one learner.
+  - V(absent) removes O(member), after a leadership transfer if it is the leader.
+  - Changes nothing if the cluster would lose its quorum. Resumes an interrupted call.
 options:
-  state:
-    description: Whether there is to be such a member.
-    type: str
-    choices: [present, absent]
-    default: present
-  member:
-    description: The member that leaves, by its name, its exact peer URL or its identity. For O(state=absent).
-    type: str
-    default: ""
-  data_dir:
-    description: The data directory of the host's own member.
-    type: path
-    default: /var/lib/etcd
-  initial_file:
-    description: The file of variables that the unit reads at the first start. It is written when the host joins.
-    type: path
-    default: /etc/etcd/initial.env
-  name:
-    description: Name of the unit that is started.
-    type: str
-    default: etcd
-  files:
-    description: The files that the unit takes in when it starts, the same as for M(quorum.kube.etcd_service).
-    type: list
-    elements: path
-    default: []
-  timeout:
-    description: Seconds for each wait. The cluster accepts the member, the member starts, its data is in sync.
-    type: int
-    default: 120
+  state: {type: str, choices: [present, absent], default: present, description: Whether to add or remove a member.}
+  member: {type: str, default: "", description: "Exact name, peer URL or ID. Required with O(state=absent)."}
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of the etcd binary.}
+  data_dir: {type: path, default: /var/lib/etcd, description: Data directory of this host.}
+  timeout: {type: int, default: 120, description: Seconds for each step.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
   - quorum.kube.etcd
 attributes:
   diff_mode:
     support: none
-    details:
-      - RV(steps) tells what is done.
-seealso:
-  - module: quorum.kube.etcd_cluster_info
-  - module: quorum.kube.etcd_service
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Bring the host into the cluster
+- name: Join the cluster
   quorum.kube.etcd_member:
     members: "{{ etcd_members }}"
-    own: "{{ inventory_hostname }}"
+    member_name: "{{ inventory_hostname }}"
   throttle: 1
-
-- name: Remove the member that burnt down
-  quorum.kube.etcd_member:
-    members: "{{ etcd_members }}"
-    member: https://172.19.170.185:2380
-    state: absent
-  run_once: true
 """
 
 RETURN = r"""
-steps:
-  description: What was needed, in its order.
-  returned: always
-  type: list
-  elements: str
-  sample: [remove 91bc3c398fb3c146, "add https://172.19.170.185:2380"]
-led_by:
-  description: The member that has taken the leadership over, when the one that left had it.
-  returned: changed
-  type: str
-  sample: master-2
-log:
-  description: The unit's last lines in the journal.
-  returned: failure
-  type: list
-  elements: str
+steps: {type: list, elements: str, returned: always, description: Required steps., sample: [remove 91bc3c398fb3c146]}
+new_leader: {type: str, returned: changed, description: Name of the new leader after a leadership transfer.}
+log: {type: list, elements: str, returned: failure to join, description: Last lines of the unit's journal.}
 """
 
-import os
-from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import Any
 
-from ..module_utils._clients.etcd import Endpoint, NoAnswerError, RefusedError
-from ..module_utils._clients.etcd_cluster import OPTIONS, EtcdCluster, credentials, own_peer_url, read
-from ..module_utils._etcd.members import Members, by_peer_url
-from ..module_utils._etcd.membership import MembershipChange, MembershipView, initial_cluster, plan_join, plan_removal
-from ..module_utils._etcd.versions import parse_version
-from ..module_utils._host.etcd_restart import LINES, RestartError, Watch, begin, hand_over
+from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient, EtcdError, RejectedError
+from ..module_utils._etcd.cluster import EtcdCluster
+from ..module_utils._etcd.members import by_peer_url, decimal_id
+from ..module_utils._etcd.membership import START, initial_cluster, membership_view, plan_join, plan_removal
+from ..module_utils._etcd.paths import INITIAL_ENV
+from ..module_utils._etcd.quorum import ADD, PROMOTE, REMOVE
+from ..module_utils._host.etcd_restart import LocalMember, transfer_leadership
 from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service, fingerprint_files
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
-ADD = "/v3/cluster/member/add"
-REMOVE = "/v3/cluster/member/remove"
-PROMOTE = "/v3/cluster/member/promote"
-NOT_YET = ("unhealthy cluster", "not enough started members", "in sync with leader", "leader changed", "no leader")
-
 ARGUMENT_SPEC = {
-    **OPTIONS,
+    **CLIENT_OPTIONS,
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "member": {"type": "str", "default": ""},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
-    "initial_file": {"type": "path", "default": "/etc/etcd/initial.env"},
-    "name": {"type": "str", "default": "etcd"},
-    "files": {"type": "list", "elements": "path", "default": []},
     "timeout": {"type": "int", "default": 120},
 }
+REQUEST_SECONDS = 10
+# etcd returns these errors for some seconds after a membership change or a start.
+TRANSIENT = ("unhealthy cluster", "not enough started members", "in sync with leader", "leader changed", "no leader")
 
 
-class Joining(NamedTuple):
-    """The host that joins."""
-
-    name: str
-    url: str
-    has_data: bool
-
-
-def view(cluster: EtcdCluster) -> MembershipView:
-    """What is decided by; an InputError when nobody tells who the members are."""
-    if cluster.members is None:
-        reasons = "; ".join(cluster.reasons) or "no member was asked"
-        raise InputError([Problem("members", f"nobody tells who the members are: {reasons}", "a cluster that runs")])
-    statuses = {one.member.id: one.status for one in cluster.told if one.status}
-    healthy = {one.member.id for one in cluster.told if not one.ailment}
-    versions = [version for status in statuses.values() if (version := parse_version(status.version))]
-    return MembershipView(cluster.members, healthy, set(statuses), min(versions, default=None))
+def voter_url(cluster: EtcdCluster, exclude_id: str = "") -> str:
+    """Return the client URL of a healthy voter. Prefer the leader, which sees every change first."""
+    voters = cluster.healthy_voters(exclude_id)
+    if not voters:
+        raise EtcdError("no other voting member is healthy")
+    return max(voters, key=lambda entry: entry.member.id == cluster.leader).member.client_urls[0]
 
 
-def endpoint(params: Params, cluster: EtcdCluster, but: str = "") -> Endpoint:
-    """A voting member in health, the leader if possible: it knows of every change at once."""
-    well = [
-        one
-        for one in cluster.told
-        if not one.ailment and not one.member.learner and one.member.client_urls and one.member.id != but
-    ]
-    if not well:
-        raise RestartError("no other voting member is in health")
-    chosen = max(well, key=lambda one: one.member.id == cluster.leader)
-    return Endpoint(chosen.member.client_urls[0], credentials(params), seconds=10)
-
-
-def insist(host: Host, where: Endpoint, path: str, body: Mapping[str, Any], seconds: float) -> dict[str, Any]:
-    """The answer, once the cluster agrees: for some seconds after a change or a start it does not yet."""
-    end = host.clock.monotonic() + seconds
+def request_change(host: Host, client: EtcdClient, url: str, verb: str, body: dict[str, Any], timeout: int) -> None:
+    """Send a membership change, and retry it after connection errors and transient rejections."""
+    deadline = host.clock.monotonic() + timeout
     while True:
         try:
-            return where.call(path, body)
-        except RefusedError as error:
-            if host.clock.monotonic() > end or not any(reason in str(error) for reason in NOT_YET):
-                raise RestartError(str(error)) from error
-        except NoAnswerError as error:
-            if host.clock.monotonic() > end:
-                raise RestartError(str(error)) from error
+            client.call(url, f"/v3/cluster/member/{verb}", body, REQUEST_SECONDS)
+            return
+        except EtcdError as error:
+            permanent = isinstance(error, RejectedError) and not any(reason in str(error) for reason in TRANSIENT)
+            if permanent or host.clock.monotonic() > deadline:
+                raise
         host.clock.sleep(0.5)
 
 
-def add(host: Host, params: Params, joiner: Joining, cluster: EtcdCluster) -> None:
-    """The cluster knows the host as a learner, and the host knows the cluster it starts into."""
-    if cluster.members and by_peer_url(cluster.members.members, joiner.url) is None:
-        where = endpoint(params, cluster)
-        insist(host, where, ADD, {"peerURLs": [joiner.url], "isLearner": True}, params["timeout"])
-
-
-def initial_settings(known: Members, joiner: Joining) -> str:
-    """The variables of etcd's environment that let a new member look for the cluster, not found one."""
-    return (
-        f"ETCD_INITIAL_ADVERTISE_PEER_URLS={joiner.url}\n"
-        f"ETCD_INITIAL_CLUSTER={initial_cluster(known.members, joiner.name, joiner.url)}\n"
-        "ETCD_INITIAL_CLUSTER_STATE=existing\n"
+def start_member(local: LocalMember, url: str) -> None:
+    """Start the local member with the member list of the voter at `url`."""
+    client = local.client
+    members = client.list_members(url, linearizable=True, timeout=REQUEST_SECONDS).members
+    local.host.write(
+        INITIAL_ENV,
+        f"ETCD_INITIAL_ADVERTISE_PEER_URLS={client.peer_url}\n"
+        f"ETCD_INITIAL_CLUSTER={initial_cluster(members, client.member_name, client.peer_url)}\n"
+        "ETCD_INITIAL_CLUSTER_STATE=existing\n",
     )
+    local.systemctl(["daemon-reload", "enable"])
+    fingerprint = local.fingerprint()
+    if missing := local.start("start"):
+        raise EtcdError(f"the member waits for {', '.join(missing)}")
+    local.service.save_fingerprint(fingerprint)
 
 
-def start(host: Host, params: Params, joiner: Joining, cluster: EtcdCluster) -> None:
-    found = endpoint(params, cluster).members(linearizable=True)
-    host.write(params["initial_file"], initial_settings(found, joiner))
-    name = params["name"]
-    complaint = Service(host, name).systemctl(["daemon-reload", "enable"])
-    if complaint:
-        raise RestartError(complaint)
-    files = fingerprint_files(host, params["files"])
-    begin(host, name, "start")
-    missing = Watch(host, params, name).healthy(params["timeout"])
-    if missing:
-        raise RestartError(f"it waits for {', '.join(missing)}")
-    Service(host, name).save_fingerprint(files)
+def run_join_step(local: LocalMember, verb: str, timeout: int) -> None:
+    """Add, start or promote the local member."""
+    host, client = local.host, local.client
+    cluster = client.read_cluster()
+    url = voter_url(cluster)
+    if verb == ADD and not cluster.find(client.peer_url):
+        request_change(host, client, url, ADD, {"peerURLs": [client.peer_url], "isLearner": True}, timeout)
+    elif verb == START:
+        start_member(local, url)
+    elif verb == PROMOTE:
+        members = client.list_members(url, linearizable=True, timeout=REQUEST_SECONDS).members
+        learner = by_peer_url(members, client.peer_url)
+        if learner is None:
+            raise EtcdError(f"{client.peer_url} is no longer in the member list")
+        request_change(host, client, url, PROMOTE, {"ID": decimal_id(learner.id)}, timeout)
 
 
-def promote(host: Host, params: Params, joiner: Joining, cluster: EtcdCluster) -> None:
-    where = endpoint(params, cluster)
-    own = by_peer_url(where.members(linearizable=True).members, joiner.url)
-    if own is None:
-        raise RestartError(f"the cluster does not know {joiner.url} any more")
-    insist(host, where, PROMOTE, {"ID": str(int(own.id, 16))}, params["timeout"])
-
-
-def remove(host: Host, params: Params, identity: str, cluster: EtcdCluster) -> str:
-    """Nobody has this identity any more; returns who leads instead when it led."""
-    leaver = next((one for one in cluster.told if one.member.id == identity), None)
-    heir = hand_over(host, params, cluster, leaver) if leaver else ""
+def remove_member(host: Host, client: EtcdClient, member_id: str, timeout: int) -> str:
+    """Remove a member. Return the name of the new leader if it was the leader."""
+    cluster = client.read_cluster()
+    leaving = next((entry for entry in cluster.statuses if entry.member.id == member_id), None)
+    new_leader = transfer_leadership(host, client, cluster, leaving)
     try:
-        insist(host, endpoint(params, cluster, but=identity), REMOVE, {"ID": str(int(identity, 16))}, params["timeout"])
-    except RestartError as error:
+        request_change(host, client, voter_url(cluster, member_id), REMOVE, {"ID": decimal_id(member_id)}, timeout)
+    except RejectedError as error:
         if "member not found" not in str(error):
             raise
-    return heir
-
-
-def carried_out(host: Host, params: Params, steps: list[MembershipChange], joiner: Joining) -> str:
-    """Every step is done; the cluster is asked anew before each, since the one before has changed it."""
-    heir = ""
-    for step in steps:
-        cluster = read(params)
-        if step.verb == "remove":
-            heir = remove(host, params, step.what, cluster) or heir
-        elif step.verb == "add":
-            add(host, params, joiner, cluster)
-        elif step.verb == "start":
-            start(host, params, joiner, cluster)
-        else:
-            promote(host, params, joiner, cluster)
-    return heir
-
-
-def planned(params: Params, joiner: Joining) -> list[MembershipChange]:
-    if params["state"] == "present":
-        return plan_join(view(read(params)), joiner.name, joiner.url, joiner.has_data)
-    return plan_removal(view(read(params)), params["member"])
-
-
-def mistakes(params: Params, joiner: Joining) -> list[Problem]:
-    if params["state"] == "absent" and not params["member"]:
-        return [Problem("member", "empty", "the name, the peer URL or the identity of the member that leaves")]
-    if params["state"] == "present" and not joiner.url:
-        return [Problem("own", repr(params["own"]), "the name of one of the members")]
-    return []
+    return new_leader
 
 
 def work(host: Host, params: Params) -> Result:
-    joiner = Joining(
-        params["own"], own_peer_url(params), os.path.isdir(host.path(os.path.join(params["data_dir"], "member")))
-    )
-    problems = mistakes(params, joiner)
-    if problems:
-        raise InputError(problems)
-    steps = planned(params, joiner)
-    result: dict[str, Any] = {"changed": bool(steps), "steps": [" ".join(step) for step in steps]}
-    if host.check_mode or not steps:
-        return result
+    client, timeout = EtcdClient.from_options(params), params["timeout"]
+    local = LocalMember(host, client, params["bin_dir"], timeout) if params["state"] == "present" else None
+    if not (local or params["member"]):
+        raise InputError([Problem("member", "empty", "the name, peer URL or ID of the member to remove")])
+    view = membership_view(client.read_cluster())
+    if local:
+        steps = plan_join(view, client.member_name, client.peer_url, host.exists(f"{params['data_dir']}/member"))
+    else:
+        steps = plan_removal(view, params["member"])
+    result = {"changed": bool(steps), "steps": [" ".join(step) for step in steps], "new_leader": ""}
     try:
-        return {**result, "led_by": carried_out(host, params, steps, joiner)}
-    except RestartError as error:
-        log = Service(host, params["name"]).journal(LINES) if params["state"] == "present" else []
-        said = f"{params['own'] or params['member']}: {error}"
-        return {**result, "failed": True, "msg": "\n".join([said, *log]), "log": log}
+        for verb, target in [] if host.check_mode else steps:
+            if verb == REMOVE:
+                result["new_leader"] = remove_member(host, client, target, timeout)
+            elif local:
+                run_join_step(local, verb, timeout)
+    except EtcdError as error:
+        message = f"{params['member'] or client.member_name}: {error}"
+        result.update(local.failure(message) if local else {"failed": True, "msg": message})
+    return result
 
 
 def main() -> None:

@@ -7,190 +7,105 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: etcd_service
-short_description: A member of etcd that runs with the files that are on disk, and a cluster that did not notice
+short_description: "Internal: restart an etcd member without loss of quorum"
 description:
-  - The member's unit is enabled, active, and has taken in its files as they are on disk.
-    What is to be done follows from the state of the host, as with M(quorum.kube.service_config).
-  - A running member is restarted only while every other member is in health. When it leads, another takes over first.
-    The module ends when every member is in health again and this one is in sync.
-  - Run it on one host at a time (C(throttle) 1). When a member is not in health afterwards, the calls on the other
-    hosts refuse to touch theirs, so a change that does not work stops at the first member.
-  - A member that starts for the first time is ready when a quorum is. Run the first start on all hosts at once;
-    when too few of the others have started, the call returns and names them in RV(waiting_for).
+  - Enables and starts etcd, and restarts it if its unit, binary or CA bundle has changed.
+  - Restarts only while all other members are healthy, transfers leadership first, and waits until it is in sync.
+    Run it on one host at a time, so that a bad change stops at the first member.
+  - Run the first start of a cluster on all hosts at once, because a member becomes ready only with a quorum.
 options:
-  name:
-    description: Name of the unit.
-    type: str
-    default: etcd
-  unit:
-    description: Path of the unit.
+  staged_unit:
+    description: Unit to install just before the restart. Until then, a reboot cannot activate a bad change.
     type: path
-    default: /etc/systemd/system/etcd.service
-  staged:
-    description:
-      - A file with the text that the unit shall have. It takes the unit's place only when it is this member's turn,
-        so a change that stops at one member has not reached the others, not even when their hosts boot.
-      - Empty when the unit is written by others.
-    type: path
-    default: ""
-  files:
-    description: Files that etcd reads when it starts, its program among them. One that does not exist is passed over.
-    type: list
-    elements: path
-    default: []
-  timeout:
-    description: Seconds that the member has until it is in health.
-    type: int
-    default: 120
+    default: /etc/etcd/etcd.service
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of the etcd binary.}
+  timeout: {type: int, default: 120, description: Seconds to wait until the member is healthy.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
   - quorum.kube.etcd
 attributes:
   diff_mode:
     support: none
-    details:
-      - A service has no text to compare; RV(steps) tells what is done.
-seealso:
-  - module: quorum.kube.etcd_cluster_info
-author:
-  - The quorum.kube authors (@quorum-kube)
+author: The quorum.kube authors (@quorum-kube)
 """
 
 EXAMPLES = r"""
-- name: Run etcd with the files on disk, one member at a time
+- name: Restart the members one at a time
   quorum.kube.etcd_service:
     members: "{{ etcd_members }}"
-    own: "{{ inventory_hostname }}"
-    staged: /etc/etcd/etcd.service
-    files:
-      - /usr/local/bin/etcd
-      - /etc/etcd/pki/ca.crt
+    member_name: "{{ inventory_hostname }}"
   throttle: 1
 """
 
 RETURN = r"""
-steps:
-  description: The verbs of systemctl that were needed, in their order.
-  returned: always
-  type: list
-  elements: str
-  sample: [daemon-reload, restart]
-led_by:
-  description: The member that has taken the leadership over, when this one had it.
-  returned: always
-  type: str
-  sample: master-2
-waiting_for:
-  description: Members that have not started yet and without which there is no quorum.
-  returned: always
-  type: list
-  elements: str
-  sample: []
-pid:
-  description: The main process.
-  returned: always
-  type: int
-  sample: 812
-log:
-  description: The unit's last lines in the journal.
-  returned: failure
-  type: list
-  elements: str
+steps: {type: list, elements: str, returned: always, description: Required systemctl verbs.}
+new_leader: {type: str, returned: always, description: Name of the new leader after a leadership transfer.}
+waiting_for: {type: list, elements: str, returned: always, description: Members that are missing for a quorum.}
+log: {type: list, elements: str, returned: failure to start, description: Last lines of the unit's journal.}
 """
 
-from typing import Any
-
-from ..module_utils._clients.etcd_cluster import OPTIONS, own_peer_url, read
-from ..module_utils._host.etcd_restart import LINES, RestartError, Watch, begin, gate, hand_over
+from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient
+from ..module_utils._etcd.paths import UNIT
+from ..module_utils._host.etcd_restart import LocalMember, RestartError, check_restart, transfer_leadership
 from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service, fingerprint_files
-from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.unit_state import Unit, required_verbs
 
-MOVING = ("restart", "start")
-
 ARGUMENT_SPEC = {
-    **OPTIONS,
-    "name": {"type": "str", "default": "etcd"},
-    "unit": {"type": "path", "default": "/etc/systemd/system/etcd.service"},
-    "staged": {"type": "path", "default": ""},
-    "files": {"type": "list", "elements": "path", "default": []},
+    **CLIENT_OPTIONS,
+    "staged_unit": {"type": "path", "default": "/etc/etcd/etcd.service"},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "timeout": {"type": "int", "default": 120},
 }
+START_VERBS = ("start", "restart")
 
 
-def pending(host: Host, params: Params) -> bool:
-    """Whether another text of the unit is laid ready."""
-    return bool(params["staged"]) and host.read(params["staged"]) not in ("", host.read(params["unit"]))
-
-
-def fingerprint_of(host: Host, params: Params) -> str:
-    paths = {params["unit"], *params["files"]}
-    return fingerprint_files(host, paths)
-
-
-def steps_of(host: Host, params: Params, unit: Unit) -> list[str]:
-    """The verbs that are needed, as if the unit that is laid ready had taken its place already."""
-    files = "laid ready" if pending(host, params) else fingerprint_of(host, params)
-    verbs = required_verbs(unit, files, Service(host, params["name"]).loaded_fingerprint(), "restart", [params["unit"]])
-    if pending(host, params) and "daemon-reload" not in verbs:
-        verbs.insert(0, "daemon-reload")
+def plan_verbs(local: LocalMember, unit: Unit, unit_changes: bool) -> list[str]:
+    """Return the verbs that are required once the staged unit is installed. Only the last one can start etcd."""
+    on_disk = "staged" if unit_changes else local.fingerprint()
+    unit = unit._replace(need_daemon_reload=unit.need_daemon_reload or unit_changes)
+    verbs = required_verbs(unit, on_disk, local.service.loaded_fingerprint(), "restart", [UNIT])
     return [verb for verb in verbs if not (verb == "start" and "restart" in verbs)]
 
 
-def make_way(host: Host, params: Params, unit: Unit, verbs: list[str]) -> str:
-    """The cluster can do without this member after the call; returns who leads in its place, when it led."""
-    if "restart" not in verbs or unit.active != "active":
-        return ""
-    cluster = read(params)
-    return hand_over(host, params, cluster, gate(cluster, own_peer_url(params), len(params["members"])))
-
-
-def roll(host: Host, params: Params, verbs: list[str]) -> list[str]:
-    """The verbs are carried out and the member is in health; returns those that a first member waits for."""
-    name = params["name"]
-    service = Service(host, name)
-    if pending(host, params):
-        host.write(params["unit"], host.read(params["staged"]))
-    complaint = service.systemctl([verb for verb in verbs if verb not in MOVING])
-    if complaint:
-        raise RestartError(complaint)
-    missing = []
-    moving = [verb for verb in verbs if verb in MOVING]
-    for verb in moving:
-        watch = Watch(host, params, name)
-        service.save_fingerprint("")
-        begin(host, name, verb)
-        missing = watch.healthy(params["timeout"])
-        if verb == "restart" and not missing:
-            watch.whole(params["timeout"])
-    if moving:
-        service.save_fingerprint(fingerprint_of(host, params))
+def apply_verbs(local: LocalMember, verbs: list[str]) -> list[str]:
+    """Run the verbs and wait until the member is healthy. Return the peers that it lacks for a quorum."""
+    local.systemctl(verb for verb in verbs if verb not in START_VERBS)
+    if verbs[-1] not in START_VERBS:
+        return []
+    local.service.save_fingerprint("")  # if this run is interrupted, the next one restarts again
+    missing = local.start(verbs[-1])
+    if "restart" in verbs and not missing:
+        local.wait_until_in_sync()
+    local.service.save_fingerprint(local.fingerprint())
     return missing
 
 
 def work(host: Host, params: Params) -> Result:
-    name = params["name"]
-    if not own_peer_url(params):
-        raise InputError([Problem("own", repr(params["own"]), "the name of one of the members")])
-    unit = Service(host, name).show()
-    verbs = steps_of(host, params, unit)
-    result: dict[str, Any] = {"steps": verbs, "pid": unit.pid, "led_by": "", "waiting_for": []}
+    client = EtcdClient.from_options(params)
+    local = LocalMember(host, client, params["bin_dir"], params["timeout"])
+    unit, staged = local.service.show(), host.read(params["staged_unit"])
+    unit_changes = staged not in ("", host.read(UNIT))
+    verbs = plan_verbs(local, unit, unit_changes)
+    result = {"changed": bool(verbs), "steps": verbs, "new_leader": "", "waiting_for": []}
     if host.check_mode or not verbs:
-        return {"changed": bool(verbs), **result}
-    said = f"{params['own']}: {name} {verbs[-1]}"
+        return result
+    place = f"{client.member_name}: etcd {verbs[-1]}"
+    if "restart" in verbs and unit.active == "active":
+        cluster = client.read_cluster()
+        try:
+            member = check_restart(cluster, client.peer_url, len(client.addresses))
+            result["new_leader"] = transfer_leadership(host, client, cluster, member)
+        except RestartError as error:
+            return {**result, "changed": False, "steps": [], "failed": True, "msg": f"{place}: not attempted: {error}"}
+    if unit_changes:
+        host.write(UNIT, staged)
     try:
-        result["led_by"] = make_way(host, params, unit, verbs)
+        return {**result, "waiting_for": apply_verbs(local, verbs)}
     except RestartError as error:
-        return {"failed": True, "msg": f"{said}: not begun: {error}", "log": [], **result, "steps": []}
-    try:
-        result["waiting_for"] = roll(host, params, verbs)
-    except RestartError as error:
-        log = Service(host, name).journal(LINES)
-        return {"changed": True, "failed": True, "msg": "\n".join([f"{said}: {error}", *log]), "log": log, **result}
-    return {"changed": True, **result, "pid": Service(host, name).show().pid}
+        return {**result, **local.failure(f"{place}: {error}")}
 
 
 def main() -> None:

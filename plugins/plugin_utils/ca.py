@@ -1,12 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An authority: reads certificates, signs those of other people's keys."""
+"""The etcd CA on the controller: inspect certificates and sign public keys."""
 
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any
@@ -20,201 +19,140 @@ try:
     from cryptography import x509
     from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
     from cryptography.hazmat.primitives import hashes, serialization
-    from cryptography.x509.oid import ExtendedKeyUsageOID, ExtensionOID, NameOID
-
-    MISSING = ""
+    from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 except ImportError as error:
-    MISSING = str(error)
+    IMPORT_ERROR = str(error)
 else:
+    IMPORT_ERROR = ""
     USAGES = {"server": ExtendedKeyUsageOID.SERVER_AUTH, "client": ExtendedKeyUsageOID.CLIENT_AUTH}
+    KEY_USAGE = x509.KeyUsage(
+        digital_signature=True,
+        content_commitment=False,
+        key_encipherment=False,
+        data_encipherment=False,
+        key_agreement=False,
+        key_cert_sign=False,
+        crl_sign=False,
+        encipher_only=False,
+        decipher_only=False,
+    )
 
-BACKDATED = timedelta(hours=1)  # a host whose clock is behind takes a new certificate at once
+BACKDATE = timedelta(hours=1)  # so that a host whose clock is behind accepts a new certificate
 
 
 class CertificateAuthority:
-    """A certificate and its key, which is given as a file or as its text.
+    """A CA bundle and the PEM key of one of its certificates. Raise AnsibleActionFail if they are unusable."""
 
-    In a bundle the certificate of the key signs, and the others are trusted besides.
-
-    Raises:
-        AnsibleActionFail: When a file cannot be read, the passphrase is not the key's, or the key is another's.
-    """
-
-    def __init__(self, certificate: Path, key: Path | str, passphrase: str) -> None:
-        if MISSING:
-            raise AnsibleActionFail(f"the controller's Python lacks cryptography: {MISSING}")
-        self.bundle = _text(certificate)
-        self._key = _private_key(key, passphrase)
-        public = _public(self._key.public_key())
-        trusted = x509.load_pem_x509_certificates(self.bundle.encode())
-        own = [one for one in trusted if _public(one.public_key()) == public]
-        if not own:
-            raise AnsibleActionFail(f"{_place(key)}: the key belongs to no certificate of {certificate}")
-        self._certificate = own[0]
-
-    def found(self, certificate: str, public_key: str) -> CurrentCertificate | None:
-        """What a certificate says; None when the text holds none."""
+    def __init__(self, bundle: Path, key: str, passphrase: str) -> None:
+        if IMPORT_ERROR:
+            raise AnsibleActionFail(f"the controller's Python lacks cryptography: {IMPORT_ERROR}")
         try:
-            read = x509.load_pem_x509_certificate(certificate.encode())
+            self.bundle = bundle.read_text(encoding="utf-8")
+        except OSError as error:
+            raise AnsibleActionFail(f"{bundle}: {error.strerror} (expected the CA on the controller)") from error
+        self._key = _load_key(key, passphrase)
+        if self._key is None:
+            expected = "its passphrase" if passphrase else "a key without a passphrase, or its passphrase"
+            raise AnsibleActionFail(f"ca_key_content: cannot load the CA key (expected {expected})")
+        trusted = x509.load_pem_x509_certificates(self.bundle.encode())
+        matching = [certificate for certificate in trusted if _public_pem(certificate) == _public_pem(self._key)]
+        if not matching:
+            raise AnsibleActionFail(f"ca_key_content: the key belongs to no certificate of {bundle}")
+        self._certificate = matching[0]
+
+    def inspect(self, pem: str, public_key: str) -> CurrentCertificate | None:
+        """Parse a certificate, and compare it with this CA and a public key. Return None if it is malformed."""
+        try:
+            certificate = x509.load_pem_x509_certificate(pem.encode())
         except ValueError:
             return None
-        own = bool(public_key) and _public(read.public_key()) == public_key.strip()
-        said = DesiredCertificate(
-            common_name=_attribute(read, NameOID.COMMON_NAME),
-            organization=_attribute(read, NameOID.ORGANIZATION_NAME),
-            **_subjects(read),
-            usages=_usages(read),
+        sans = _extension(certificate, x509.SubjectAlternativeName) or ()
+        usages = _extension(certificate, x509.ExtendedKeyUsage) or ()
+        content = DesiredCertificate(
+            common_name=_subject_attribute(certificate, NameOID.COMMON_NAME),
+            organization=_subject_attribute(certificate, NameOID.ORGANIZATION_NAME),
+            names=frozenset(san.value for san in sans if isinstance(san, x509.DNSName)),
+            addresses=frozenset(str(san.value) for san in sans if isinstance(san, x509.IPAddress)),
+            usages=frozenset(usage for usage, oid in USAGES.items() if oid in usages),
         )
-        return CurrentCertificate(
-            said, self._has_signed(read), own, read.not_valid_before_utc, read.not_valid_after_utc
-        )
+        matches_key = _public_pem(certificate) == public_key.strip()
+        return CurrentCertificate(content, self._has_signed(certificate), matches_key, certificate.not_valid_after_utc)
 
-    def sign(self, public_key: str, wanted: DesiredCertificate, days: int, now: datetime) -> tuple[str, datetime]:
-        """A certificate for the key that says what is wanted, and when it ends: not after the authority's own."""
-        ends = min(now + timedelta(days=days), self._certificate.not_valid_after_utc)
-        key = serialization.load_pem_public_key(public_key.encode())
+    def sign(self, public_key: str, desired: DesiredCertificate, days: int, now: datetime) -> tuple[str, datetime]:
+        """Return a PEM certificate and its expiration, which is not later than that of the CA."""
+        expires = min(now + timedelta(days=days), self._certificate.not_valid_after_utc)
+        key: Any = serialization.load_pem_public_key(public_key.encode())
+        subject = {NameOID.ORGANIZATION_NAME: desired.organization, NameOID.COMMON_NAME: desired.common_name}
         builder = (
             x509.CertificateBuilder()
-            .subject_name(_name(wanted))
+            .subject_name(x509.Name([x509.NameAttribute(oid, value) for oid, value in subject.items() if value]))
             .issuer_name(self._certificate.subject)
-            .public_key(key)  # type: ignore[arg-type]
+            .public_key(key)
             .serial_number(x509.random_serial_number())
-            .not_valid_before(now - BACKDATED)
-            .not_valid_after(ends)
+            .not_valid_before(now - BACKDATE)
+            .not_valid_after(expires)
             .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-            .add_extension(_key_usage(), critical=True)
-            .add_extension(x509.ExtendedKeyUsage([USAGES[usage] for usage in sorted(wanted.usages)]), critical=False)
-            .add_extension(x509.SubjectKeyIdentifier.from_public_key(key), critical=False)  # type: ignore[arg-type]
-            .add_extension(_authority_identifier(self._certificate), critical=False)
+            .add_extension(KEY_USAGE, critical=True)
+            .add_extension(x509.ExtendedKeyUsage([USAGES[usage] for usage in sorted(desired.usages)]), critical=False)
+            .add_extension(x509.SubjectKeyIdentifier.from_public_key(key), critical=False)
+            .add_extension(self._key_identifier(), critical=False)
         )
-        alternatives = _alternatives(wanted)
-        if alternatives:
-            builder = builder.add_extension(x509.SubjectAlternativeName(alternatives), critical=False)
-        made = builder.sign(self._key, hashes.SHA256())
-        return made.public_bytes(serialization.Encoding.PEM).decode(), ends
+        sans: list[x509.GeneralName] = [x509.DNSName(name) for name in sorted(desired.names)]
+        sans += [x509.IPAddress(ipaddress.ip_address(address)) for address in sorted(desired.addresses)]
+        if sans:
+            builder = builder.add_extension(x509.SubjectAlternativeName(sans), critical=False)
+        return builder.sign(self._key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM).decode(), expires
 
-    def _has_signed(self, certificate: Any) -> bool:
+    def _has_signed(self, certificate: x509.Certificate) -> bool:
         try:
             certificate.verify_directly_issued_by(self._certificate)
         except (ValueError, TypeError, InvalidSignature):
             return False
         return True
 
+    def _key_identifier(self) -> x509.AuthorityKeyIdentifier:
+        if identifier := _extension(self._certificate, x509.SubjectKeyIdentifier):
+            return x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(identifier)
+        return x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())
 
-def key_problems(place: str, key: str, unread: str, certificate: Path, passphrase: str) -> list[Problem]:
-    """Why the authority cannot sign: its key is gone, or has another passphrase. One that is not made yet has none.
 
-    `place` is where the key shall lie, `key` its text, and `unread` why there is none.
-    """
-    if not key:
-        if not certificate.exists():
-            return []
-        found = f"{certificate} exists, but cannot read {place}: {unread or 'it is empty'}"
+def key_problems(location: str, key: str, read_error: str, certificate: Path, passphrase: str) -> list[Problem]:
+    """Return why the CA cannot sign: its key is missing or has another passphrase. The CA need not exist yet."""
+    if not key and certificate.exists():
+        found = f"{certificate} exists, but cannot read {location}: {read_error or 'it is empty'}"
         return [Problem("etcd_ca_dir", found, "both, from a backup or moved from where the key was, or neither")]
-    try:
-        _opened(key, passphrase)
-    except (ValueError, TypeError, UnsupportedAlgorithm):
-        found = f"{place} cannot be decrypted {'with it' if passphrase else 'without one'}"
-        return [Problem("etcd_ca_passphrase", found, f"the passphrase of {place}, or none when the key has none")]
+    if key and _load_key(key, passphrase) is None:
+        found = f"{location} cannot be decrypted {'with it' if passphrase else 'without one'}"
+        return [Problem("etcd_ca_passphrase", found, f"the passphrase of {location}, or none when the key has none")]
     return []
 
 
-def serial(certificate: str) -> str:
-    """A certificate's serial number in hexadecimal, as openssl tells it."""
-    digits = f"{x509.load_pem_x509_certificate(certificate.encode()).serial_number:X}"
+def serial(pem: str) -> str:
+    """Return the serial number of a certificate as openssl prints it."""
+    digits = f"{x509.load_pem_x509_certificate(pem.encode()).serial_number:X}"
     return digits.zfill(len(digits) + len(digits) % 2)
 
 
-def _text(path: Path) -> str:
+def now() -> datetime:
+    """Return the current time with the precision of X.509."""
+    return datetime.now(timezone.utc).replace(microsecond=0)
+
+
+def _load_key(key: str, passphrase: str) -> Any:
     try:
-        return path.read_text(encoding="utf-8")
-    except OSError as error:
-        raise AnsibleActionFail(
-            f"{path}: {error.strerror} (expected the authority's file on the controller)"
-        ) from error
+        return serialization.load_pem_private_key(key.encode(), passphrase.encode() or None)
+    except (ValueError, TypeError, UnsupportedAlgorithm):
+        return None
 
 
-def _place(key: Path | str) -> str:
-    return str(key) if isinstance(key, Path) else "ca_key_content"
+def _public_pem(key_or_certificate: Any) -> str:
+    key_format = serialization.PublicFormat.SubjectPublicKeyInfo
+    return str(key_or_certificate.public_key().public_bytes(serialization.Encoding.PEM, key_format).decode().strip())
 
 
-def _private_key(key: Path | str, passphrase: str) -> Any:
-    text = _text(key) if isinstance(key, Path) else key
-    try:
-        return _opened(text, passphrase)
-    except (ValueError, TypeError, UnsupportedAlgorithm) as error:
-        expected = "its passphrase" if passphrase else "a key without a passphrase, or its passphrase"
-        raise AnsibleActionFail(f"{_place(key)}: the authority's key cannot be read (expected {expected})") from error
-
-
-def _opened(key: str, passphrase: str) -> Any:
-    return serialization.load_pem_private_key(key.encode(), passphrase.encode() if passphrase else None)
-
-
-def _public(key: Any) -> str:
-    form = serialization.PublicFormat.SubjectPublicKeyInfo
-    return str(key.public_bytes(serialization.Encoding.PEM, form).decode().strip())
-
-
-def _attribute(certificate: Any, oid: Any) -> str:
+def _subject_attribute(certificate: x509.Certificate, oid: x509.ObjectIdentifier) -> str:
     return next((str(entry.value) for entry in certificate.subject.get_attributes_for_oid(oid)), "")
 
 
-def _subjects(certificate: Any) -> dict[str, frozenset[str]]:
-    try:
-        entries = certificate.extensions.get_extension_for_oid(ExtensionOID.SUBJECT_ALTERNATIVE_NAME).value
-    except x509.ExtensionNotFound:
-        return {"names": frozenset(), "addresses": frozenset()}
-    return {
-        "names": frozenset(entries.get_values_for_type(x509.DNSName)),
-        "addresses": frozenset(map(str, entries.get_values_for_type(x509.IPAddress))),
-    }
-
-
-def _usages(certificate: Any) -> frozenset[str]:
-    try:
-        told = certificate.extensions.get_extension_for_oid(ExtensionOID.EXTENDED_KEY_USAGE).value
-    except x509.ExtensionNotFound:
-        return frozenset()
-    return frozenset(usage for usage, oid in USAGES.items() if oid in told)
-
-
-def _name(wanted: DesiredCertificate) -> Any:
-    entries = [x509.NameAttribute(NameOID.COMMON_NAME, wanted.common_name)]
-    if wanted.organization:
-        entries.insert(0, x509.NameAttribute(NameOID.ORGANIZATION_NAME, wanted.organization))
-    return x509.Name(entries)
-
-
-def _alternatives(wanted: DesiredCertificate) -> list[Any]:
-    names: Iterable[Any] = map(x509.DNSName, sorted(wanted.names))
-    return [*names, *(x509.IPAddress(ipaddress.ip_address(address)) for address in sorted(wanted.addresses))]
-
-
-def _authority_identifier(certificate: Any) -> Any:
-    try:
-        known = certificate.extensions.get_extension_for_class(x509.SubjectKeyIdentifier).value
-    except x509.ExtensionNotFound:
-        return x509.AuthorityKeyIdentifier.from_issuer_public_key(certificate.public_key())
-    return x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(known)
-
-
-def _key_usage() -> Any:
-    others = dict.fromkeys(
-        (
-            "content_commitment",
-            "key_encipherment",
-            "data_encipherment",
-            "key_agreement",
-            "key_cert_sign",
-            "crl_sign",
-            "encipher_only",
-            "decipher_only",
-        ),
-        False,
-    )
-    return x509.KeyUsage(digital_signature=True, **others)
-
-
-def now() -> datetime:
-    return datetime.now(timezone.utc).replace(microsecond=0)
+def _extension(certificate: x509.Certificate, kind: type) -> Any:
+    return next((extension.value for extension in certificate.extensions if isinstance(extension.value, kind)), None)

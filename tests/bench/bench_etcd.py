@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kills members of etcd under a writer, and fails when an acknowledged write is lost or members differ at the end.
 
-For every kill it tells how long nobody led, and how long the writer stood still; the difference is its own next
-attempt. At etcd's defaults nobody leads for one to two seconds, because every member waits for a random time.
+For every kill it shows the time without a leader and the writer's downtime; the difference is its own next
+attempt. At etcd's defaults an election takes one to two seconds, because every member waits for a random time.
 
-Runs against a lab on which quorum.kube.etcd has been run on the masters, named by QUORUM_LAB_NAME and
+Runs against a lab on which quorum.kube.etcd has been run on the control plane, named by QUORUM_LAB_NAME and
 QUORUM_LAB_SUBNET like for the lab itself; the number of kills by QUORUM_BENCH_ROUNDS, their order
 by QUORUM_BENCH_SEED.
 """
@@ -27,7 +27,7 @@ from typing import Any, NamedTuple
 ROOT = Path(__file__).resolve().parents[2]
 LAB = ROOT / "molecule" / "lab" / "lab"
 WRITER = ROOT / "molecule" / "etcd" / "writer.py"
-MASTERS = ("master-1", "master-2", "master-3")
+MEMBERS = ("master-1", "master-2", "master-3")
 ROUNDS = int(os.environ.get("QUORUM_BENCH_ROUNDS", "20"))
 SEED = os.environ.get("QUORUM_BENCH_SEED") or str(random.randrange(1 << 32))
 PKI = "/etc/etcd/pki"
@@ -40,7 +40,7 @@ class Kill(NamedTuple):
     """A kill, when it was done, whether its victim led, and the milliseconds until the others had a leader again."""
 
     victim: str
-    begun: float
+    started: float
     led: bool
     election_ms: int
 
@@ -51,7 +51,7 @@ def on(host: str, command: str, text: str | None = None) -> str:
 
 
 def etcdctl(words: str) -> Any:
-    return json.loads(on(MASTERS[0], f"etcdctl {TLS} {words} -w json"))
+    return json.loads(on(MEMBERS[0], f"etcdctl {TLS} {words} -w json"))
 
 
 def addresses() -> list[str]:
@@ -60,7 +60,7 @@ def addresses() -> list[str]:
 
 
 def leader(endpoints: str) -> str:
-    """The host that leads, by its name in the cluster."""
+    """Return the name of the leader."""
     names = {member["ID"]: member["name"] for member in etcdctl(f"--endpoints={endpoints} member list")["members"]}
     return str(names[etcdctl(f"--endpoints={endpoints} endpoint status")[0]["Status"]["leader"]])
 
@@ -70,11 +70,11 @@ def healthy(host: str) -> bool:
     return done.strip().endswith("ok")
 
 
-def settled() -> None:
+def wait_until_healthy() -> None:
     end = time.monotonic() + HEALTHY_SECONDS
-    while not all(healthy(host) for host in MASTERS):
+    while not all(healthy(host) for host in MEMBERS):
         if time.monotonic() > end:
-            raise SystemExit(f"not every member is in health {HEALTHY_SECONDS} s after a kill")
+            raise SystemExit(f"not every member is healthy {HEALTHY_SECONDS} s after a kill")
         time.sleep(0.3)
 
 
@@ -94,23 +94,23 @@ def elected(host: str, since: float) -> float:
     return 0.0
 
 
-def killed(victim: str, endpoints: str) -> Kill:
+def kill_member(victim: str, endpoints: str) -> Kill:
     led = leader(endpoints) == victim
-    begun = float(on(victim, "date +%s.%N; systemctl kill --signal=KILL etcd"))
-    settled()
-    others = [host for host in MASTERS if host != victim]
-    seen = min(filter(None, (elected(host, begun) for host in others)), default=0.0) if led else 0.0
-    return Kill(victim, begun, led, round((seen - begun) * 1000) if seen else 0)
+    started = float(on(victim, "date +%s.%N; systemctl kill --signal=KILL etcd"))
+    wait_until_healthy()
+    others = [host for host in MEMBERS if host != victim]
+    seen = min(filter(None, (elected(host, started) for host in others)), default=0.0) if led else 0.0
+    return Kill(victim, started, led, round((seen - started) * 1000) if seen else 0)
 
 
 def row(kill: Kill, gaps: list[dict[str, float]]) -> str:
-    own = [gap["ms"] for gap in gaps if kill.begun < gap["end"] < kill.begun + 10]
-    stood = max(own, default=0)
+    durations = [gap["ms"] for gap in gaps if kill.started < gap["end"] < kill.started + 10]
+    downtime = max(durations, default=0)
     role = "leader  " if kill.led else "follower"
-    return f"{kill.victim}  {role}  no leader {kill.election_ms:5} ms  writer stood still {stood:5.0f} ms"
+    return f"{kill.victim}  {role}  no leader {kill.election_ms:5} ms  write downtime {downtime:5.0f} ms"
 
 
-def told(report: dict[str, Any], kills: list[Kill], load: str) -> None:
+def show_report(report: dict[str, Any], kills: list[Kill], load: str) -> None:
     for kill in kills:
         print(row(kill, report["gaps"]))
     elections = [kill.election_ms for kill in kills if kill.led]
@@ -129,24 +129,24 @@ def main() -> int:
     members = addresses()
     endpoints = ",".join(f"https://{address}:2379" for address in members)
     on(
-        MASTERS[0],
+        MEMBERS[0],
         "systemctl stop bench-writer 2>/dev/null; rm -rf /run/bench; cat > /opt/bench-writer.py",
         WRITER.read_text(),
     )
-    on(MASTERS[0], f"systemd-run --unit=bench-writer python3 /opt/bench-writer.py /run/bench {' '.join(members)}")
+    on(MEMBERS[0], f"systemd-run --unit=bench-writer python3 /opt/bench-writer.py /run/bench {' '.join(members)}")
     print(f"{ROUNDS} kills, seed {SEED}", flush=True)
     kills = []
     for dummy in range(ROUNDS):
-        victim = choice.choice(MASTERS)
+        victim = choice.choice(MEMBERS)
         time.sleep(choice.uniform(0.2, 1.5))
-        kills.append(killed(victim, endpoints))
+        kills.append(kill_member(victim, endpoints))
     on(
-        MASTERS[0],
+        MEMBERS[0],
         "touch /run/bench/stop; for i in $(seq 60); do test -s /run/bench/report.json && exit; sleep 0.5; done; exit 1",
     )
-    report = json.loads(on(MASTERS[0], "cat /run/bench/report.json"))
+    report = json.loads(on(MEMBERS[0], "cat /run/bench/report.json"))
     same = hashes(endpoints)
-    told(report, kills, load)
+    show_report(report, kills, load)
     print(f"revision and hash of {len(members)} members: {sorted(same)}")
     return 1 if report["lost"] or len(same) != 1 else 0
 

@@ -1,5 +1,5 @@
 ---
-# A writer on master-1 writes every 50 ms through all members at `addresses`, until written.yml stops it and judges what it saw.
+# A client on master-1 writes every 50 ms through all `addresses`, until written.yml stops it and checks its report.
 - name: Copy the writer
   ansible.builtin.copy:
     src: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/etcd/writer.py"

@@ -6,7 +6,7 @@
   changed_when: false
   when: inventory_hostname == 'master-1'
 
-- name: Judge the report
+- name: Verify the report
   ansible.builtin.assert:
     that:
       - report.lost == []

@@ -1,31 +1,31 @@
 ---
-# What docs/etcd_rotate_ca.md and docs/etcd_lost_quorum.md say for the day on which the authority's folder is gone, and the day on which all is gone.
-- name: Lose the authority's folder
+# The procedures of docs/etcd_rotate_ca.md and docs/etcd_lost_quorum.md for a lost CA and for lost hosts.
+- name: Delete the CA directory
   ansible.builtin.file:
     path: "{{ scratch }}/etcd-ca"
     state: absent
   delegate_to: localhost
   become: false
 
-- name: A run that would bring another authority to members that run is refused
+- name: A run with a new CA fails while the members run
   ansible.builtin.command:
     argv: "{{ run + ['quorum.kube.etcd'] }}"
   delegate_to: localhost
   become: false
-  register: refused
+  register: rejected
   changed_when: false
   failed_when: >-
-    refused.rc == 0 or refused.stdout is search('changed=[1-9]')
-    or (refused.stdout ~ refused.stderr) is not search('the member runs with another authority')
+    rejected.rc == 0 or rejected.stdout is search('changed=[1-9]')
+    or (rejected.stdout ~ rejected.stderr) is not search('the member runs with another CA')
 
-- name: Stop the members, as the message says
+- name: Stop the members, as the message suggests
   ansible.builtin.systemd_service:
     name: etcd
     state: stopped
   delegate_to: "{{ item }}"
   loop: "{{ groups.kube_control_plane }}"
 
-- name: Make another authority, with which the members start
+- name: Create a new CA and start the members
   ansible.builtin.command:
     argv: "{{ run + ['quorum.kube.etcd'] }}"
   delegate_to: localhost
@@ -39,7 +39,7 @@
   changed_when: false
   failed_when: kept.stdout is not search('.Count. *. 100$')
 
-- name: Lose the authority's folder once more, and the machines with it
+- name: Delete the CA directory and all hosts
   ansible.builtin.command:
     argv: "{{ item }}"
   delegate_to: localhost
@@ -52,14 +52,14 @@
   vars:
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
 
-- name: Make the repository of packages anew
+- name: Create the package repository again
   ansible.builtin.script:
     cmd: ../default/repository.sh etcd 3.6.14
   delegate_to: "{{ item }}"
   loop: "{{ groups.kube_control_plane }}"
   changed_when: true
 
-- name: Make an empty cluster on the blank machines, and restore the copy of the snapshot into it
+- name: Create an empty cluster and restore the snapshot
   ansible.builtin.command:
     argv: "{{ item }}"
   delegate_to: localhost

@@ -1,4 +1,4 @@
 ---
-# The programs come from packages, whose folder is /usr/bin, and the log of each member lies apart from its data.
+# The binaries come from packages, and the WAL has its own directory.
 kube_source: packages
 etcd_wal_dir: /srv/etcd

@@ -1,16 +1,16 @@
 ---
-- name: Have the programs, and nothing of an earlier run
+- name: Binaries and a clean controller
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Remove the authority and the snapshots of an earlier run
+    - name: Remove the CA and the snapshots of an earlier run
       ansible.builtin.file:
         path: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/{{ item }}"
         state: absent
       loop: [etcd-ca, etcd-backup]
 
-    - name: Fetch or build what is not there yet
+    - name: Download or build missing binaries
       ansible.builtin.command:
         argv: >-
           {{ [lookup('env', 'MOLECULE_PROJECT_DIRECTORY') ~ '/tests/assets/fetch']

@@ -1,9 +1,9 @@
 ---
-# A run to `release` is killed as soon as one member runs it. The same run once more, which is the next task, has to end as if nothing had been.
+# Interrupts an upgrade to `release` as soon as one member runs it. The caller then repeats the run.
 - name: Run the other release, and kill the run
   ansible.builtin.command:
     argv: >-
-      {{ [ansible_playbook_python, folder ~ '/../chaos/kill_at.py', place] + run
+      {{ [ansible_playbook_python, directory ~ '/../chaos/kill_at.py', place] + run
       + ['quorum.kube.etcd_upgrade', '-e', 'etcd_version=' ~ release, '-e', 'etcd_downgrade_allowed=true'] }}
   environment:
     ANSIBLE_FORCE_COLOR: "0"
@@ -12,7 +12,7 @@
   become: false
   changed_when: true
   vars:
-    place: "quorum.kube.etcd : Run the members that do not lead with the files on disk, one after the other"
+    place: "quorum.kube.etcd : Restart the followers one at a time"
 
 - name: Members run both releases
   quorum.kube.etcd_cluster_info:

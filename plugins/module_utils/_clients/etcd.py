@@ -1,116 +1,131 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Asks members over etcd's JSON gateway, with a client certificate.
-
-The gateway is part of every member (etcd v3.6 documentation, dev-guide/api_grpc_gateway.md), so no program is needed
-on the host, and each member's answer is its own.
-"""
+"""A client of the JSON gateway that every etcd member serves (etcd's dev-guide/api_grpc_gateway.md)."""
 
 from __future__ import annotations
 
 import json
-import ssl
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, Optional
 from urllib.parse import urlsplit
 
-from .._etcd.members import EndpointStatus, Members, members, status
+from .._etcd.cluster import EtcdCluster, MemberStatus
+from .._etcd.members import EndpointStatus, MemberList, parse_members, parse_status
+from .._etcd.paths import CA_CERT, PKI_DIR
+from .._etcd.urls import client_url, peer_url
 from .http import HttpClient, tls_context
 
-MEMBER_LIST = "/v3/cluster/member/list"
-STATUS = "/v3/maintenance/status"
+_MEMBER_KEYS = {
+    "name": {"type": "str", "required": True},
+    "address": {"type": "str", "required": True},
+    "addresses": {"type": "list", "elements": "str"},
+    "names": {"type": "list", "elements": "str"},
+}
+CLIENT_OPTIONS: Mapping[str, Any] = {
+    "members": {"type": "list", "elements": "dict", "required": True, "options": _MEMBER_KEYS},
+    "member_name": {"type": "str", "default": ""},
+    "ca_cert": {"type": "path", "default": CA_CERT},
+    "client_cert": {"type": "path", "default": f"{PKI_DIR}/health.crt"},
+    "client_key": {"type": "path", "default": f"{PKI_DIR}/health.key", "no_log": False},
+}
 
 
-class NoAnswerError(OSError):
-    """Nobody was reached: which says nothing of whether the member belongs to the cluster."""
-
-    def __str__(self) -> str:
-        return str(self.args[0])
+class EtcdError(OSError):
+    """A request to etcd, or an operation on a member, has failed."""
 
 
-class RefusedError(OSError):
-    """A member has answered, with etcd's own error."""
-
-    def __str__(self) -> str:
-        return str(self.args[0])
-
-
-class Credentials(NamedTuple):
-    """Paths of the authority's certificate and of a client's certificate and key."""
-
-    ca: str
-    certificate: str
-    key: str
-
-    def context(self) -> ssl.SSLContext:
-        try:
-            return tls_context(self.ca, self.certificate, self.key)
-        except OSError as error:
-            raise NoAnswerError(f"the client's certificate cannot be used: {error}") from error
-
-
-class Endpoint:
-    """One member's client URL."""
-
-    def __init__(self, url: str, credentials: Credentials, seconds: float = 3.0) -> None:
-        self.url = url
-        self.seconds = seconds
-        self._credentials = credentials
-
-    def call(self, path: str, body: Optional[Mapping[str, Any]] = None, seconds: float = 0) -> dict[str, Any]:
-        """The answer to a request.
-
-        Raises:
-            NoAnswerError: When no connection came about in time, TLS included.
-            RefusedError: When etcd said no.
-        """
-        parts = urlsplit(self.url)
-        client = HttpClient(parts.hostname or "", parts.port or 443, self._credentials.context())
-        try:
-            code, response = client.request(path, seconds or self.seconds, json.dumps(body or {}))
-        except OSError as error:
-            raise NoAnswerError(f"{self.url}: {error.strerror or error}") from error
-        return _parsed(self.url, code, response.decode("utf-8", "replace"))
-
-    def members(self, linearizable: bool = False) -> Members:
-        """The members as this one knows them; `linearizable` asks the quorum, and fails without one."""
-        return members(self.call(MEMBER_LIST, {"linearizable": linearizable}))
-
-    def status(self) -> EndpointStatus:
-        return status(self.call(STATUS))
+class RejectedError(EtcdError):
+    """A member has responded with an error."""
 
 
 class StatusResponse(NamedTuple):
-    """One member's status, or why there is none."""
+    """The status of an endpoint, or why there is none."""
 
     status: Optional[EndpointStatus]
     error: str
 
 
-def ask(endpoint: Endpoint) -> StatusResponse:
+class EtcdClient(NamedTuple):
+    """A client of the inventory's members. Timeouts are in seconds."""
+
+    addresses: Mapping[str, str]  # by member name
+    member_name: str
+    tls_files: Sequence[str]  # the CA certificate, the client certificate and its key
+    timeout: float = 3.0
+
+    @classmethod
+    def from_options(cls, options: Mapping[str, Any], timeout: float = 3.0) -> EtcdClient:
+        """Parse the CLIENT_OPTIONS of a module."""
+        addresses = {member["name"]: member["address"] for member in options["members"]}
+        tls_files = (options["ca_cert"], options["client_cert"], options["client_key"])
+        return cls(addresses, options["member_name"], tls_files, timeout)
+
+    @property
+    def peer_url(self) -> str:
+        """The peer URL of this host, or "" if the inventory does not list it as a member."""
+        address = self.addresses.get(self.member_name)
+        return peer_url(address) if address else ""
+
+    def call(self, url: str, path: str, body: Optional[Mapping[str, Any]] = None, timeout: float = 0) -> dict[str, Any]:
+        """Return the response of the member at `url`. Raise RejectedError, or EtcdError if it is unreachable."""
+        try:
+            context = tls_context(*self.tls_files)
+        except OSError as error:
+            raise EtcdError(f"cannot load the client certificate: {error}") from error
+        parts = urlsplit(url)
+        http = HttpClient(parts.hostname or "", parts.port or 443, context)
+        try:
+            code, response = http.request(path, timeout or self.timeout, json.dumps(body or {}))
+        except OSError as error:
+            raise EtcdError(f"{url}: {error.strerror or error}") from error
+        return parse_response(url, code, response.decode("utf-8", "replace"))
+
+    def list_members(self, url: str, linearizable: bool = False, timeout: float = 0) -> MemberList:
+        """Return the member list. A linearizable request fails without a quorum."""
+        return parse_members(self.call(url, "/v3/cluster/member/list", {"linearizable": linearizable}, timeout))
+
+    def status(self, url: str) -> StatusResponse:
+        """Return the status of an endpoint; never raise."""
+        try:
+            return StatusResponse(parse_status(self.call(url, "/v3/maintenance/status")), "")
+        except EtcdError as error:
+            return StatusResponse(None, str(error))
+
+    def read_cluster(self) -> EtcdCluster:
+        """Return the status of all members, including those that only the cluster knows."""
+        responses = self._statuses([client_url(address) for address in self.addresses.values()])
+        errors = [response.error for response in responses.values() if response.error]
+        leaders = {url: response.status.leader for url, response in responses.items() if response.status}
+        # A member without a leader may have an outdated member list, so it comes last.
+        for url in sorted(leaders, key=lambda url: not leaders[url]):
+            try:
+                member_list = self.list_members(url)
+                return EtcdCluster(member_list, self._member_statuses(member_list, responses), tuple(errors))
+            except EtcdError as error:  # noqa: PERF203
+                errors.append(str(error))
+        return EtcdCluster(None, (), tuple(errors))
+
+    def _member_statuses(self, member_list: MemberList, known: dict[str, StatusResponse]) -> tuple[MemberStatus, ...]:
+        # Prefer a client URL whose status is already known.
+        urls = [max(member.client_urls, key=lambda url: url in known, default="") for member in member_list.members]
+        responses = {**known, "": StatusResponse(None, "it has never started")}
+        responses.update(self._statuses([url for url in urls if url not in responses]))
+        return tuple(MemberStatus(member, *responses[url]) for member, url in zip(member_list.members, urls))
+
+    def _statuses(self, urls: Sequence[str]) -> dict[str, StatusResponse]:
+        # In parallel, so that unreachable members cost only one timeout.
+        with ThreadPoolExecutor(max_workers=len(urls) or 1) as pool:
+            return dict(zip(urls, pool.map(self.status, urls)))
+
+
+def parse_response(url: str, code: int, text: str) -> dict[str, Any]:
+    """Return the JSON object in a response. Raise RejectedError unless the status is 200."""
     try:
-        return StatusResponse(endpoint.status(), "")
-    except (NoAnswerError, RefusedError) as error:
-        return StatusResponse(None, str(error))
-
-
-def ask_all(endpoints: Sequence[Endpoint]) -> list[StatusResponse]:
-    """Every member's answer, all asked at once: one that is down costs its time-out once."""
-    if not endpoints:
-        return []
-    with ThreadPoolExecutor(max_workers=len(endpoints)) as pool:
-        return list(pool.map(ask, endpoints))
-
-
-def _parsed(url: str, code: int, text: str) -> dict[str, Any]:
-    try:
-        found = json.loads(text)
-    except ValueError:
-        found = {}
-    if not isinstance(found, dict):
-        found = {}
+        body = dict(json.loads(text))
+    except (TypeError, ValueError):
+        body = {}
     if code != 200:
-        raise RefusedError(f"{url}: {found.get('message') or found.get('error') or f'HTTP status {code}'}")
-    return found
+        raise RejectedError(f"{url}: {body.get('message') or body.get('error') or f'HTTP status {code}'}")
+    return body

@@ -1,57 +1,74 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Space in the members' files: who is defragmented, and in which order."""
+"""Decide which members to defragment, and in which order."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
-COMPACT = "compact"
-DEFRAGMENT = "defragment"
-DISARM = "disarm"
+from .cluster import EtcdCluster
+from .members import Member, decimal_id
 
 
-class Room(NamedTuple):
-    """One member's file, whether the member leads, and whether its NOSPACE alarm is on."""
+class Database(NamedTuple):
+    """The database file of a member. Sizes are in bytes."""
 
-    id: str
-    name: str
+    member: Member
     size: int
     in_use: int
-    leads: bool
-    full: bool
+    is_leader: bool
+    nospace: bool
 
     @property
-    def unused(self) -> int:
-        """Per cent of the file that defragmentation gives back."""
+    def unused_percent(self) -> int:
         return 100 * (self.size - self.in_use) // self.size if self.size else 0
 
 
 class Step(NamedTuple):
-    """`compact` and `disarm` are for the cluster, `defragment` for the member that is named."""
+    """A request to a member: compact, defragment or disarm."""
 
     verb: str
-    member: Room
+    member: Member
+
+    def __str__(self) -> str:
+        return self.verb if self.verb == "compact" else f"{self.verb} {self.member}"
 
 
-def steps(rooms: Sequence[Room], unused: int, least_size: int) -> list[Step]:
-    """The steps until every member has room again, in their order.
-
-    With a NOSPACE alarm: compaction, then every member's defragmentation, and only then the alarm goes, because the
-    cluster would be full again at once (etcd's op-guide/maintenance.md; etcd#16779). Without one, those members are
-    defragmented of whose file at least `unused` per cent and `least_size` bytes would be given back.
-    A member serves nobody meanwhile, so the one that leads is the last.
-    """
-    ordered = sorted(rooms, key=lambda room: (room.leads, room.name))
-    full = [room for room in ordered if room.full]
-    if full:
-        return [
-            Step(COMPACT, full[0]),
-            *(Step(DEFRAGMENT, room) for room in ordered),
-            *(Step(DISARM, room) for room in full),
-        ]
+def blocking_errors(cluster: EtcdCluster) -> list[str]:
+    """Return the health errors other than NOSPACE, which defragmentation fixes."""
+    if cluster.member_list is None:
+        return [cluster.list_error]
     return [
-        Step(DEFRAGMENT, room) for room in ordered if room.unused >= unused and room.size - room.in_use >= least_size
+        f"{entry.member}: {entry.health_error}"
+        for entry in cluster.statuses
+        if not (entry.status and entry.status.leader and all("NOSPACE" in error for error in entry.status.errors))
+    ]
+
+
+def list_databases(cluster: EtcdCluster) -> list[Database]:
+    """Return the database of each member that responds."""
+    databases = []
+    for member, status, dummy in cluster.statuses:
+        if status:
+            alarms = [error for error in status.errors if f"memberID:{decimal_id(member.id)} " in error]
+            nospace = any("NOSPACE" in alarm for alarm in alarms)
+            databases.append(Database(member, status.size, status.in_use, status.is_leader, nospace))
+    return databases
+
+
+def plan_defrag(databases: Sequence[Database], min_unused_percent: int, min_reclaimed_bytes: int) -> list[Step]:
+    """Return the steps in order. Defragmentation blocks a member, so the leader comes last.
+
+    A NOSPACE alarm is disarmed last, or it would return at once (etcd's op-guide/maintenance.md; etcd#16779).
+    """
+    ordered = sorted(databases, key=lambda db: (db.is_leader, str(db.member)))
+    disarm = [Step("disarm", db.member) for db in ordered if db.nospace]
+    if disarm:
+        return [Step("compact", disarm[0].member), *(Step("defragment", db.member) for db in ordered), *disarm]
+    return [
+        Step("defragment", db.member)
+        for db in ordered
+        if db.unused_percent >= min_unused_percent and db.size - db.in_use >= min_reclaimed_bytes
     ]

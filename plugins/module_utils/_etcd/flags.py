@@ -1,10 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The flags of a member, by etcd's release.
+"""Build the command-line flags of a member.
 
-Names follow CHANGELOG-3.5.md, CHANGELOG-3.6.md and the upgrade guide to 3.7: what 3.5 calls `experimental-…` is a flag
-without the prefix or a feature gate from 3.6 on, and 3.7 does not start with the old names.
+Since 3.6, the `experimental-` flags are plain flags or feature gates, and 3.7 rejects the old names
+(etcd's CHANGELOG-3.6.md and upgrades/upgrade_3_7.md).
 """
 
 from __future__ import annotations
@@ -13,76 +13,35 @@ from collections.abc import Mapping
 from typing import Any
 
 from .._kube.api.errors import InputError, Problem
-from .._net.urls import url
-from .urls import CLIENT_PORT, METRICS_PORT, client_url, peer_url
-from .versions import parse_version, run_problems
-
-RESERVED = ("initial-", "force-new-cluster", "config-file", "name", "data-dir")
+from .paths import CA_CERT, PKI_DIR
+from .urls import METRICS_PORT, client_url, peer_url
+from .versions import MinorVersion, format_minor, parse_version, support_problems
 
 
-def flags(member: Mapping[str, Any], settings: Mapping[str, Any], version: str) -> list[str]:
-    """The flags of every start, each once; those of the first start alone (`--initial-*`) are not among them.
-
-    Raises:
-        InputError: With a release that is not known, and with extra flags that would contradict the others.
-    """
-    given = settings.get("extra_flags", {})
-    known = parse_version(version)
-    problems = run_problems(version) + (unfit(given, known.line) if known else [])
-    if problems or known is None:
+def build_flags(member: Mapping[str, Any], settings: Mapping[str, Any], version: str) -> list[str]:
+    """Return all flags except `--initial-*`. Raise InputError for an unsupported version or extra flag."""
+    extra = settings.get("extra_flags", {})
+    parsed = parse_version(version)
+    problems = support_problems(version) + (extra_flag_problems(extra, parsed.major_minor) if parsed else [])
+    if problems or parsed is None:
         raise InputError(problems)
-    made = {**_addresses(member), **_tls(settings["pki_dir"]), **_store(settings), **_kubernetes(known.line, settings)}
-    made.update({_bare(name): value for name, value in given.items()})
-    return [f"--{name}={_text(value)}" for name, value in {**_own(member, settings), **made}.items() if value != ""]
-
-
-def unfit(extra: Mapping[str, Any], line: tuple[int, int]) -> list[Problem]:
-    """Extra flags that would make another cluster of the member, or that its release has no more."""
-    problems = []
-    for name in map(_bare, extra):
-        if name.startswith(RESERVED[0]) or name in RESERVED[1:]:
-            problems.append(Problem("etcd_extra_flags", f"--{name}", "no flag that sets the cluster identity"))
-        elif name.startswith("experimental-") and line >= (3, 6):
-            expected = f"the name that etcd {line[0]}.{line[1]} has for it"
-            problems.append(Problem("etcd_extra_flags", f"--{name}", expected))
-    return problems
-
-
-def _bare(name: Any) -> str:
-    return str(name).lstrip("-")
-
-
-def _own(member: Mapping[str, Any], settings: Mapping[str, Any]) -> dict[str, Any]:
-    return {"name": member["name"], "data-dir": settings["data_dir"], "wal-dir": settings.get("wal_dir", "")}
-
-
-def _addresses(member: Mapping[str, Any]) -> dict[str, Any]:
-    """Clients and peers reach the member at its own address over TLS; health and metrics stay on the host."""
-    address = member["address"]
-    return {
-        "listen-client-urls": f"{client_url(address)},{url('https', '127.0.0.1', CLIENT_PORT)}",
-        "advertise-client-urls": client_url(address),
-        "listen-peer-urls": peer_url(address),
-        "listen-metrics-urls": url("http", "127.0.0.1", METRICS_PORT),
-    }
-
-
-def _tls(folder: str) -> dict[str, Any]:
-    return {
-        "cert-file": f"{folder}/server.crt",
-        "key-file": f"{folder}/server.key",
-        "trusted-ca-file": f"{folder}/ca.crt",
+    flags = {
+        "name": member["name"],
+        "data-dir": settings["data_dir"],
+        "wal-dir": settings.get("wal_dir", ""),
+        "listen-client-urls": f"{client_url(member['address'])},{client_url('127.0.0.1')}",
+        "advertise-client-urls": client_url(member["address"]),
+        "listen-peer-urls": peer_url(member["address"]),
+        "listen-metrics-urls": f"http://127.0.0.1:{METRICS_PORT}",
+        "cert-file": f"{PKI_DIR}/server.crt",
+        "key-file": f"{PKI_DIR}/server.key",
+        "trusted-ca-file": CA_CERT,
         "client-cert-auth": True,
-        "peer-cert-file": f"{folder}/peer.crt",
-        "peer-key-file": f"{folder}/peer.key",
-        "peer-trusted-ca-file": f"{folder}/ca.crt",
+        "peer-cert-file": f"{PKI_DIR}/peer.crt",
+        "peer-key-file": f"{PKI_DIR}/peer.key",
+        "peer-trusted-ca-file": CA_CERT,
         "peer-client-cert-auth": True,
         "tls-min-version": "TLS1.2",
-    }
-
-
-def _store(settings: Mapping[str, Any]) -> dict[str, Any]:
-    return {
         "heartbeat-interval": settings["heartbeat_ms"],
         "election-timeout": settings["election_ms"],
         "quota-backend-bytes": settings["quota_bytes"],
@@ -91,22 +50,28 @@ def _store(settings: Mapping[str, Any]) -> dict[str, Any]:
         "auto-compaction-retention": settings["compaction_retention"],
         "log-level": settings["log_level"],
     }
+    # Notifications for kube-apiserver's watch cache, and the checks of op-guide/data_corruption.md.
+    if parsed.major_minor == (3, 5):
+        flags["experimental-watch-progress-notify-interval"] = f"{settings['watch_progress_seconds']}s"
+        flags["experimental-initial-corrupt-check"] = True
+        flags["experimental-compact-hash-check-enabled"] = True
+    else:
+        flags["watch-progress-notify-interval"] = f"{settings['watch_progress_seconds']}s"
+        flags["feature-gates"] = "CompactHashCheck=true,InitialCorruptCheck=true"
+    flags.update({str(name).lstrip("-"): value for name, value in extra.items()})
+    return [f"--{name}={_format(value)}" for name, value in flags.items() if value != ""]
 
 
-def _kubernetes(series: tuple[int, ...], settings: Mapping[str, Any]) -> dict[str, Any]:
-    """What kube-apiserver's watch cache needs, and the checks that find corrupt data (op-guide/data_corruption.md)."""
-    notify = f"{settings['watch_progress_seconds']}s"
-    if series == (3, 5):
-        return {
-            "experimental-watch-progress-notify-interval": notify,
-            "experimental-initial-corrupt-check": True,
-            "experimental-compact-hash-check-enabled": True,
-        }
-    return {
-        "watch-progress-notify-interval": notify,
-        "feature-gates": "CompactHashCheck=true,InitialCorruptCheck=true",
-    }
+def extra_flag_problems(extra: Mapping[str, Any], minor: MinorVersion) -> list[Problem]:
+    """Return a problem for each flag that would create another cluster, or that this minor version has renamed."""
+    problems = []
+    for name in (str(flag).lstrip("-") for flag in extra):
+        if name.startswith("initial-") or name in ("force-new-cluster", "config-file", "name", "data-dir"):
+            problems.append(Problem("etcd_extra_flags", f"--{name}", "no flag that sets the cluster identity"))
+        elif name.startswith("experimental-") and minor >= (3, 6):
+            problems.append(Problem("etcd_extra_flags", f"--{name}", f"its name in etcd {format_minor(minor)}"))
+    return problems
 
 
-def _text(value: Any) -> str:
+def _format(value: Any) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value)

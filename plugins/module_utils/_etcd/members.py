@@ -1,10 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The members of a cluster and their state, from the JSON of etcd's gateway.
+"""Parse the member list and the endpoint status of etcd's JSON gateway.
 
-The gateway (etcd v3.6 documentation, dev-guide/api_grpc_gateway.md) writes 64-bit numbers as decimal strings and leaves
-out fields that are zero, false or empty. Identities are told in hexadecimal, as etcdctl and etcd's log tell them.
+The gateway encodes 64-bit numbers as decimal strings and omits zero values (dev-guide/api_grpc_gateway.md).
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from typing import Any, NamedTuple, Optional
 
 
 class Member(NamedTuple):
-    """A member as the cluster knows it. `name` is empty until the member has started for the first time."""
+    """An entry of the member list. `name` and `client_urls` are empty until its first start."""
 
     id: str
     name: str
@@ -22,9 +21,12 @@ class Member(NamedTuple):
     client_urls: tuple[str, ...]
     learner: bool
 
+    def __str__(self) -> str:
+        return self.name or ", ".join(self.peer_urls)
 
-class Members(NamedTuple):
-    """All members by their identity's order, and the cluster that they make."""
+
+class MemberList(NamedTuple):
+    """The members of a cluster, sorted by name."""
 
     cluster_id: str
     members: tuple[Member, ...]
@@ -35,17 +37,16 @@ class Members(NamedTuple):
 
     @property
     def quorum(self) -> int:
-        """How many voting members must agree (etcd v3.6 documentation, faq.md)."""
         return len(self.voters) // 2 + 1
 
 
 class EndpointStatus(NamedTuple):
-    """What one member says of itself. `leader` is empty while it knows none, `downgrade` where no line is announced."""
+    """The status that a member reports. Sizes are in bytes."""
 
     id: str
     cluster_id: str
     version: str
-    leader: str
+    leader: str  # empty without a leader
     term: int
     log_index: int
     applied: int
@@ -54,93 +55,83 @@ class EndpointStatus(NamedTuple):
     in_use: int
     learner: bool
     errors: tuple[str, ...]
-    downgrade: str = ""
+    downgrade: str = ""  # the target minor version of an enabled downgrade; etcd 3.5 does not report it
 
     @property
-    def leading(self) -> bool:
+    def is_leader(self) -> bool:
         return self.leader == self.id != ""
 
 
-def identity(number: Any) -> str:
-    """The hexadecimal form of an identity; empty for none (0 is nobody)."""
+def hex_id(number: Any) -> str:
+    """Return an ID as etcdctl prints it, or "" for 0."""
     value = int(number or 0)
     return f"{value:x}" if value else ""
 
 
-def members(answer: Mapping[str, Any]) -> Members:
-    """The answer to /v3/cluster/member/list."""
-    entries = [
+def decimal_id(member_id: str) -> str:
+    """Return a hexadecimal ID as the gateway expects it."""
+    return str(int(member_id, 16))
+
+
+def parse_members(response: Mapping[str, Any]) -> MemberList:
+    """Parse the response of /v3/cluster/member/list."""
+    members = [
         Member(
-            id=identity(entry.get("ID")),
+            id=hex_id(entry.get("ID")),
             name=str(entry.get("name", "")),
             peer_urls=tuple(entry.get("peerURLs", ())),
             client_urls=tuple(entry.get("clientURLs", ())),
             learner=bool(entry.get("isLearner", False)),
         )
-        for entry in answer.get("members", ())
+        for entry in response.get("members", ())
     ]
-    return Members(
-        cluster_id=identity(answer.get("header", {}).get("cluster_id")),
-        members=tuple(sorted(entries, key=lambda member: (member.name, member.id))),
-    )
+    members.sort(key=lambda member: (member.name, member.id))
+    return MemberList(hex_id(response.get("header", {}).get("cluster_id")), tuple(members))
 
 
-def status(answer: Mapping[str, Any]) -> EndpointStatus:
-    """The answer to /v3/maintenance/status."""
-    header = answer.get("header", {})
+def parse_status(response: Mapping[str, Any]) -> EndpointStatus:
+    """Parse the response of /v3/maintenance/status."""
+    header, downgrade = response.get("header", {}), response.get("downgradeInfo", {})
     return EndpointStatus(
-        id=identity(header.get("member_id")),
-        cluster_id=identity(header.get("cluster_id")),
-        version=str(answer.get("version", "")),
-        leader=identity(answer.get("leader")),
-        term=int(answer.get("raftTerm", 0)),
-        log_index=int(answer.get("raftIndex", 0)),
-        applied=int(answer.get("raftAppliedIndex", 0)),
+        id=hex_id(header.get("member_id")),
+        cluster_id=hex_id(header.get("cluster_id")),
+        version=str(response.get("version", "")),
+        leader=hex_id(response.get("leader")),
+        term=int(response.get("raftTerm", 0)),
+        log_index=int(response.get("raftIndex", 0)),
+        applied=int(response.get("raftAppliedIndex", 0)),
         revision=int(header.get("revision", 0)),
-        size=int(answer.get("dbSize", 0)),
-        in_use=int(answer.get("dbSizeInUse", 0)),
-        learner=bool(answer.get("isLearner", False)),
-        errors=tuple(answer.get("errors", ())),
-        downgrade=_announced(answer.get("downgradeInfo", {})),
+        size=int(response.get("dbSize", 0)),
+        in_use=int(response.get("dbSizeInUse", 0)),
+        learner=bool(response.get("isLearner", False)),
+        errors=tuple(response.get("errors", ())),
+        downgrade=".".join(downgrade.get("targetVersion", "").split(".")[:2]) if downgrade.get("enabled") else "",
     )
 
 
-def _announced(downgrade: Mapping[str, Any]) -> str:
-    """The line of releases that the cluster has been told to go back to; etcd of 3.5 does not tell."""
-    target = str(downgrade.get("targetVersion", "")) if downgrade.get("enabled") else ""
-    return target.rpartition(".")[0] if target.count(".") > 1 else target
+def by_peer_url(members: Iterable[Member], url: str) -> Optional[Member]:
+    """Return the member with exactly this peer URL: 10.0.0.1 must not match 10.0.0.11."""
+    return next((member for member in members if url in member.peer_urls), None)
 
 
-def by_peer_url(found: Iterable[Member], url: str) -> Optional[Member]:
-    """The member with exactly this peer URL. Names and parts of addresses tell nothing: 10.0.0.1 is not 10.0.0.11."""
-    return next((member for member in found if url in member.peer_urls), None)
+def by_id(members: Iterable[Member], member_id: str) -> Optional[Member]:
+    """Return the member with exactly this ID."""
+    return next((member for member in members if member.id == member_id), None)
 
 
-def by_id(found: Iterable[Member], wanted: str) -> Optional[Member]:
-    return next((member for member in found if member.id == wanted), None)
+def health_error(status: Optional[EndpointStatus], request_error: str = "") -> str:
+    """Return why a member is unhealthy, or "". Its errors include the alarms NOSPACE and CORRUPT."""
+    if status is None:
+        return request_error or "no response"
+    return "; ".join(status.errors) if status.leader else "no leader"
 
 
-def ailment(answer: Optional[EndpointStatus], why: str = "") -> str:
-    """Why a member that was asked for its status cannot be relied on; empty when it can.
-
-    Alarms (NOSPACE, CORRUPT) appear among a member's errors; a learner is in health without a vote.
-    """
-    if answer is None:
-        return why or "it does not answer"
-    if not answer.leader:
-        return "it knows no leader"
-    if answer.errors:
-        return "; ".join(answer.errors)
-    return ""
+def leader_id(statuses: Sequence[Optional[EndpointStatus]]) -> str:
+    """Return the ID of the leader of the highest term, or ""."""
+    known = [status for status in statuses if status and status.leader]
+    return max(known, key=lambda status: status.term).leader if known else ""
 
 
-def leader_of(answers: Sequence[Optional[EndpointStatus]]) -> str:
-    """The identity that members of the highest term call leader; empty when nobody knows one."""
-    known = [answer for answer in answers if answer is not None and answer.leader]
-    return max(known, key=lambda answer: answer.term).leader if known else ""
-
-
-def behind(answers: Sequence[Optional[EndpointStatus]], own: EndpointStatus) -> int:
-    """How many entries of the log the member has not applied that another has."""
-    newest = max((answer.applied for answer in answers if answer is not None), default=own.applied)
-    return max(0, newest - own.applied)
+def lag(statuses: Sequence[Optional[EndpointStatus]], local: EndpointStatus) -> int:
+    """Return how many Raft entries `local` is behind the most advanced member."""
+    return max(status.applied for status in (local, *statuses) if status) - local.applied

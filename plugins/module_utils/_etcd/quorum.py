@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How many members a cluster can lose, and which changes it would not survive."""
+"""Check whether a cluster keeps its quorum through a change of one member."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ STOP = "stop"
 
 
 class Voters(NamedTuple):
-    """The members that vote, and those of them that answer; learners count as neither."""
+    """The number of voting members, and of the healthy ones among them."""
 
     total: int
     healthy: int
@@ -27,49 +27,35 @@ class Voters(NamedTuple):
         return self.total // 2 + 1
 
     @property
-    def has_quorum(self) -> bool:
-        return self.healthy >= self.quorum
-
-    @property
     def spare(self) -> int:
-        """How many more may fail; negative when quorum is lost."""
+        """How many more members may fail; negative if the quorum is lost."""
         return self.healthy - self.quorum
 
     def __str__(self) -> str:
         return f"{self.healthy} of {self.total} voting members healthy, quorum {self.quorum}"
 
 
-def after(voters: Voters, change: str, healthy: bool = True) -> Voters:
-    """The voters after a change of one member; `healthy` says whether this member answers.
-
-    A learner that is added does not vote, so adding one changes nothing here (etcd's design-learner.md).
-    """
+def voters_after(voters: Voters, change: str, healthy: bool = True) -> Voters:
+    """Return the voters after a change of a healthy or unhealthy member."""
     if change == PROMOTE:
         return Voters(voters.total + 1, voters.healthy + healthy)
     if change == REMOVE:
         return Voters(voters.total - 1, voters.healthy - healthy)
     if change == STOP:
         return Voters(voters.total, voters.healthy - healthy)
-    return voters
+    return voters  # a new learner does not vote (etcd's design-learner.md)
 
 
-def refusal(voters: Voters, change: str, name: str, healthy: bool = True) -> Optional[Problem]:
-    """Why a change of this member is refused, with the numbers; None when the cluster keeps its quorum all along."""
-    if not voters.has_quorum:
-        return Problem(
-            f"{change} {name}",
-            f"quorum is lost: {voters}",
-            "enough members started again, or a restore from a snapshot (quorum.kube.etcd_restore)",
-        )
-    then = after(voters, change, healthy)
-    if then.total == 0:
-        return Problem(f"{change} {name}", "it is the last voting member", "at least one that stays")
-    if not then.has_quorum:
-        return Problem(f"{change} {name}", f"quorum would be lost: now {voters}; then {then}", remedy(change))
+def quorum_problem(voters: Voters, change: str, name: str, healthy: bool = True) -> Optional[Problem]:
+    """Return a problem unless the cluster has a quorum before and after the change."""
+    place = f"{change} {name}"
+    if voters.spare < 0:
+        expected = "enough members started again, or a restore from a snapshot (quorum.kube.etcd_restore)"
+        return Problem(place, f"quorum is lost: {voters}", expected)
+    after = voters_after(voters, change, healthy)
+    if after.total == 0:
+        return Problem(place, "it is the last voting member", "at least one that stays")
+    if after.spare < 0:
+        fix = "start the learner and the other members" if change == PROMOTE else "start or remove the failed members"
+        return Problem(place, f"quorum would be lost: now {voters}; then {after}", f"a quorum: {fix} first")
     return None
-
-
-def remedy(change: str) -> str:
-    if change == PROMOTE:
-        return "the learner and enough of the others healthy first"
-    return "the members that are down started again, or removed, first"

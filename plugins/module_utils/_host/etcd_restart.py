@@ -1,151 +1,133 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Starts and restarts a member of a cluster that must not notice."""
+"""Start and restart the local etcd member without loss of quorum."""
 
 from __future__ import annotations
 
 import socket
-from collections.abc import Mapping
+from collections.abc import Iterable
 from typing import Any, Optional
 
-from .._clients.etcd import Endpoint, NoAnswerError, RefusedError, ask
-from .._clients.etcd_cluster import EtcdCluster, MemberStatus, credentials, label, own_peer_url, read
-from .._etcd.members import ailment, behind
+from .._clients.etcd import EtcdClient, EtcdError
+from .._etcd.cluster import EtcdCluster, MemberStatus
+from .._etcd.members import decimal_id, health_error, lag
+from .._etcd.paths import CA_CERT, UNIT
 from .._etcd.urls import PEER_PORT, client_url
+from .._kube.api.errors import InputError, Problem
 from .host import Host
-from .services import Service
+from .services import Service, fingerprint_files
 
-TRANSFER = "/v3/maintenance/transfer-leadership"
-LINES = 20
-LAG = 1000  # entries of the log that a member in sync may be behind while others write
-ALONE_SECONDS = 10
+MAX_LAG = 1000  # Raft entries that a member in sync may be behind while clients write
+NO_QUORUM_SECONDS = 10
 
 
-class RestartError(Exception):
-    """Why a member was not started or restarted, or is not in health afterwards."""
+class RestartError(EtcdError):
+    """A member must not restart, or is unhealthy afterwards."""
 
 
-def gate(cluster: EtcdCluster, url: str, members: int) -> Optional[MemberStatus]:
-    """The host's own member, when every other one is in health.
-
-    Raises:
-        StepError: When stopping this member could leave the cluster without a quorum.
-    """
-    if cluster.members is None:
-        if members == 1:
-            return None
-        raise RestartError(f"nobody tells who the members are: {'; '.join(cluster.reasons)}")
-    own = cluster.own(url)
-    ill = [f"{label(one.member)}: {one.ailment}" for one in cluster.told if one is not own and one.ailment]
-    if ill:
-        raise RestartError(f"{'; '.join(ill)} (expected every other member in health)")
-    return own
+def check_restart(cluster: EtcdCluster, peer_url: str, member_count: int) -> Optional[MemberStatus]:
+    """Return the member with this peer URL. Raise RestartError unless all other members are healthy."""
+    if cluster.member_list is None and member_count != 1:
+        raise RestartError(cluster.list_error)
+    local = cluster.find(peer_url)
+    others = cluster._replace(statuses=tuple(entry for entry in cluster.statuses if entry is not local))
+    if others.unhealthy:
+        raise RestartError(f"{'; '.join(others.unhealthy)} (expected all other members healthy)")
+    return local
 
 
-def hand_over(host: Host, params: Mapping[str, Any], cluster: EtcdCluster, own: Optional[MemberStatus]) -> str:
-    """Another member leads after the call; returns its name when it was this one that led.
-
-    Raises:
-        StepError: When no other member has taken over.
-    """
-    followers = [one for one in cluster.told if one is not own and not one.member.learner and not one.ailment]
-    if own is None or not own.status or not own.status.leading or not followers:
+def transfer_leadership(host: Host, client: EtcdClient, cluster: EtcdCluster, leaving: Optional[MemberStatus]) -> str:
+    """If `leaving` is the leader, make the most advanced follower the leader. Return its name, or ""."""
+    if not (leaving and leaving.status and leaving.status.is_leader):
         return ""
-    heir = max(followers, key=lambda one: one.status.applied if one.status else 0)
-    endpoint = Endpoint(own.member.client_urls[0], credentials(params))
+    old = leaving.member
+    followers = cluster.healthy_voters(exclude_id=old.id)
+    if not followers:
+        return ""
+    new = max(followers, key=lambda entry: entry.status.applied if entry.status else 0).member
+    url = old.client_urls[0]
     try:
-        endpoint.call(TRANSFER, {"targetID": str(int(heir.member.id, 16))}, seconds=10)
-    except (NoAnswerError, RefusedError) as error:
-        raise RestartError(f"the leadership was not handed over to {label(heir.member)}: {error}") from error
-    if not host.poll(lambda: _leader(endpoint) not in ("", own.member.id), bool, timeout=10, interval=0.1):
-        raise RestartError(f"{label(own.member)} still leads 10 s after the leadership was handed over")
-    return label(heir.member)
+        client.call(url, "/v3/maintenance/transfer-leadership", {"targetID": decimal_id(new.id)}, timeout=10)
+    except EtcdError as error:
+        raise RestartError(f"cannot transfer leadership to {new}: {error}") from error
+
+    def has_new_leader() -> bool:
+        status = client.status(url).status
+        return status is not None and status.leader not in ("", old.id)
+
+    if not host.poll(has_new_leader, bool, timeout=10, interval=0.1):
+        raise RestartError(f"{old} is still the leader 10 s after the leadership transfer")
+    return str(new)
 
 
-def _leader(endpoint: Endpoint) -> str:
-    status = ask(endpoint).status
-    return status.leader if status else ""
+class LocalMember:
+    """The etcd service of this host. Each wait lasts `timeout` seconds; failures raise RestartError."""
 
+    def __init__(self, host: Host, client: EtcdClient, bin_dir: str, timeout: float) -> None:
+        if not client.peer_url:
+            raise InputError([Problem("member_name", repr(client.member_name), "the name of one of the members")])
+        self.host = host
+        self.client = client
+        self.service = Service(host, "etcd")
+        self._binary = f"{bin_dir}/etcd"
+        self._timeout = timeout
 
-def begin(host: Host, name: str, verb: str) -> None:
-    """Asks systemd to start or restart the unit, and does not wait: a first member is ready when a quorum is."""
-    host.run(["systemctl", "reset-failed", name])
-    code, out, err = host.run(["systemctl", verb, "--no-block", name])
-    if code:
-        raise RestartError(f"systemctl {verb}: {(err or out).strip()}")
+    def fingerprint(self) -> str:
+        """Return the fingerprint of the files that need a restart. etcd rereads its certificates per connection."""
+        return fingerprint_files(self.host, [UNIT, self._binary, CA_CERT])
 
+    def systemctl(self, verbs: Iterable[str]) -> None:
+        """Run verbs that do not start the process."""
+        if error := self.service.systemctl(verbs):
+            raise RestartError(error)
 
-class Watch:
-    """Follows a member from its start until it is in health."""
-
-    def __init__(self, host: Host, params: Mapping[str, Any], name: str) -> None:
-        self._host = host
-        self._name = name
-        self._params = params
-        own = next(member["address"] for member in self._params["members"] if member["name"] == self._params["own"])
-        self._others = [member for member in self._params["members"] if member["name"] != self._params["own"]]
-        self._endpoint = Endpoint(client_url(own), credentials(self._params))
-
-    def healthy(self, seconds: float) -> list[str]:
-        """Waits for the member; returns the names of those that it waits for itself, when they are not there at all.
-
-        Raises:
-            StepError: When the process ends, or the time is over.
-        """
-        end = self._host.clock.monotonic() + seconds
-        alone_since = self._host.clock.monotonic()
-        while True:
-            why = self._ailment()
-            if not why:
-                return []
-            unit = Service(self._host, self._name).show()
+    def start(self, verb: str) -> list[str]:
+        """Start or restart the member and wait until it is healthy. Return the peers that it lacks for a quorum."""
+        self.service.systemctl(["reset-failed"])
+        # The unit becomes active only with a quorum.
+        if error := self.host.run(["systemctl", verb, "--no-block", "etcd"]).error:
+            raise RestartError(f"systemctl {verb}: {error}")
+        clock, peers = self.host.clock, dict(self.client.addresses)
+        size = len(peers)
+        url = client_url(peers.pop(self.client.member_name))
+        started = quorum_seen = clock.monotonic()
+        while error := health_error(*self.client.status(url)):
+            unit = self.service.show()
             if unit.exited:
-                raise RestartError(f"the process ended: {unit}")
-            missing = [member["name"] for member in self._others if not _listens(member["address"])]
-            if not self._too_few(missing):
-                alone_since = self._host.clock.monotonic()
-            elif self._host.clock.monotonic() - alone_since > ALONE_SECONDS:
+                raise RestartError(f"the process exited: {unit}")
+            missing = [name for name, address in peers.items() if not _peer_listens(address)]
+            if size - len(missing) > size // 2:
+                quorum_seen = clock.monotonic()
+            elif clock.monotonic() - quorum_seen > NO_QUORUM_SECONDS:
                 return missing
-            if self._host.clock.monotonic() > end:
-                raise RestartError(f"{why}, {seconds:.0f} s after its start")
-            self._host.clock.sleep(0.2)
+            if clock.monotonic() - started > self._timeout:
+                raise RestartError(f"{error}, {self._timeout:.0f} s after its start")
+            clock.sleep(0.2)
+        return []
 
-    def whole(self, seconds: float) -> None:
-        """Waits until every member is in health and this one is in sync.
+    def wait_until_in_sync(self) -> None:
+        """Wait until all members are healthy and this one has caught up."""
+        if error := self.host.poll(self._sync_error, lambda error: not error, self._timeout, interval=0.2):
+            raise RestartError(f"{error} (expected all members healthy)")
 
-        Raises:
-            StepError: With those that are not.
-        """
-        url = own_peer_url(self._params)
-        end = self._host.clock.monotonic() + seconds
-        while True:
-            cluster = read(self._params)
-            ill = cluster.ill or _lag(cluster, url)
-            if cluster.members is not None and not ill:
-                return
-            if self._host.clock.monotonic() > end:
-                raise RestartError("; ".join(ill or cluster.reasons) + " (expected every member in health)")
-            self._host.clock.sleep(0.2)
+    def failure(self, message: str) -> dict[str, Any]:
+        """Return a failed module result with the end of the journal."""
+        log = self.service.journal(20)
+        return {"failed": True, "msg": "\n".join([message, *log]), "log": log}
 
-    def _ailment(self) -> str:
-        answer = ask(self._endpoint)
-        return ailment(answer.status, answer.error)
-
-    def _too_few(self, missing: list[str]) -> bool:
-        there = len(self._others) + 1 - len(missing)
-        return there < (len(self._others) + 1) // 2 + 1
+    def _sync_error(self) -> str:
+        cluster = self.client.read_cluster()
+        if not cluster.healthy:
+            return "; ".join(cluster.unhealthy) or cluster.list_error
+        local = cluster.find(self.client.peer_url)
+        if local is None or local.status is None:
+            return "this member is not in the member list"
+        entries = lag([entry.status for entry in cluster.statuses], local.status)
+        return f"{local.member} is {entries} entries behind" if entries > MAX_LAG else ""
 
 
-def _lag(cluster: EtcdCluster, url: str) -> list[str]:
-    own = cluster.own(url)
-    if own is None or own.status is None:
-        return ["this member is not among those that the cluster knows"]
-    entries = behind([one.status for one in cluster.told], own.status)
-    return [f"{label(own.member)} is {entries} entries behind"] if entries > LAG else []
-
-
-def _listens(address: str) -> bool:
+def _peer_listens(address: str) -> bool:
     try:
         with socket.create_connection((address, PEER_PORT), timeout=1):
             return True

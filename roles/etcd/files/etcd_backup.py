@@ -1,11 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Snapshots of an etcd cluster that are known to restore: saved, checked, restored into a throw-away member, "
-"kept or removed.
+"""Save etcd snapshots, verify each by a restore into a temporary member (a drill), and prune old ones.
 
-The timer of a member and the playbooks run this one program. It prints one JSON object; its exit code is 0 when all is
-well. Member and clients are named by flags alone: variables of the environment are not read (etcd 3.6.0 ignored them).
+The backup timer and the playbooks run this script. It prints one JSON object, and exits with 1 after an error.
 """
 
 from __future__ import annotations
@@ -15,6 +13,7 @@ import datetime
 import fcntl
 import hashlib
 import json
+import math
 import os
 import re
 import shutil
@@ -22,170 +21,102 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple, Optional
 
-NAME = re.compile(r"etcd-(?P<cluster>.+)-(?P<time>\d{8}T\d{6}Z)-r(?P<revision>\d+)\.db")
+FILE_NAME = re.compile(r"etcd-(?P<cluster>.+)-(?P<time>\d{8}T\d{6}Z)-r(?P<revision>\d+)\.db")
 MEMBER = re.compile(
     rb'\{"id":(\d+),"peerURLs":\[[^\]]*\](?:,"name":"[^"]*")?(?:,"isLearner":true)?(?:,"clientURLs":\[[^\]]*\])?\}'
 )
-SUM_SIZE = 32
-PAGE = 512
-SPARE = 64 << 20
-SECONDS = 30
-DRILL_SECONDS = 120
-SOCKET = "unix://client:1"
-PEER = "http://localhost:1"
+MIB = 1 << 20
+CHECKSUM_BYTES = 32
+PAGE_BYTES = 512
+SPARE_BYTES = 64 * MIB
+SNAPSHOT_SECONDS = 120
+DRILL_SOCKET = "unix://client:1"
+DRILL_PEER = "http://localhost:1"
+DRILL_FLAGS = (
+    "--data-dir=data",
+    "--name=drill",
+    f"--initial-cluster=drill={DRILL_PEER}",
+    f"--initial-advertise-peer-urls={DRILL_PEER}",
+)
 
 
 class BackupError(Exception):
-    """Why there is no snapshot that can be relied on; one sentence for the operator."""
+    """A failure, with a message for the operator."""
 
 
 class Snapshot(NamedTuple):
-    """A snapshot by its name, which carries the time; the file's own time is whatever a copy made of it."""
+    """A snapshot file. The time comes from its name, because copying changes the mtime."""
 
-    path: Path
-    cluster: str
     time: str
     revision: int
-
-
-def snapshots(names: Iterable[Path], cluster: str) -> list[Snapshot]:
-    """The cluster's snapshots among the files, newest first by the time in their names. Other files are "
-    "nobody's business here."""
-    found = []
-    for path in names:
-        match = NAME.fullmatch(path.name)
-        if match and match["cluster"] == cluster:
-            found.append(Snapshot(path, cluster, match["time"], int(match["revision"])))
-    return sorted(found, key=lambda one: (one.time, one.revision), reverse=True)
-
-
-def surplus(found: Sequence[Snapshot], keep: int) -> list[Snapshot]:
-    """What retention removes: all but the `keep` newest, and never the newest."""
-    return list(found[max(1, keep) :])
-
-
-def file_problem(path: Path) -> str:
-    """Why the file is no whole snapshot; empty when it is one.
-
-    A server sends whole pages and their SHA-256 behind them (etcd's etcdutl/snapshot/v3_snapshot.go), at which
-    `etcdutl snapshot status` does not look.
-    """
-    size = path.stat().st_size
-    if size <= SUM_SIZE or size % PAGE != SUM_SIZE:
-        return f"{size} bytes: it is cut, or no snapshot that etcd's server has sent"
-    digest = hashlib.sha256()
-    left = size - SUM_SIZE
-    with path.open("rb") as content:
-        while left:
-            block = content.read(min(left, 1 << 20))
-            digest.update(block)
-            left -= len(block)
-        whole = content.read() == digest.digest()
-    return "" if whole else "its SHA-256 differs from the one at its end: it is cut or damaged"
-
-
-def embedded_members(content: bytes) -> list[dict[str, Any]]:
-    """The members of the cluster that the snapshot was taken from, as its own pages hold them, by name."""
-    entries = {match[1]: json.loads(match[0]) for match in MEMBER.finditer(content)}
-    told = [
-        {"id": f"{entry['id']:x}", "name": entry.get("name", ""), "peer_urls": entry["peerURLs"]}
-        for entry in entries.values()
-    ]
-    return sorted(told, key=lambda entry: (entry["name"], entry["id"]))
-
-
-def best_member(statuses: Sequence[Mapping[str, Any]], first: str = "") -> Optional[str]:
-    """The endpoint to take a snapshot from: one without errors but NOSPACE that knows a leader, the furthest ahead.
-
-    Of equals a follower is taken before the leader, and this host's own before others.
-    """
-
-    def rank(entry: Mapping[str, Any]) -> tuple[int, bool, bool]:
-        status = entry["Status"]
-        leading = status.get("leader") == status["header"]["member_id"]
-        return status["header"].get("revision", 0), not leading, entry["Endpoint"] == first
-
-    well = [
-        entry
-        for entry in statuses
-        if entry["Status"].get("leader")
-        and not entry["Status"].get("isLearner")
-        and all("NOSPACE" in error for error in entry["Status"].get("errors", ()))
-    ]
-    return max(well, key=rank)["Endpoint"] if well else None
+    path: Path
 
 
 class Tools:
-    """etcd's programs, the cluster's endpoints and the client's certificate."""
+    """Runs etcd's binaries. Every failure raises BackupError."""
 
-    def __init__(self, settings: Mapping[str, Any]) -> None:
-        self.programs = Path(settings.get("programs", "/usr/local/bin"))
+    def __init__(self, settings: Mapping[str, Any], environ: Mapping[str, str] = os.environ) -> None:
+        self.bin_dir = Path(settings.get("programs", "/usr/local/bin"))
         self.endpoints = list(settings.get("endpoints", ()))
         files = {"cacert": "ca", "cert": "certificate", "key": "key"}
-        self.tls = [f"--{flag}={settings[name]}" for flag, name in files.items() if settings.get(name)]
-        self.environment = {
-            name: text for name, text in os.environ.items() if not name.startswith(("ETCDCTL_", "ETCD_"))
-        }
+        self.tls_flags = [f"--{flag}={settings[name]}" for flag, name in files.items() if settings.get(name)]
+        # Only flags configure the binaries, because etcd 3.6.0 ignored these variables.
+        self.env = {name: value for name, value in environ.items() if not name.startswith(("ETCDCTL_", "ETCD_"))}
 
-    def run(self, program: str, *words: str, cwd: Optional[Path] = None, seconds: float = SECONDS) -> str:
+    def run(self, binary: str, *args: str, cwd: Optional[Path] = None, timeout: int = 30) -> str:
+        """Return the output of a binary."""
+        argv = [str(self.bin_dir / binary), *args]
         try:
-            done = subprocess.run(
-                [str(self.programs / program), *words],
-                cwd=cwd,
-                env=self.environment,
-                capture_output=True,
-                text=True,
-                check=False,
-                timeout=seconds,
+            result = subprocess.run(
+                argv, cwd=cwd, env=self.env, capture_output=True, text=True, check=False, timeout=timeout
             )
         except OSError as error:
-            raise BackupError(f"{self.programs / program}: {error.strerror}") from error
+            raise BackupError(f"{argv[0]}: {error.strerror}") from error
         except subprocess.TimeoutExpired:
-            raise BackupError(f"{program} {words[0]} has not ended within {seconds:.0f} s") from None
-        if done.returncode:
-            raise BackupError(f"{program} {' '.join(words[:2])}: {last_line(done.stderr)}")
-        return done.stdout
+            raise BackupError(f"{binary} {args[0]} timed out after {timeout} s") from None
+        if result.returncode:
+            raise BackupError(f"{binary} {' '.join(args[:2])}: {last_line(result.stderr)}")
+        return result.stdout
 
-    def ask(self, endpoint: str, *words: str, seconds: float = SECONDS) -> str:
-        return self.run("etcdctl", *words, f"--endpoints={endpoint}", *self.tls, seconds=seconds)
+    def etcdctl(self, endpoint: str, *args: str, **options: Any) -> str:
+        """Run etcdctl against one endpoint."""
+        tls_flags = [] if endpoint == DRILL_SOCKET else self.tls_flags
+        return self.run("etcdctl", *args, f"--endpoints={endpoint}", *tls_flags, **options)
 
-    def tried(self) -> str:
-        """The one version of all three programs; one that is missing shows before anything depends on it."""
-        asked = {"etcd": "--version", "etcdctl": "version", "etcdutl": "version"}
-        versions = {name: re.search(r"(\d+\.\d+\.\d+)", self.run(name, word)) for name, word in asked.items()}
-        told = {program: match[1] for program, match in versions.items() if match}
-        if len(set(told.values())) != 1 or len(told) != len(versions):
-            found = ", ".join(f"{name} {version}" for name, version in told.items())
-            raise BackupError(f"etcd's programs in {self.programs} are not of one version: {found}")
-        return told["etcd"]
+    def version(self) -> str:
+        """Return the version of the three binaries. Fail if one is missing or differs."""
+        commands = {"etcd": "--version", "etcdctl": "version", "etcdutl": "version"}
+        matches = {name: re.search(r"\d+\.\d+\.\d+", self.run(name, arg)) for name, arg in commands.items()}
+        versions = {name: match[0] for name, match in matches.items() if match}
+        if len(set(versions.values())) != 1 or len(versions) != len(commands):
+            found = ", ".join(map(" ".join, versions.items()))
+            raise BackupError(f"{self.bin_dir}: {found} (expected etcd, etcdctl and etcdutl of the same version)")
+        return versions["etcd"]
 
     def statuses(self) -> list[dict[str, Any]]:
-        """What each member says that answers; one that does not is left out."""
-        answers: list[dict[str, Any]] = []
+        """Return the status of each endpoint that responds."""
+        statuses = []
         for endpoint in self.endpoints:
-            try:
-                answers += json.loads(self.ask(endpoint, "endpoint", "status", "-w=json", "--command-timeout=4s"))
-            except (BackupError, ValueError):
-                continue
-        return answers
+            with suppress(BackupError, ValueError):
+                statuses += json.loads(self.etcdctl(endpoint, "endpoint", "status", "-w=json", "--command-timeout=4s"))
+        return statuses
 
-    def count(self, endpoint: str, *words: str, cwd: Optional[Path] = None, tls: bool = True) -> tuple[int, int]:
-        """How many keys there are, and the revision at which they were counted."""
-        asked = ["get", "", "--prefix", "--count-only", "--write-out=fields", f"--endpoints={endpoint}"]
-        text = self.run("etcdctl", *asked, *(self.tls if tls else ()), *words, cwd=cwd)
-        fields = dict(re.findall(r'^"(\w+)" : (\d+)$', text, re.MULTILINE))
+    def count_keys(self, endpoint: str, *args: str, cwd: Optional[Path] = None) -> tuple[int, int]:
+        """Return the number of keys and the current revision."""
+        output = self.etcdctl(endpoint, "get", "", "--prefix", "--count-only", "--write-out=fields", *args, cwd=cwd)
+        fields = dict(re.findall(r'^"(\w+)" : (\d+)$', output, re.MULTILINE))
         return int(fields["Count"]), int(fields["Revision"])
 
 
-def last_line(text: str) -> str:
-    """What a program said last; of a line of etcd's log, the message and its error."""
-    lines = [line for line in text.strip().splitlines() if line.strip()]
-    last = lines[-1].removeprefix("Error: ") if lines else "it has failed and said nothing"
+def last_line(output: str) -> str:
+    """Return the last line of an error output; of a JSON log line, the message and the error."""
+    lines = output.strip().splitlines()
+    last = lines[-1].removeprefix("Error: ") if lines else "failed without output"
     try:
         entry = json.loads(last)
         return ": ".join(str(entry[key]) for key in ("msg", "error") if key in entry) or last
@@ -193,201 +124,217 @@ def last_line(text: str) -> str:
         return last
 
 
+def snapshots(paths: Iterable[Path], cluster: str) -> list[Snapshot]:
+    """Return the cluster's snapshots among the files, newest first."""
+    found = [
+        Snapshot(match["time"], int(match["revision"]), path)
+        for path in paths
+        if (match := FILE_NAME.fullmatch(path.name)) and match["cluster"] == cluster
+    ]
+    return sorted(found, reverse=True)
+
+
+def expired(newest_first: Sequence[Snapshot], keep: int) -> Sequence[Snapshot]:
+    """Return the snapshots beyond the retention count, but never the newest."""
+    return newest_first[max(1, keep) :]
+
+
+def prune(directory: Path, cluster: str, keep: int) -> list[str]:
+    """Delete the expired snapshots and return their paths."""
+    paths = [snapshot.path for snapshot in expired(snapshots(directory.iterdir(), cluster), keep)]
+    for path in paths:
+        path.unlink()
+        Path(f"{path}.json").unlink(missing_ok=True)
+    return list(map(str, paths))
+
+
+def file_problem(path: Path) -> str:
+    """Return why the file is not a complete snapshot, or "".
+
+    etcd appends the SHA-256 of the pages (etcdutl/snapshot/v3_snapshot.go), but `etcdutl snapshot status` ignores it.
+    """
+    size = path.stat().st_size
+    if size <= CHECKSUM_BYTES or size % PAGE_BYTES != CHECKSUM_BYTES:
+        return f"{size} bytes: it is truncated, or not an etcd snapshot"
+    digest = hashlib.sha256()
+    with path.open("rb") as file:
+        for remaining in range(size - CHECKSUM_BYTES, 0, -MIB):
+            digest.update(file.read(min(remaining, MIB)))
+        return "" if file.read() == digest.digest() else "SHA-256 mismatch: it is truncated or damaged"
+
+
+def embedded_members(content: bytes) -> list[dict[str, Any]]:
+    """Return the members that are stored in a snapshot, sorted by name."""
+    entries = {match[1]: json.loads(match[0]) for match in MEMBER.finditer(content)}
+    members = [
+        {"id": f"{entry['id']:x}", "name": entry.get("name", ""), "peer_urls": entry["peerURLs"]}
+        for entry in entries.values()
+    ]
+    return sorted(members, key=lambda member: (member["name"], member["id"]))
+
+
+def best_member(statuses: Sequence[Mapping[str, Any]], local: str = "") -> Optional[str]:
+    """Return the endpoint of a healthy or full voter. Prefer the highest revision, then a follower, then `local`."""
+
+    def rank(entry: Mapping[str, Any]) -> tuple[int, bool, bool]:
+        header = entry["Status"]["header"]
+        return header.get("revision", 0), entry["Status"]["leader"] != header["member_id"], entry["Endpoint"] == local
+
+    candidates = [
+        entry
+        for entry in statuses
+        if entry["Status"].get("leader")
+        and not entry["Status"].get("isLearner")
+        and all("NOSPACE" in error for error in entry["Status"].get("errors", ()))
+    ]
+    return max(candidates, key=rank)["Endpoint"] if candidates else None
+
+
+def require_space(directory: Path, size: int) -> None:
+    """Fail unless `size` bytes are free."""
+    free = shutil.disk_usage(directory).free
+    if free < size:
+        expected = f"{math.ceil(size / MIB)} MiB for the snapshot and its test restore"
+        raise BackupError(f"{directory}: {free // MIB} MiB free (expected {expected})")
+
+
 def check(tools: Tools, path: Path) -> dict[str, Any]:
-    """What the file holds. Raises when it is no whole snapshot."""
-    if not path.is_file():
-        raise BackupError(f"{path}: no such file")
-    problem = file_problem(path)
-    if problem:
+    """Return the properties of a snapshot. Fail if it is incomplete."""
+    if problem := file_problem(path) if path.is_file() else "no such file":
         raise BackupError(f"{path}: {problem}")
-    told = json.loads(tools.run("etcdutl", "snapshot", "status", str(path), "--write-out=json", seconds=DRILL_SECONDS))
-    note = sidecar(path)
-    recorded = json.loads(note.read_text()) if note.is_file() else {}
+    status = json.loads(tools.run("etcdutl", "snapshot", "status", str(path), "-w=json", timeout=SNAPSHOT_SECONDS))
+    metadata_path = Path(f"{path}.json")
+    metadata = json.loads(metadata_path.read_text()) if metadata_path.is_file() else {}
     return {
         "path": str(path),
-        "revision": max(1, told["revision"]),  # an empty store is at 1, and its file says 0
+        "revision": max(1, status["revision"]),  # an empty store is at revision 1, but its snapshot reports 0
         "size": path.stat().st_size,
         "members": embedded_members(path.read_bytes()),
-        "cluster": recorded.get("cluster", ""),
-        "keys": recorded.get("keys"),
+        "cluster": metadata.get("cluster", ""),
+        "keys": metadata.get("keys"),
     }
 
 
 def drill(tools: Tools, path: Path, scratch: Path) -> dict[str, Any]:
-    """Keys and revision of a throw-away member that was restored from the snapshot. Nothing is left of it.
+    """Restore the snapshot into a temporary member, and return its key count and revision.
 
-    It listens on sockets in a folder that only root can enter: its data are the cluster's secrets, without a password.
+    The member serves the cluster's secrets without authentication, so it listens on sockets in a private directory.
     """
-    room(scratch, 2 * path.stat().st_size + SPARE)
+    require_space(scratch, 2 * path.stat().st_size + SPARE_BYTES)
     started = time.monotonic()
-    with tempfile.TemporaryDirectory(prefix="drill-", dir=scratch) as name:
-        folder = Path(name)
-        first = ["--name=drill", f"--initial-cluster=drill={PEER}", f"--initial-advertise-peer-urls={PEER}"]
-        tools.run(
-            "etcdutl", "snapshot", "restore", str(path), "--data-dir=data", *first, cwd=folder, seconds=DRILL_SECONDS
-        )
-        listen = [
-            f"--listen-client-urls={SOCKET}",
-            f"--advertise-client-urls={SOCKET}",
-            "--listen-peer-urls=unix://peer:1",
-        ]
-        with (folder / "log").open("w") as log:
-            member = subprocess.Popen(
-                [str(tools.programs / "etcd"), "--data-dir=data", "--log-level=error", *first, *listen],
-                cwd=folder,
-                env=tools.environment,
-                stdout=log,
-                stderr=log,
-            )
+    argv = [str(tools.bin_dir / "etcd"), *DRILL_FLAGS, "--log-level=error", "--listen-peer-urls=unix://peer:1"]
+    argv += [f"--listen-client-urls={DRILL_SOCKET}", f"--advertise-client-urls={DRILL_SOCKET}"]
+    with tempfile.TemporaryDirectory(prefix="drill-", dir=scratch) as name, Path(name, "log").open("w") as log:
+        directory = Path(name)
+        tools.run("etcdutl", "snapshot", "restore", str(path), *DRILL_FLAGS, cwd=directory, timeout=SNAPSHOT_SECONDS)
+        with subprocess.Popen(argv, cwd=directory, env=tools.env, stdout=log, stderr=log) as member:
             try:
-                keys, revision = counted(tools, folder, member)
+                keys, revision = count_when_ready(tools, directory, member)
             finally:
                 member.kill()
-                member.wait()
     return {"keys": keys, "revision": revision, "seconds": round(time.monotonic() - started, 1)}
 
 
-def counted(tools: Tools, folder: Path, member: subprocess.Popen[bytes]) -> tuple[int, int]:
-    end = time.monotonic() + DRILL_SECONDS
-    while True:
+def count_when_ready(tools: Tools, directory: Path, member: subprocess.Popen[bytes]) -> tuple[int, int]:
+    """Wait for the temporary member, and return its key count and revision."""
+    deadline = time.monotonic() + SNAPSHOT_SECONDS
+    while member.poll() is None:
         try:
-            return tools.count(SOCKET, "--command-timeout=3s", cwd=folder, tls=False)
+            return tools.count_keys(DRILL_SOCKET, "--command-timeout=3s", cwd=directory)
         except BackupError as error:
-            if member.poll() is not None or time.monotonic() > end:
-                log = last_line((folder / "log").read_text(errors="replace"))
-                raise BackupError(
-                    f"the restored member does not answer: {log if member.poll() is not None else error}"
-                ) from None
+            if time.monotonic() > deadline:
+                raise BackupError(f"the restored member does not respond: {error}") from None
         time.sleep(0.2)
+    raise BackupError(f"the restored member exited: {last_line((directory / 'log').read_text(errors='replace'))}")
 
 
-def room(folder: Path, wanted: int) -> None:
-    free = shutil.disk_usage(folder).free
-    if free < wanted:
-        raise BackupError(
-            f"{folder}: {free >> 20} MiB free, {-(-wanted >> 20)} MiB wanted for the snapshot and its drill"
-        )
-
-
-def sidecar(path: Path) -> Path:
-    return path.with_name(f"{path.name}.json")
-
-
-def save(settings: Mapping[str, Any], tools: Tools) -> dict[str, Any]:
-    """A snapshot that was restored and counted; the older ones beyond `keep` are gone."""
-    folder = Path(settings["folder"])
-    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    version = tools.tried()
-    statuses = tools.statuses()
-    endpoint = best_member(statuses, tools.endpoints[0] if tools.endpoints else "")
-    if endpoint is None:
-        raise BackupError(
-            f"no healthy member among {', '.join(tools.endpoints) or 'no endpoints'}: {len(statuses)} answer"
-        )
-    source = next(entry["Status"] for entry in statuses if entry["Endpoint"] == endpoint)
-    room(folder, 3 * source["dbSize"] + SPARE)
-    unfinished = folder / f".{settings['cluster']}.part"
-    unfinished.unlink(missing_ok=True)
-    tools.ask(endpoint, "snapshot", "save", str(unfinished), seconds=DRILL_SECONDS)
-    unfinished.chmod(0o600)
+def verify_drill(tools: Tools, endpoint: str, revision: int, restored: Mapping[str, Any]) -> None:
+    """Fail unless the restored member has this revision, and as many keys as the cluster had then."""
+    if restored["revision"] != revision:
+        raise BackupError(f"the restored member is at revision {restored['revision']} (expected {revision})")
     try:
-        told = check(tools, unfinished)
-        tried = drill(tools, unfinished, folder)
-        compare(tools, endpoint, told, tried)
+        keys = tools.count_keys(endpoint, f"--rev={revision}")[0]
+    except BackupError:  # the revision may be compacted by now
+        return
+    if keys != restored["keys"]:
+        raise BackupError(f"the restored member has {restored['keys']} keys (expected {keys} at revision {revision})")
+
+
+def save(tools: Tools, directory: Path, cluster: str) -> dict[str, Any]:
+    """Save a snapshot and its metadata. The file gets its final name only after a successful drill."""
+    version, statuses = tools.version(), tools.statuses()
+    endpoint = best_member(statuses, local=next(iter(tools.endpoints), ""))
+    if endpoint is None:
+        raise BackupError(f"no healthy member among {tools.endpoints}: {len(statuses)} respond")
+    source = next(entry["Status"] for entry in statuses if entry["Endpoint"] == endpoint)
+    require_space(directory, 3 * source["dbSize"] + SPARE_BYTES)
+    partial = directory / f".{cluster}.part"
+    partial.unlink(missing_ok=True)
+    tools.etcdctl(endpoint, "snapshot", "save", str(partial), timeout=SNAPSHOT_SECONDS)
+    partial.chmod(0o600)
+    try:
+        snapshot = check(tools, partial)
+        restored = drill(tools, partial, directory)
+        verify_drill(tools, endpoint, snapshot["revision"], restored)
     except BackupError:
-        unfinished.unlink(missing_ok=True)
+        partial.unlink(missing_ok=True)
         raise
     now = datetime.datetime.now(datetime.timezone.utc)
-    target = folder / f"etcd-{settings['cluster']}-{now:%Y%m%dT%H%M%SZ}-r{told['revision']}.db"
-    note = {
-        **{key: told[key] for key in ("revision", "size", "members")},
-        "cluster": settings["cluster"],
+    target = directory / f"etcd-{cluster}-{now:%Y%m%dT%H%M%SZ}-r{snapshot['revision']}.db"
+    metadata = {
+        **{key: snapshot[key] for key in ("revision", "size", "members")},
+        "cluster": cluster,
         "cluster_id": f"{source['header']['cluster_id']:x}",
         "member": endpoint,
         "version": version,
         "time": f"{now:%Y-%m-%dT%H:%M:%SZ}",
-        "keys": tried["keys"],
-        "drill_seconds": tried["seconds"],
+        "keys": restored["keys"],
+        "drill_seconds": restored["seconds"],
     }
-    write(sidecar(target), json.dumps(note, indent=2) + "\n")
-    unfinished.replace(target)
-    return {"path": str(target), **note, "removed": prune(folder, settings["cluster"], settings["keep"])}
+    partial_metadata = directory / f".{target.name}.json.new"
+    partial_metadata.write_text(json.dumps(metadata, indent=2) + "\n")
+    partial_metadata.chmod(0o600)
+    partial_metadata.replace(f"{target}.json")
+    partial.replace(target)
+    return {"path": str(target), **metadata}
 
 
-def compare(tools: Tools, endpoint: str, told: Mapping[str, Any], tried: Mapping[str, Any]) -> None:
-    """The restored member has the snapshot's revision, and as many keys as the cluster had at that revision."""
-    if tried["revision"] != told["revision"]:
-        raise BackupError(f"the restored member is at revision {tried['revision']}, the snapshot at {told['revision']}")
-    try:
-        keys = tools.count(endpoint, f"--rev={told['revision']}")[0]
-    except BackupError:
-        return
-    if keys != tried["keys"]:
-        raise BackupError(
-            f"the restored member has {tried['keys']} keys, the cluster has {keys} at revision {told['revision']}"
-        )
+def run_command(command: str, file: Optional[Path], settings: Mapping[str, Any]) -> dict[str, Any]:
+    """Run a command and return its report."""
+    tools, directory, cluster = Tools(settings), Path(settings["directory"]), settings["cluster"]
+    if command in ("save", "drill"):
+        directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+    if command == "tools":
+        return {"version": tools.version()}
+    if command == "list":
+        paths = directory.iterdir() if directory.is_dir() else ()
+        return {"snapshots": [str(snapshot.path) for snapshot in snapshots(paths, cluster)]}
+    if command == "prune":
+        return {"removed": prune(directory, cluster, settings["keep"])}
+    if command == "save":
+        with (directory / ".lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            return {**save(tools, directory, cluster), "removed": prune(directory, cluster, settings["keep"])}
+    if file is None:
+        raise BackupError(f"{command}: missing argument (expected a snapshot file)")
+    report = check(tools, file.absolute())
+    if command == "drill":
+        report["drill"] = drill(tools, file.absolute(), directory)
+    return report
 
 
-def prune(folder: Path, cluster: str, keep: int) -> list[str]:
-    gone = [one.path for one in surplus(snapshots(folder.iterdir(), cluster), keep)]
-    for path in gone:
-        path.unlink()
-        sidecar(path).unlink(missing_ok=True)
-    return [str(path) for path in gone]
-
-
-def write(path: Path, text: str) -> None:
-    unfinished = path.with_name(f".{path.name}.new")
-    unfinished.write_text(text)
-    unfinished.chmod(0o600)
-    unfinished.replace(path)
-
-
-@contextmanager
-def alone(folder: Path) -> Iterator[None]:
-    """One backup of a folder at a time; the second one waits."""
-    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    with (folder / ".lock").open("w") as handle:
-        fcntl.flock(handle, fcntl.LOCK_EX)
-        yield
-
-
-def main(arguments: Sequence[str]) -> int:
-    parser = argparse.ArgumentParser(prog="etcd-backup", description="Saves, checks and tries snapshots of etcd.")
+def main() -> None:
+    parser = argparse.ArgumentParser(prog="etcd-backup", description=__doc__)
     parser.add_argument("command", choices=["save", "check", "drill", "list", "prune", "tools"])
     parser.add_argument("file", nargs="?", type=Path, help="the snapshot (check, drill)")
     parser.add_argument("--settings", type=Path, default=Path("/etc/etcd/backup.json"))
-    words = parser.parse_args(arguments)
+    args = parser.parse_args()
     try:
-        print(json.dumps(answer(words.command, words.file, json.loads(words.settings.read_text()))))
+        print(json.dumps(run_command(args.command, args.file, json.loads(args.settings.read_text()))))
     except (BackupError, OSError) as error:
         print(json.dumps({"error": str(error)}))
-        print(f"etcd-backup: {error}", file=sys.stderr)
-        return 1
-    return 0
-
-
-def answer(command: str, file: Optional[Path], settings: Mapping[str, Any]) -> dict[str, Any]:
-    tools = Tools(settings)
-    folder = Path(settings["folder"])
-    if command == "tools":
-        return {"version": tools.tried()}
-    if command == "list":
-        found = snapshots(folder.iterdir(), settings["cluster"]) if folder.is_dir() else []
-        return {"snapshots": [str(one.path) for one in found]}
-    if command == "prune":
-        return {"removed": prune(folder, settings["cluster"], settings["keep"])}
-    if command == "save":
-        with alone(folder):
-            return save(settings, tools)
-    if file is None:
-        raise BackupError(f"{command}: no snapshot is named")
-    told = check(tools, file.absolute())
-    if command == "drill":
-        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        told["drill"] = drill(tools, file.absolute(), folder)
-    return told
+        sys.exit(f"etcd-backup: {error}")
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    main()

@@ -1,353 +1,290 @@
 ---
 argument_specs:
   main:
-    short_description: A cluster of etcd that members, operators and changes come and go in
-    description:
-      - Makes the first members together and keeps them. Every change goes from member to member, the leader last, and stops at the first that is not in health.
-      - "Certificates come from an authority of its own, whose key stays on the controller, or on a host of choice that is no member."
+    short_description: Set up an etcd cluster
+    description: Creates the CA and the members. Applies changes to one member at a time, the leader last.
     options: &options
       etcd_members:
-        description:
-          - 'Every member of the cluster, complete even when the run is limited. "addresses" and "names" go into the member''s certificates besides.'
+        description: All members of the cluster, including excluded hosts.
         type: list
         default: []
         elements: dict
         options:
           name:
-            description: The member's name.
+            description: Name of the member.
             type: str
             required: true
           address:
-            description: The address under which clients and the other members reach it.
+            description: Address for clients and peers.
             type: str
             required: true
           addresses:
-            description: Further addresses in its certificates.
+            description: Additional addresses for its certificates.
             type: list
             elements: str
             default: []
           names:
-            description: Further names in its certificates.
+            description: Additional names for its certificates.
             type: list
             elements: str
             default: []
       etcd_member_name:
-        description:
-          - Which of them this host is.
+        description: Name of this host in O(etcd_members).
         type: str
         default: "{{ inventory_hostname }}"
       etcd_cluster_name:
-        description:
-          - The cluster's name. The token of the first start and the authority's folder come from it.
+        description: Name of the cluster. The cluster token and the CA directory derive from it.
         type: str
         default: kubernetes
       etcd_cluster_token:
-        description:
-          - 'The token of the first start: members with another one never meet.'
+        description: Token for the first start. Only members with the same token form a cluster.
         type: str
         default: "{{ etcd_cluster_name }}"
       etcd_allow_even_members:
-        description:
-          - Lets an even number of members stand, while one is replaced for example.
+        description: Whether to accept an even number of members, for example while you replace one.
         type: bool
         default: false
       etcd_version:
-        description:
-          - Version of the programs. 3.5, 3.6 and 3.7 are known.
+        description: Version of etcd. The role supports 3.5, 3.6 and 3.7.
         type: str
         default: 3.6.14
       etcd_source:
-        description:
-          - 'Where the programs come from: "urls" (an archive, with its checksum), "local" (a folder) or "packages" (of a repository that the host has).'
+        description: Source of the binaries, an archive (V(urls)), a directory (V(local)) or V(packages).
         type: str
         default: urls
         choices: [urls, local, packages]
       etcd_source_dir:
-        description:
-          - 'For "local": the folder that holds etcd-v<version>/etcd, etcdctl and etcdutl, and whether that folder is on the hosts themselves.'
+        description: Directory with etcd, etcdctl and etcdutl in C(etcd-vVERSION). Required with O(etcd_source=local).
         type: str
         default: ""
       etcd_source_remote:
-        description:
-          - 'For "local": the folder that holds etcd-v<version>/etcd, etcdctl and etcdutl, and whether that folder is on the hosts themselves.'
+        description: Whether O(etcd_source_dir) is on the hosts instead of the controller.
         type: bool
         default: false
       etcd_archive_url:
-        description:
-          - 'For "urls": the archive.'
-          - 'Empty: the release''s own for the host''s machine.'
+        description: URL of the archive for O(etcd_source=urls). If empty, the official download for the host.
         type: str
         default: ""
       etcd_archive_checksum:
-        description:
-          - 'The archive''s checksum as "sha256:<digits>" or "sha256:<address of a list>".'
-          - 'Empty: the one that this role pins for the release and the machine, else the list SHA256SUMS beside the archive.'
+        description: >-
+          Checksum of the archive, as C(sha256:DIGEST) or C(sha256:URL). If empty, the checksum that the role pins, or
+          else the file SHA256SUMS next to the archive.
         type: str
         default: ""
       etcd_packages:
-        description:
-          - 'For "packages": their names, of which the release is installed that etcd_version says.'
-          - 'Empty: etcd-server and etcd-client where packages come by apt, else etcd.'
+        description: Names for O(etcd_source=packages). If empty, etcd-server and etcd-client with apt, otherwise etcd.
         type: list
         default: []
         elements: str
       etcd_bin_dir:
-        description:
-          - 'Folders of the programs and of the data. A separate folder for the write-ahead log is for a disk of its own; empty: with the data.'
+        description: Directory of the binaries, unless they come from packages.
         type: path
         default: /usr/local/bin
       etcd_data_dir:
-        description:
-          - 'Folders of the programs and of the data. A separate folder for the write-ahead log is for a disk of its own; empty: with the data.'
+        description: Data directory of the member.
         type: path
         default: /var/lib/etcd
       etcd_wal_dir:
-        description:
-          - 'Folders of the programs and of the data. A separate folder for the write-ahead log is for a disk of its own; empty: with the data.'
+        description: Directory for a write-ahead log on a separate disk. If empty, the WAL is in O(etcd_data_dir).
         type: str
         default: ""
       etcd_ca_dir:
-        description:
-          - The authority's folder on the controller, with its certificate.
+        description: Directory of the CA certificate and the cluster ID on the controller.
         type: str
         default: "{{ inventory_dir }}/.etcd-ca/{{ etcd_cluster_name }}"
       etcd_ca_host:
-        description:
-          - 'The host that keeps the authority''s key: the controller, or a host of the inventory that is no member.'
+        description: Host that stores the CA key, either the controller or an inventory host that is not a member.
         type: str
         default: localhost
       etcd_ca_key_dir:
-        description:
-          - The folder of the key on that host. Who can read the key can read and write everything in the cluster.
+        description: Directory of the CA key on O(etcd_ca_host). The key grants full access to the cluster.
         type: str
-        default: "{{ etcd_ca_dir if etcd_ca_host == 'localhost' else '/etc/quorum.kube/etcd-ca/' ~ etcd_cluster_name }}"
+        default: >-
+          {{ etcd_ca_dir if etcd_ca_host == 'localhost' else '/etc/quorum.kube/etcd-ca/' ~ etcd_cluster_name }}
       etcd_ca_passphrase:
-        description:
-          - 'Passphrase of the authority''s key, from a vault. Empty: the key has none.'
+        description: Passphrase of the CA key. Store it in a vault. If empty, the key is not encrypted.
         type: str
         default: ""
         no_log: true
       etcd_secure_logging:
-        description:
-          - Keeps what knows the passphrase out of the log.
+        description: Whether to hide the output of tasks that handle the CA key or its passphrase.
         type: bool
         default: true
       etcd_ca_valid_days:
-        description:
-          - Days that the authority and the certificates are valid, and how many days before its end a certificate is made anew.
+        description: Lifetime of a new CA in days.
         type: int
         default: 3650
       etcd_cert_valid_days:
-        description:
-          - Days that the authority and the certificates are valid, and how many days before its end a certificate is made anew.
+        description: Lifetime of a new certificate in days.
         type: int
         default: 365
       etcd_cert_renew_before_days:
-        description:
-          - Days that the authority and the certificates are valid, and how many days before its end a certificate is made anew.
+        description: Remaining lifetime in days below which a run renews a certificate.
         type: int
         default: 90
       etcd_cert_sans:
-        description:
-          - Further names and addresses under which this member is reached.
+        description: Additional DNS names and addresses for the certificates of this member.
         type: list
         default: []
         elements: str
       etcd_heartbeat_ms:
-        description:
-          - 'Milliseconds between heartbeats, and until an election when none comes: about the longest round trip between members, and ten times that.'
+        description: Heartbeat interval in milliseconds. Use about the longest round-trip time between members.
         type: int
         default: 100
       etcd_election_ms:
-        description:
-          - 'Milliseconds between heartbeats, and until an election when none comes: about the longest round trip between members, and ten times that.'
+        description: Election timeout in milliseconds. Use about ten times O(etcd_heartbeat_ms).
         type: int
         default: 1000
       etcd_quota_bytes:
-        description:
-          - Bytes that the data may take until the cluster is read-only; more than 8 GiB is not advised.
+        description: Database size at which the cluster becomes read-only. etcd recommends at most 8 GiB.
         type: int
         default: 2147483648
       etcd_snapshot_count:
-        description:
-          - Entries between two snapshots of the log.
+        description: Number of entries between two Raft snapshots.
         type: int
         default: 10000
       etcd_compaction_mode:
-        description:
-          - What etcd compacts by itself. kube-apiserver compacts every five minutes.
+        description: Mode of etcd's automatic compaction. kube-apiserver also compacts every five minutes.
         type: str
         default: periodic
         choices: [periodic, revision]
       etcd_compaction_retention:
-        description:
-          - What etcd compacts by itself. kube-apiserver compacts every five minutes.
+        description: History that automatic compaction retains, as a duration or a number of revisions.
         type: str
         default: 8h
       etcd_watch_progress_seconds:
-        description:
-          - Seconds between notifications of progress to idle watches. kube-apiserver's watch cache needs them.
+        description: Interval of progress notifications for idle watches. kube-apiserver's watch cache needs them.
         type: int
         default: 5
       etcd_log_level:
-        description:
-          - Least level of the log.
+        description: Minimum level of log messages.
         type: str
         default: info
         choices: [debug, info, warn, error]
       etcd_extra_flags:
-        description:
-          - 'Further flags of etcd: {max-txn-ops: 256}. They win over those that this role sets.'
+        description: "Additional flags of etcd, such as C({max-txn-ops: 256}). They override those of the role."
         type: dict
         default: {}
       etcd_open_files:
-        description:
-          - Limit of open files, and seconds until systemd starts a process anew that has ended.
+        description: Maximum number of open files of the etcd process.
         type: int
         default: 40000
       etcd_restart_seconds:
-        description:
-          - Limit of open files, and seconds until systemd starts a process anew that has ended.
+        description: Delay before systemd restarts an etcd process that has exited.
         type: int
         default: 10
       etcd_start_timeout_seconds:
-        description:
-          - Seconds that a member has until it is in health after a start.
+        description: Maximum time for a started member to become healthy.
         type: int
         default: 120
       etcd_upgrade_allowed:
-        description:
-          - Whether another minor release may be installed over a member's. The playbook of upgrades sets it.
+        description: Whether a member may change its minor version. The entry point C(upgrade) sets it.
         type: bool
         default: false
       etcd_client_dir:
-        description:
-          - 'The folder of the API server''s client files, for the entry point "client".'
+        description: Directory of the API server's client certificate.
         type: path
         default: /etc/kubernetes/etcd
       etcd_backup_dir:
-        description:
-          - Where snapshots lie on the members, and how many of them stay. A run of the playbook or of the timer removes older ones.
+        description: Directory of the snapshots on the members.
         type: str
         default: /var/backups/etcd
       etcd_backup_keep:
-        description:
-          - Where snapshots lie on the members, and how many of them stay. A run of the playbook or of the timer removes older ones.
+        description: Number of snapshots to retain on each member.
         type: int
         default: 8
       etcd_backup_schedule:
-        description:
-          - 'When each member takes a snapshot by itself (systemd.time), and within how many seconds the members spread. Empty: no timer.'
+        description: Schedule of the backup timer in the format of systemd.time. If empty, the timer is disabled.
         type: str
         default: "*-*-* 00/6:00:00"
       etcd_backup_spread_seconds:
-        description:
-          - 'When each member takes a snapshot by itself (systemd.time), and within how many seconds the members spread. Empty: no timer.'
+        description: Maximum random delay of the backup timer, so that members save at different times.
         type: int
         default: 1800
       etcd_backup_copy_dir:
-        description:
-          - 'Where the playbook copies its snapshot to on the controller, and how many stay there. Empty: no copy. It holds every secret of the cluster.'
+        description: >-
+          Directory on the controller for the playbook's snapshots, which contain all Secrets of the cluster. If empty,
+          they stay on the member.
         type: str
         default: "{{ inventory_dir }}/.etcd-backup/{{ etcd_cluster_name }}"
       etcd_backup_copy_keep:
-        description:
-          - 'Where the playbook copies its snapshot to on the controller, and how many stay there. Empty: no copy. It holds every secret of the cluster.'
+        description: Number of snapshots to retain on the controller.
         type: int
         default: 30
       etcd_restore_snapshot:
-        description:
-          - 'The snapshot to restore, on the controller, and the cluster''s name once more: a restore replaces all that is in etcd.'
+        description: Path of the snapshot on the controller. Required for a restore.
         type: str
         default: ""
       etcd_restore_confirm:
-        description:
-          - 'The snapshot to restore, on the controller, and the cluster''s name once more: a restore replaces all that is in etcd.'
+        description: Must equal O(etcd_cluster_name) for a restore, because it replaces everything in etcd.
         type: str
         default: ""
       etcd_restore_other_cluster:
-        description:
-          - Lets a snapshot of another cluster be restored.
+        description: Whether a restore accepts a snapshot of another cluster.
         type: bool
         default: false
       etcd_remove:
-        description:
-          - Members to take out of the cluster, by name, peer URL or identity. The playbook of removals sets it.
+        description: Names, peer URLs or IDs of the members to remove. The playbook C(etcd_remove) sets it.
         type: list
         default: []
         elements: str
       etcd_defrag_min_unused_percent:
-        description:
-          - Per cent of a member's file that is not in use from which on it is defragmented, and the bytes that this must give back.
+        description: Share of unused space in a database at which the role defragments it.
         type: int
         default: 50
       etcd_defrag_min_bytes:
-        description:
-          - Per cent of a member's file that is not in use from which on it is defragmented, and the bytes that this must give back.
+        description: Minimum space that a defragmentation must reclaim.
         type: int
         default: 16777216
       etcd_downgrade_allowed:
-        description:
-          - Lets an upgrade go to the line of releases before. etcd's own tools do it one member at a time, as an upgrade.
+        description: Whether the entry point C(upgrade) may go to the previous minor version.
         type: bool
         default: false
   client:
-    short_description: The files with which the host's API server reaches etcd
-    description:
-      - Gives the host the authority's certificate, and a client certificate for a key that it makes itself.
+    short_description: Issue the API server's client certificate for etcd
+    description: The host generates the key, and also receives the CA certificate.
     options: *options
   uninstall:
-    short_description: Stop the host's member and put the host back to what it was before
-    description:
-      - The data is moved aside and never deleted. The authority on the controller stays.
+    short_description: Uninstall etcd
+    description: Moves the data aside and never deletes it. The CA and the snapshots stay.
     options: *options
   backup:
-    short_description: A snapshot that is known to restore
-    description:
-      - Saves a snapshot of a member in health, restores it into a throw-away member, counts its keys, and keeps the newest. A timer does the same.
+    short_description: Back up etcd
+    description: Saves a snapshot, verifies it by a test restore, and installs a timer that does the same.
     options: *options
   maintenance:
-    short_description: Members with room, and no alarm
-    description:
-      - Defragments members one at a time, the leader last. Heals a cluster that is read-only because it was full.
+    short_description: Defragment the members
+    description: Defragments one member at a time, the leader last, and clears NOSPACE alarms.
     options: *options
   remove:
-    short_description: Members that leave
-    description:
-      - Takes members out of the cluster, dead or alive, as long as its quorum stays. Runs on a host that stays.
+    short_description: Remove members from the cluster
+    description: Runs on a remaining member. Fails if the cluster would lose its quorum.
     options: *options
   restore:
-    short_description: Members with the data of a snapshot
-    description:
-      - Puts the data that restore_check has laid ready into place, on all members at once. Old data is moved aside.
+    short_description: Restore all members from a snapshot
+    description: Moves the old data aside, and starts the members with the data that C(restore_check) has staged.
     options: *options
   restore_check:
-    short_description: A restore that is known to work before anything stops
-    description:
-      - Tries the programs and the snapshot on every member, and lays the restored data ready.
+    short_description: Check and stage a restore
+    description: Tests the binaries and the snapshot, and stages the restored data. Stops nothing.
     options: *options
   decommission:
-    short_description: A host that is a member no more
-    description:
-      - Stops etcd and moves its data aside.
+    short_description: Decommission a removed member
+    description: Stops etcd and moves its data aside.
     options: *options
   start_api_servers:
-    short_description: The control plane after a restore
-    description:
-      - Puts back the manifests that stop_api_servers has taken away.
+    short_description: Start the control plane
+    description: Restores the static pod manifests that C(stop_api_servers) has moved aside.
     options: *options
   status:
-    short_description: How the members are
-    description:
-      - Asks the cluster, and reads how long the host's certificates are valid.
+    short_description: Get the status of the members
+    description: Sets the variables C(etcd_cluster) and C(etcd_certificate_days).
     options: *options
   stop_api_servers:
-    short_description: No API server during a restore
-    description:
-      - Takes the manifests of the control plane's static pods away and waits until the API server is gone.
+    short_description: Stop the control plane
+    description: Moves its static pod manifests aside, and waits until the API server has stopped.
     options: *options
   upgrade:
-    short_description: Another release on every member
-    description:
-      - Goes by etcd's rules for the way between releases, takes a snapshot first, and changes one member at a time.
+    short_description: Upgrade or downgrade etcd
+    description: Checks the upgrade path, saves a snapshot, and updates one member at a time.
     options: *options

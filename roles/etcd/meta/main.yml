@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The quorum.kube authors
-  description: A cluster of etcd with an authority of its own, changed one member at a time
+  description: Set up an etcd cluster with its own CA, and change it one member at a time
   license: GPL-3.0-or-later
   min_ansible_version: "2.19"
   platforms:

@@ -1,9 +1,9 @@
 ---
-# The key is read where it lies, for the length of the run, and kept nowhere else.
-- name: Read the authority's key
+# The key stays in the controller's memory and never reaches a member.
+- name: Load the CA key
   ansible.builtin.slurp:
-    src: "{{ __etcd_ca_key }}"
-  register: __etcd_ca_key_read
+    src: "{{ etcd_ca_key_dir }}/ca.key"
+  register: __etcd_ca_key
   failed_when: false
   run_once: true
   delegate_to: "{{ etcd_ca_host }}"

@@ -1,5 +1,5 @@
 ---
-- name: Have the user etcd
+- name: Create the etcd user
   ansible.builtin.user:
     name: etcd
     system: true
@@ -7,14 +7,15 @@
     home: "{{ etcd_data_dir }}"
     create_home: false
 
-- name: Give the member its certificates
+# etcd rereads its certificates for each connection, so they take effect at once: renew one member at a time.
+- name: Issue the member's certificates
   quorum.kube.etcd_certificates:
-    ca_certificate: "{{ __etcd_ca_certificate }}"
-    ca_key_content: "{{ __etcd_ca_key_text }}"
+    ca_cert: "{{ __etcd_ca_cert }}"
+    ca_key_content: "{{ __etcd_ca_key.content | default('') | b64decode }}"
     ca_passphrase: "{{ etcd_ca_passphrase }}"
-    ca_path: "{{ __etcd_pki_dir }}/ca.crt"
+    directory: /etc/etcd/pki
+    member: "{{ etcd_members | selectattr('name', 'equalto', etcd_member_name) | first }}"
+    cert_sans: "{{ etcd_cert_sans }}"
     valid_days: "{{ etcd_cert_valid_days }}"
     renew_days: "{{ etcd_cert_renew_before_days }}"
-    files: "{{ __etcd_own | quorum.kube.etcd_member_certificates(etcd_cert_sans, __etcd_pki_dir) }}"
-  # One member after the other, also where all are due at once; nothing restarts, etcd reads them anew with each connection.
   throttle: 1

@@ -1,20 +1,19 @@
 ---
-# Runs on a host that is a member no more. Its data is kept: it is the cluster's, as it was when the member left.
-- name: Stop the member and its timer
+- name: Stop the backup timer and the member
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     state: stopped
     enabled: false
   loop: [etcd-backup.timer, etcd.service]
-  register: __etcd_stopped
-  failed_when: __etcd_stopped is failed and 'Could not find' not in __etcd_stopped.msg
+  register: __etcd_result
+  failed_when: __etcd_result is failed and 'Could not find' not in __etcd_result.msg
 
-- name: Keep its data
+- name: Move the data aside
   ansible.builtin.import_tasks: move_data.yml
   vars:
-    __etcd_aside: before
+    __etcd_suffix: before
 
-- name: Forget its first start
+- name: Remove the initial cluster settings
   ansible.builtin.file:
-    path: "{{ __etcd_initial }}"
+    path: /etc/etcd/initial.env
     state: absent

@@ -1,46 +1,61 @@
 ---
-- name: Bring the release to the host
-  ansible.builtin.include_tasks: fetch.yml
-  when: etcd_source != 'packages' and not __etcd_on_host
+- name: Stage the binaries on the host
+  when: __etcd_host.install.staging_dir is defined
+  block:
+    - name: Create the staging directory
+      ansible.builtin.file:
+        path: "{{ __etcd_host.install.staging_dir }}"
+        state: directory
+        mode: "0755"
 
-- name: Install the programs
+    - name: Download the etcd archive
+      ansible.builtin.get_url:
+        url: "{{ __etcd_host.install.url }}"
+        checksum: "{{ etcd_archive_checksum or __etcd_host.install.checksum }}"
+        dest: "{{ __etcd_host.install.path }}"
+        mode: "0644"
+      when: etcd_source == 'urls'
+
+    - name: Copy the binaries from the controller
+      ansible.builtin.copy:
+        src: "{{ etcd_source_dir }}/etcd-v{{ etcd_version }}"
+        dest: "{{ __etcd_host.install.staging_dir }}/"
+        mode: preserve
+      when: etcd_source == 'local'
+
+- name: Install the binaries
   quorum.kube.release_binaries:
     releases:
-      - source: "{{ __etcd_release }}"
-        binaries: "{{ __etcd_programs | map('regex_replace', '^', __etcd_folder ~ '/' if etcd_source == 'urls' else '') }}"
-        dest: "{{ __etcd_program_dir }}"
-  when: etcd_source != 'packages' and (__etcd_on_host or not ansible_check_mode)
+      - source: "{{ __etcd_host.install.path }}"
+        binaries: "{{ __etcd_host.install.binaries }}"
+        dest: "{{ __etcd_bin_dir }}"
+  when: etcd_source != 'packages' and not (ansible_check_mode and __etcd_host.install.staging_dir is defined)
 
-- name: Remove what was brought to install from
+- name: Remove the staging directory
   ansible.builtin.file:
-    path: "{{ __etcd_brought }}"
+    path: "{{ __etcd_host.install.staging_dir }}"
     state: absent
   changed_when: false
-  when: etcd_source != 'packages' and not __etcd_on_host
+  when: __etcd_host.install.staging_dir is defined
 
-- name: Remember what the packages bring
+- name: Save the list of new packages
   quorum.kube.package_record:
-    path: "{{ __etcd_package_record }}"
-    packages: "{{ __etcd_package_releases }}"
-  when: etcd_source == 'packages' and __etcd_host.programs.values() | select | length == 0
+    path: /var/lib/quorum.kube/etcd.installed
+    packages: "{{ __etcd_host.install.packages }}"
+  when: etcd_source == 'packages' and __etcd_host.binaries.values() | select | length == 0
 
-- name: Install the packages of exactly this release, and start nothing
+- name: Install the packages without starting etcd
   ansible.builtin.package:
-    name: "{{ __etcd_package_releases }}"
+    name: "{{ __etcd_host.install.packages }}"
     state: present
-    policy_rc_d: "{{ 101 if __etcd_host.apt else omit }}"
+    policy_rc_d: "{{ 101 if __etcd_host.install.apt else omit }}"
   when: etcd_source == 'packages'
 
-- name: Look for what the host has now
-  quorum.kube.etcd_host_info:
-    version: "{{ etcd_version }}"
-    program_dir: "{{ __etcd_program_dir }}"
-  register: __etcd_host_now
+- name: Get the installed versions
+  ansible.builtin.import_tasks: inspect.yml
 
-- name: Refuse programs of another version
+- name: Verify the version of the binaries
   ansible.builtin.assert:
-    that: ansible_check_mode or __etcd_host_now.programs == dict(__etcd_programs | product([etcd_version]))
-    fail_msg: >-
-      {{ __etcd_program_dir }}: {{ __etcd_host_now.programs.items() | map('join', ' ') | join(', ') or 'none of them' }}
-      (expected {{ __etcd_programs | join(', ') }} of {{ etcd_version }})
+    that: ansible_check_mode or __etcd_host.installed
+    fail_msg: "{{ __etcd_bin_dir }}: {{ __etcd_host.binaries }} (expected etcd, etcdctl and etcdutl {{ etcd_version }})"
     quiet: true

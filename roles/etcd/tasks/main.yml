@@ -1,30 +1,40 @@
 ---
-- name: Check the values and the host before anything changes
+- name: Check the settings and the host
   ansible.builtin.import_tasks: preflight.yml
   tags: [etcd, etcd_preflight, etcd_install, etcd_certificates, etcd_configure, etcd_run]
 
-- name: Install the programs
+- name: Install etcd
   ansible.builtin.include_tasks:
     file: install.yml
     apply:
       tags: [etcd, etcd_install]
-  when: not __etcd_installed
+  when: not __etcd_host.installed
   tags: [etcd, etcd_install]
 
-- name: Make the authority
+- name: Create the etcd CA
   ansible.builtin.include_tasks:
     file: ca.yml
     apply:
       tags: [etcd, etcd_certificates]
-  when: __etcd_ca_certificate is not exists
+  vars:
+    __etcd_ca_name: ca
+  when: __etcd_ca_cert is not exists
   tags: [etcd, etcd_certificates]
 
-- name: Give the member its certificates
+- name: Issue the certificates
   ansible.builtin.import_tasks: certificates.yml
   tags: [etcd, etcd_certificates]
 
-- name: See what this host is to the cluster
+- name: Get the member state
   ansible.builtin.import_tasks: member_state.yml
+  tags: [etcd, etcd_configure, etcd_run]
+
+- name: Join the running cluster
+  ansible.builtin.include_tasks:
+    file: join.yml
+    apply:
+      tags: [etcd, etcd_configure, etcd_run]
+  when: __etcd_cluster.member_state in ['absent', 'lost'] or __etcd_cluster.is_learner
   tags: [etcd, etcd_configure, etcd_run]
 
 - name: Configure the member

@@ -1,7 +1,7 @@
 ---
-- name: Give the members room and take back alarms
+- name: Run the defragmentation and clear NOSPACE alarms
   quorum.kube.etcd_defrag:
-    members: "{{ __etcd_ask.members }}"
-    unused: "{{ etcd_defrag_min_unused_percent }}"
-    least_size: "{{ etcd_defrag_min_bytes }}"
+    members: "{{ etcd_members }}"
+    min_unused_percent: "{{ etcd_defrag_min_unused_percent }}"
+    min_reclaimed_bytes: "{{ etcd_defrag_min_bytes }}"
   run_once: true

@@ -1,21 +1,17 @@
 ---
-- name: Ask the cluster
+- name: Get the member state of the host
   quorum.kube.etcd_cluster_info:
-    members: "{{ __etcd_ask.members }}"
-    own: "{{ __etcd_ask.own }}"
+    members: "{{ etcd_members }}"
+    member_name: "{{ etcd_member_name }}"
     data_dir: "{{ etcd_data_dir }}"
-    recorded: "{{ __etcd_recorded }}"
+    known_cluster_id: "{{ __etcd_known_id }}"
   register: __etcd_cluster
 
-- name: Join the cluster that lives
-  ansible.builtin.include_tasks:
-    file: join.yml
-    apply:
-      tags: [etcd, etcd_run]
-  when: __etcd_cluster.standing in ['absent', 'lost'] or __etcd_learner
-
-- name: Refuse to make a second cluster
+- name: Fail if the host would start a second cluster
   ansible.builtin.assert:
-    that: __etcd_cluster.standing != 'unknown'
-    fail_msg: "{{ inventory_hostname }}: {{ __etcd_why.unknown }}"
+    that: __etcd_cluster.member_state != 'unknown'
+    fail_msg: >-
+      {{ inventory_hostname }} has no data, and no member of the cluster {{ __etcd_known_id }} responds:
+      {{ __etcd_cluster.errors | join('; ') }}.
+      Start the members, restore a snapshot, or delete {{ __etcd_id_file }} if the cluster is permanently gone.
     quiet: true

@@ -1,22 +1,16 @@
 ---
-- name: Look for what the host has
-  quorum.kube.etcd_host_info:
-    version: "{{ etcd_version }}"
-    program_dir: "{{ __etcd_program_dir }}"
-    data_dir: "{{ etcd_data_dir }}"
-    wal_dir: "{{ __etcd_wal }}"
-    unit_path: "{{ __etcd_unit }}"
-    initial_path: "{{ __etcd_initial }}"
-    authority: "{{ lookup('ansible.builtin.file', __etcd_ca_certificate) if __etcd_ca_certificate is exists else '' }}"
-    ca_path: "{{ __etcd_pki_dir }}/ca.crt"
-    upgrade_allowed: "{{ etcd_upgrade_allowed }}"
-  register: __etcd_host
+- name: Get the state of the host
+  ansible.builtin.import_tasks: inspect.yml
 
-- name: Know the key of the authority
+- name: Load the CA key
   ansible.builtin.import_tasks: ca_key.yml
 
-- name: Refuse everything that no member can be made with, at once
+- name: Fail if the host cannot run etcd
   ansible.builtin.assert:
     that: __etcd_problems | length == 0
     fail_msg: "{{ __etcd_problems | join('\n') }}"
     quiet: true
+  vars:
+    __etcd_problems: >-
+      {{ __etcd_host.problems + (__etcd_ca_host_problems or __etcd_ca_key | quorum.kube.etcd_ca_key_problems(
+      etcd_ca_passphrase, etcd_ca_host ~ ':' ~ etcd_ca_key_dir ~ '/ca.key', __etcd_ca_cert)) }}

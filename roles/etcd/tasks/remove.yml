@@ -1,8 +1,7 @@
 ---
-# Runs on a host that stays.
-- name: Take the members out of the cluster, one after the other
+- name: Remove the members one at a time
   quorum.kube.etcd_member:
-    members: "{{ __etcd_ask.members }}"
+    members: "{{ etcd_members }}"
     member: "{{ item }}"
     state: absent
   loop: "{{ etcd_remove }}"

@@ -4,16 +4,16 @@
     name: etcd
     state: stopped
 
-- name: Move the old data aside and the restored data into its place
+- name: Move the old data aside and the restored data into place
   ansible.builtin.shell:
     cmd: |
       set -e
       stamp=$(date -u +%Y%m%dT%H%M%SZ)
-      for folder in {{ [etcd_data_dir, etcd_wal_dir] | select | map('quote') | join(' ') }}; do
-        chown -R etcd:etcd "$folder{{ __etcd_restoring }}"
-        chmod 700 "$folder{{ __etcd_restoring }}"
-        if [ -e "$folder" ]; then mv "$folder" "$folder.before-$stamp"; fi
-        mv "$folder{{ __etcd_restoring }}" "$folder"
+      for dir in {{ __etcd_data_dirs | map('quote') | join(' ') }}; do
+        chown -R etcd:etcd "$dir.restoring"
+        chmod 700 "$dir.restoring"
+        if [ -e "$dir" ]; then mv "$dir" "$dir.before-$stamp"; fi
+        mv "$dir.restoring" "$dir"
       done
   changed_when: true
 
@@ -22,32 +22,24 @@
     argv: [systemctl, start, --no-block, etcd]
   changed_when: true
 
-- name: Wait until every member is in health
+- name: Wait for all members to be healthy
   quorum.kube.etcd_cluster_info:
-    members: "{{ __etcd_ask.members }}"
+    members: "{{ etcd_members }}"
     wait: "{{ etcd_start_timeout_seconds }}"
   register: etcd_cluster
 
-- name: See that the cluster is the restored one
+- name: Verify the restored cluster
   ansible.builtin.assert:
     that:
       - etcd_cluster.healthy
-      - etcd_cluster.members | map(attribute='status.revision') | min >= __etcd_restore_told.revision + 1000000000
-    fail_msg: "{{ etcd_cluster.ill | union(etcd_cluster.unanswered) | join('; ') or 'the revision has not gone up' }}"
+      - etcd_cluster.members | map(attribute='status.revision') | min >= __etcd_restore.revision + 1000000000
+    fail_msg: "{{ etcd_cluster.unhealthy | union(etcd_cluster.errors) | join('; ') or 'the revision is too low' }}"
     quiet: true
   when: not ansible_check_mode
 
-- name: Put the cluster on record
-  ansible.builtin.copy:
-    content: "{{ etcd_cluster.cluster_id }}\n"
-    dest: "{{ __etcd_record }}"
-    mode: "0644"
-  run_once: true
-  delegate_to: localhost
-  become: false
+- name: Save the cluster ID
+  ansible.builtin.import_tasks: cluster_id.yml
 
-- name: Remove the snapshot that was brought
-  ansible.builtin.file:
-    path: "{{ item }}"
-    state: absent
-  loop: ["{{ __etcd_restore_file }}", "{{ __etcd_restore_file }}.json"]
+- name: Remove the snapshot from the host
+  quorum.kube.remove_files:
+    files: ["{{ etcd_backup_dir }}/.restore.db", "{{ etcd_backup_dir }}/.restore.db.json"]

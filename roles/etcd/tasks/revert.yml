@@ -4,52 +4,63 @@
     name: etcd
     state: stopped
     enabled: false
-  when: __etcd_unit in __etcd_found.stdout_lines
+  when: __etcd_host.present.unit
 
-- name: Stop the timer of the snapshots, which stay
+- name: Stop the backup timer
   ansible.builtin.systemd_service:
     name: etcd-backup.timer
     state: stopped
     enabled: false
-  when: __etcd_backup_timer in __etcd_found.stdout_lines
+  when: __etcd_host.present.timer
 
-- name: Keep its data
+- name: Move the data aside
   ansible.builtin.import_tasks: move_data.yml
   vars:
-    __etcd_aside: removed
+    __etcd_suffix: removed
 
-- name: Read which packages this role has brought
+- name: Get the packages that the role installed
   quorum.kube.package_record:
-    path: "{{ __etcd_package_record }}"
+    path: /var/lib/quorum.kube/etcd.installed
     state: absent
-  register: __etcd_brought_packages
+  register: __etcd_result
 
-- name: Remove these packages
+- name: Remove the packages
   ansible.builtin.package:
-    name: "{{ __etcd_brought_packages.packages }}"
+    name: "{{ __etcd_result.packages }}"
     state: absent
-    purge: "{{ true if __etcd_brought_packages.apt else omit }}"
-  when: __etcd_brought_packages.packages | length > 0
+    purge: "{{ true if __etcd_result.apt else omit }}"
+  when: __etcd_result.packages | length > 0
 
-- name: Take the cluster off the record; a member that is left puts it there again
+- name: Remove the binaries
+  quorum.kube.remove_files:
+    files: ["{{ etcd_bin_dir }}/etcd", "{{ etcd_bin_dir }}/etcdctl", "{{ etcd_bin_dir }}/etcdutl"]
+  when: etcd_source != 'packages'
+
+# The next run on a remaining member saves it again.
+- name: Delete the cluster ID on the controller
   ansible.builtin.file:
-    path: "{{ __etcd_record }}"
+    path: "{{ __etcd_id_file }}"
     state: absent
   delegate_to: localhost
   become: false
   throttle: 1
 
-# What tells that the role was here goes last: a run that is killed is taken up again.
-- name: Remove what this role has written, and folders in which nobody else has files
+# initial.env marks the host as managed. It goes last, so that an interrupted run can be repeated.
+- name: Remove the managed files
   quorum.kube.remove_files:
-    files: >-
-      {{ [__etcd_unit, __etcd_unit_staged, __etcd_pki_dir, '/var/lib/quorum.kube/etcd.taken', __etcd_backup_timer, __etcd_backup_unit]
-         + [__etcd_backup_settings, __etcd_backup_program, __etcd_package_record] + __etcd_own_programs + [__etcd_initial] }}
-    directories: ["{{ __etcd_config_dir }}", "{{ etcd_data_dir }}", /var/lib/quorum.kube, "{{ __etcd_backup_program | dirname }}"]
-  vars:
-    __etcd_own_programs: >-
-      {{ [] if etcd_source == 'packages' else __etcd_programs | map('regex_replace', '^', etcd_bin_dir ~ '/') }}
+    files:
+      - /etc/systemd/system/etcd.service
+      - /etc/systemd/system/etcd-backup.timer
+      - /etc/systemd/system/etcd-backup.service
+      - "{{ __etcd_backup_script }}"
+      - /var/lib/quorum.kube/etcd.taken
+      - /var/lib/quorum.kube/etcd.installed
+      - /etc/etcd/backup.json
+      - /etc/etcd/etcd.service
+      - /etc/etcd/pki
+      - /etc/etcd/initial.env
+    directories: [/etc/etcd, "{{ etcd_data_dir }}", /var/lib/quorum.kube, "{{ __etcd_backup_script | dirname }}"]
 
-- name: Let systemd read its settings
+- name: Reload systemd
   ansible.builtin.systemd_service:
     daemon_reload: true

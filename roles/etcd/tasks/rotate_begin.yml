@@ -1,19 +1,21 @@
 ---
-# The files on the controller are the state of a rotation: next.crt is there while one is under way, next.key until the next authority signs.
-- name: Make the next authority
+# Two files record the progress of a rotation: next.crt exists until its end, next.key until the new CA signs.
+- name: Create the new CA
   ansible.builtin.include_tasks: ca.yml
   vars:
-    __etcd_made: next
-  when: __etcd_next_certificate is not exists
+    __etcd_ca_name: next
+  when: (etcd_ca_dir ~ '/next.crt') is not exists
 
-- name: Trust both authorities
+- name: Write a bundle of both CAs
   ansible.builtin.copy:
-    content: "{{ lookup('ansible.builtin.file', __etcd_ca_certificate) }}\n{{ lookup('ansible.builtin.file', __etcd_next_certificate) }}\n"
-    dest: "{{ __etcd_ca_certificate }}"
+    content: |
+      {{ lookup('ansible.builtin.file', __etcd_ca_cert) }}
+      {{ lookup('ansible.builtin.file', etcd_ca_dir ~ '/next.crt') }}
+    dest: "{{ __etcd_ca_cert }}"
     mode: "0644"
   when:
     - not ansible_check_mode
-    - lookup('ansible.builtin.file', __etcd_next_certificate) not in lookup('ansible.builtin.file', __etcd_ca_certificate)
+    - lookup('ansible.builtin.file', etcd_ca_dir ~ '/next.crt') not in lookup('ansible.builtin.file', __etcd_ca_cert)
   run_once: true
   delegate_to: localhost
   become: false

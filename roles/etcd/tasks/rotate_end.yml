@@ -1,8 +1,8 @@
 ---
-- name: Trust the new authority alone
+- name: Remove the old CA from the bundle
   ansible.builtin.command:
-    argv: [mv, -f, "{{ __etcd_next_certificate }}", "{{ __etcd_ca_certificate }}"]
-    removes: "{{ __etcd_next_certificate }}"
+    argv: [mv, -f, "{{ etcd_ca_dir }}/next.crt", "{{ __etcd_ca_cert }}"]
+    removes: "{{ etcd_ca_dir }}/next.crt"
   run_once: true
   delegate_to: localhost
   become: false

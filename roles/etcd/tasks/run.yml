@@ -1,51 +1,43 @@
 ---
-- name: Run the members with the files on disk
+- name: Start or restart the members
   module_defaults:
     quorum.kube.etcd_service:
-      members: "{{ __etcd_ask.members }}"
-      own: "{{ __etcd_ask.own }}"
-      staged: "{{ __etcd_unit_staged }}"
-      files: "{{ __etcd_read_at_start }}"
+      members: "{{ etcd_members }}"
+      member_name: "{{ etcd_member_name }}"
+      bin_dir: "{{ __etcd_bin_dir }}"
       timeout: "{{ etcd_start_timeout_seconds }}"
   block:
     - name: Start the first members together
       quorum.kube.etcd_service:
-      when: __etcd_starts
-      register: __etcd_started
+      when: __etcd_first_start
+      register: __etcd_result
 
-    - name: See which members have not taken in what is on disk
+    - name: Warn about members that are missing for a quorum
+      ansible.builtin.debug:
+        msg: "etcd has started and waits for {{ __etcd_result.waiting_for | join(', ') }}. Run this role there, too."
+      when: __etcd_result.waiting_for | default([]) | length > 0
+
+    - name: Check whether the member needs a restart
       quorum.kube.etcd_service:
-      when: not __etcd_starts
+      when: not __etcd_first_start
       check_mode: true
       changed_when: false
-      register: __etcd_behind
+      register: __etcd_restart
 
-    - name: Run the members that do not lead with the files on disk, one after the other
+    - name: Restart the followers one at a time
       quorum.kube.etcd_service:
-      when: not __etcd_starts and not __etcd_leads and __etcd_behind.steps | length > 0
+      when: __etcd_restart.steps | default([]) | length > 0 and __etcd_cluster.leader != etcd_member_name
       throttle: 1
 
-    - name: Run the leader with the files on disk, after another has taken over
+    - name: Restart the leader after a leadership transfer
       quorum.kube.etcd_service:
-      when: not __etcd_starts and __etcd_leads and __etcd_behind.steps | length > 0
+      when: __etcd_restart.steps | default([]) | length > 0 and __etcd_cluster.leader == etcd_member_name
       throttle: 1
 
-- name: Tell whom the first members wait for
-  ansible.builtin.debug:
-    msg: "etcd on {{ inventory_hostname }} has started and waits for {{ __etcd_started.waiting_for | join(', ') }}: run this role there, too."
-  when: __etcd_started.waiting_for | default([]) | length > 0
-
-- name: See the cluster
+- name: Get the state of the cluster
   quorum.kube.etcd_cluster_info:
-    members: "{{ __etcd_ask.members }}"
+    members: "{{ etcd_members }}"
   register: etcd_cluster
 
-- name: Put the cluster on record
-  ansible.builtin.copy:
-    content: "{{ etcd_cluster.cluster_id }}\n"
-    dest: "{{ __etcd_record }}"
-    mode: "0644"
-  when: etcd_cluster.answering and __etcd_recorded != etcd_cluster.cluster_id
-  throttle: 1
-  delegate_to: localhost
-  become: false
+- name: Save the cluster ID
+  ansible.builtin.import_tasks: cluster_id.yml

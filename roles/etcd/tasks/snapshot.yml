@@ -1,20 +1,45 @@
 ---
-# The program chooses a member in health, so it does not matter on which host it runs; the drill is a part of it.
-- name: Take a snapshot, restore it into a throw-away member and count its keys
+# The script selects a healthy member, so it can run on any host.
+- name: Save and verify a snapshot
   ansible.builtin.command:
-    argv: "{{ __etcd_backup + ['save'] }}"
-  register: __etcd_saved
+    argv: [/usr/bin/python3, "{{ __etcd_backup_script }}", save]
+  register: __etcd_snapshot
   changed_when: true
   run_once: true
 
-- name: Say what was saved
+- name: Show the saved snapshot
   ansible.builtin.debug:
     msg: >-
-      {{ __etcd_snapshot_saved.path }} on {{ inventory_hostname }}: {{ __etcd_snapshot_saved['keys'] }} keys at revision {{ __etcd_snapshot_saved.revision }},
-      {{ __etcd_snapshot_saved.size }} bytes, restored and counted in {{ __etcd_snapshot_saved.drill_seconds }} s
+      {{ '%(path)s: %(keys)s keys at revision %(revision)s, %(size)s bytes, verified in %(drill_seconds)s s'
+      % (__etcd_snapshot.stdout | from_json) }}
   run_once: true
-  when: not ansible_check_mode
 
-- name: Copy the snapshot off the host
-  ansible.builtin.include_tasks: copy_off.yml
-  when: etcd_backup_copy_dir | length > 0 and not ansible_check_mode
+- name: Copy the snapshot to the controller
+  when: etcd_backup_copy_dir | length > 0
+  run_once: true
+  block:
+    - name: Create the backup directory on the controller
+      ansible.builtin.file:
+        path: "{{ etcd_backup_copy_dir }}"
+        state: directory
+        mode: "0700"
+      delegate_to: localhost
+      become: false
+
+    - name: Download the snapshot and its metadata
+      ansible.builtin.fetch:
+        src: "{{ (__etcd_snapshot.stdout | from_json).path | splitext | first }}{{ item }}"
+        dest: "{{ etcd_backup_copy_dir }}/"
+        flat: true
+      loop: [.db, .db.json]
+
+    - name: Delete old snapshots on the controller
+      ansible.builtin.command:
+        argv: ["{{ ansible_playbook_python }}", "{{ role_path }}/files/etcd_backup.py", prune, --settings, /dev/stdin]
+        stdin: >-
+          {{ {'cluster': etcd_cluster_name, 'directory': etcd_backup_copy_dir, 'keep': etcd_backup_copy_keep | int}
+          | to_json }}
+      register: __etcd_result
+      changed_when: (__etcd_result.stdout | from_json).removed | length > 0
+      delegate_to: localhost
+      become: false

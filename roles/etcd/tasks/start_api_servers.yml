@@ -1,22 +1,19 @@
 ---
-- name: Put the control plane's manifests back, the API server's first
+- name: Restore the static pod manifests of the control plane
   ansible.builtin.shell:
     cmd: |
       set -e
+      stopped=/etc/kubernetes/quorum.kube.stopped
       for name in kube-apiserver kube-controller-manager kube-scheduler; do
-        if [ -f {{ __etcd_manifests_aside }}/$name.yaml ]; then
-          mv {{ __etcd_manifests_aside }}/$name.yaml /etc/kubernetes/manifests/
-          echo $name
-        fi
+        if [ -f $stopped/$name.yaml ]; then mv -v $stopped/$name.yaml /etc/kubernetes/manifests/; fi
       done
-      rmdir {{ __etcd_manifests_aside }} 2>/dev/null || true
+      rmdir $stopped 2>/dev/null || true
       grep -o 'secure-port=[0-9]*' /etc/kubernetes/manifests/kube-apiserver.yaml || true
-  register: __etcd_pods
-  changed_when: "'kube-' in __etcd_pods.stdout"
+  register: __etcd_result
+  changed_when: "'kube-' in __etcd_result.stdout"
 
-- name: Wait until the API server listens
+- name: Wait for the API server to listen
   ansible.builtin.wait_for:
-    host: 127.0.0.1
-    port: "{{ __etcd_pods.stdout | regex_search('secure-port=([0-9]+)', '\\1') | default(['6443'], true) | first }}"
+    port: "{{ __etcd_result.stdout | regex_search('(?<=secure-port=)[0-9]+') or 6443 }}"
     timeout: 300
-  when: __etcd_pods.stdout | length > 0
+  when: __etcd_result.stdout | length > 0

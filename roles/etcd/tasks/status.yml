@@ -1,15 +1,18 @@
 ---
-- name: Ask the members
+- name: Get the state of the cluster
   quorum.kube.etcd_cluster_info:
-    members: "{{ __etcd_ask.members }}"
+    members: "{{ etcd_members }}"
   register: etcd_cluster
 
-- name: Read the member's certificates
+- name: Get the member's certificates
   ansible.builtin.slurp:
-    src: "{{ __etcd_pki_dir }}/{{ item }}"
-  loop: [server.crt, peer.crt, health.crt, backup.crt, ca.crt]
-  register: __etcd_certificates
+    src: /etc/etcd/pki/{{ item }}.crt
+  loop: [server, peer, health, backup, ca]
+  register: __etcd_result
 
-- name: Count the days until the first of them ends
+- name: Get the days until the first certificate expires
   ansible.builtin.set_fact:
-    etcd_certificate_days: "{{ __etcd_days | int }}"
+    etcd_certificate_days: >-
+      {{ (__etcd_result.results | map(attribute='content') | map('b64decode')
+      | map('community.crypto.x509_certificate_info') | map(attribute='not_after') | min
+      | to_datetime('%Y%m%d%H%M%SZ') - now(utc=true).replace(tzinfo=none)).days }}

@@ -1,24 +1,21 @@
 ---
-# kubelet stops the static pods whose manifests are gone.
-- name: Take the control plane's manifests away
+# The kubelet stops a static pod when its manifest disappears.
+- name: Move the static pod manifests of the control plane aside
   ansible.builtin.shell:
     cmd: |
       set -e
-      mkdir -p -m 700 {{ __etcd_manifests_aside }}
+      stopped=/etc/kubernetes/quorum.kube.stopped
+      mkdir -p -m 700 $stopped
       for name in kube-scheduler kube-controller-manager kube-apiserver; do
-        if [ -f /etc/kubernetes/manifests/$name.yaml ]; then
-          mv /etc/kubernetes/manifests/$name.yaml {{ __etcd_manifests_aside }}/
-          echo $name
-        fi
+        if [ -f /etc/kubernetes/manifests/$name.yaml ]; then mv -v /etc/kubernetes/manifests/$name.yaml $stopped/; fi
       done
-      grep -o 'secure-port=[0-9]*' {{ __etcd_manifests_aside }}/kube-apiserver.yaml || true
-  register: __etcd_pods
-  changed_when: "'kube-' in __etcd_pods.stdout"
+      grep -o 'secure-port=[0-9]*' $stopped/kube-apiserver.yaml || true
+  register: __etcd_result
+  changed_when: "'kube-' in __etcd_result.stdout"
 
-- name: Wait until the API server is gone
+- name: Wait for the API server to stop
   ansible.builtin.wait_for:
-    host: 127.0.0.1
-    port: "{{ __etcd_pods.stdout | regex_search('secure-port=([0-9]+)', '\\1') | default(['6443'], true) | first }}"
+    port: "{{ __etcd_result.stdout | regex_search('(?<=secure-port=)[0-9]+') or 6443 }}"
     state: stopped
     timeout: 180
-  when: __etcd_pods.stdout | length > 0
+  when: __etcd_result.stdout | length > 0

@@ -1,24 +1,21 @@
 ---
-- name: Look for what this role has set up
-  ansible.builtin.command:
-    argv: "{{ ['ls', '-1d', __etcd_backup_timer, etcd_client_dir ~ '/client.crt'] + __etcd_own_traces }}"
-  register: __etcd_found
-  changed_when: false
-  failed_when: false
-  check_mode: false
+- name: Get the installed parts of etcd
+  quorum.kube.etcd_host_info:
+    client_dir: "{{ etcd_client_dir }}"
+  register: __etcd_host
   tags: [etcd, etcd_uninstall]
 
-- name: Take the member back
+- name: Remove the member
   ansible.builtin.include_tasks:
     file: revert.yml
     apply:
       tags: [etcd, etcd_uninstall]
-  when: __etcd_own_traces | intersect(__etcd_found.stdout_lines) | length > 0
+  when: __etcd_host.present.member
   tags: [etcd, etcd_uninstall]
 
-- name: Remove the API server's files, and the folder of Kubernetes when nobody else has files there
+- name: Remove the API server's client certificate
   quorum.kube.remove_files:
     files: ["{{ etcd_client_dir }}"]
     directories: [/etc/kubernetes]
-  when: etcd_client_dir ~ '/client.crt' in __etcd_found.stdout_lines
+  when: __etcd_host.present.client
   tags: [etcd, etcd_uninstall]

@@ -1,27 +1,19 @@
 ---
-# The check wants a folder that no member uses. The write-ahead log and its snapshots are all that it reads. Only 3.5 has it: where a run was
-# killed after it had replaced the programs, that run has looked before.
-- name: Look for content of the v2 store in the member's log
+# The check needs an unused data directory, and reads only the WAL and the Raft snapshots.
+# Only etcdutl 3.5 has it. If an interrupted run has replaced that binary, the check has already passed.
+- name: Fail if the v2 store has content
   ansible.builtin.shell:
     cmd: |
       set -e
-      told=$({{ __etcd_program_dir | quote }}/etcdutl version)
-      case "$told" in *"version: 3.5."*) ;; *) echo "$told"; exit 0 ;; esac
+      version=$({{ __etcd_bin_dir | quote }}/etcdutl version)
+      case "$version" in *"version: 3.5."*) ;; *) exit 0 ;; esac
       copy=$(mktemp -d {{ etcd_backup_dir | quote }}/v2store.XXXXXX)
       trap 'rm -rf "$copy"' EXIT
       mkdir "$copy/member" "$copy/member/snap"
       cp -a {{ etcd_data_dir | quote }}/member/snap/*.snap "$copy/member/snap/" 2>/dev/null || true
-      cp -a {{ (__etcd_wal or etcd_data_dir ~ '/member/wal') | quote }} "$copy/member/wal"
-      {{ __etcd_program_dir | quote }}/etcdutl check v2store --data-dir "$copy"
-  register: __etcd_v2store
+      cp -a {{ (__etcd_wal_dir or etcd_data_dir ~ '/member/wal') | quote }} "$copy/member/wal"
+      if ! {{ __etcd_bin_dir | quote }}/etcdutl check v2store --data-dir "$copy"; then
+        echo "(expected an empty v2 store; the upgrade guide of etcd 3.6 explains how to clear it)" >&2
+        exit 1
+      fi
   changed_when: false
-  failed_when: false
-
-- name: Refuse to upgrade with content in the v2 store
-  ansible.builtin.assert:
-    that: __etcd_v2store.rc == 0
-    fail_msg: >-
-      {{ inventory_hostname }}: {{ (__etcd_v2store.stderr_lines + __etcd_v2store.stdout_lines) | last }}
-      (expected no content in the v2 store; etcd's upgrade guide to 3.6 tells how to remove it)
-    quiet: true
-  when: not ansible_check_mode

@@ -39,7 +39,7 @@ def test_the_newest_are_kept_by_the_time_in_their_names_e10(tmp_path):
 
     found = backup.snapshots(tmp_path.iterdir(), "kube")
 
-    kept = [one.time for one in found if one not in backup.surplus(found, 2)]
+    kept = [one.time for one in found if one not in backup.expired(found, 2)]
     assert ["20261201T090000Z", "20261130T100001Z"] == kept
 
 
@@ -52,7 +52,7 @@ def test_of_one_second_the_higher_revision_is_newer_e10():
 def test_the_newest_is_never_removed_e10():
     found = backup.snapshots([snapshot("20261130T100000Z"), snapshot("20261130T110000Z")], "kube")
 
-    assert ["20261130T100000Z"] == [one.time for one in backup.surplus(found, 0)]
+    assert ["20261130T100000Z"] == [one.time for one in backup.expired(found, 0)]
 
 
 @pytest.mark.parametrize(
@@ -75,32 +75,29 @@ def test_a_cluster_whose_name_begins_with_anothers_is_another():
     assert [snapshot("20261130T100000Z", cluster="kube-2")] == [one.path for one in found]
 
 
-def whole(pages=b"\0" * 4096):
+def complete(pages=b"\0" * 4096):
     return pages + hashlib.sha256(pages).digest()
 
 
 @pytest.mark.parametrize(
     ("content", "expected"),
     [
-        pytest.param(whole(), "", id="whole"),
-        pytest.param(
-            whole()[:-1], "4127 bytes: it is cut, or no snapshot that etcd's server has sent", id="a byte short"
-        ),
-        pytest.param(whole()[:-32], "4096 bytes: it is cut, or no snapshot that etcd's server has sent", id="no sum"),
-        pytest.param(
-            whole()[512:], "its SHA-256 differs from the one at its end: it is cut or damaged", id="a page lost"
-        ),
-        pytest.param(b"", "0 bytes: it is cut, or no snapshot that etcd's server has sent", id="empty"),
+        pytest.param(complete(), "", id="complete"),
+        pytest.param(complete(bytes(range(256)) * 9000), "", id="several blocks"),
+        pytest.param(complete()[:-1], "4127 bytes: it is truncated, or not an etcd snapshot", id="a byte short"),
+        pytest.param(complete()[:-32], "4096 bytes: it is truncated, or not an etcd snapshot", id="no sum"),
+        pytest.param(complete()[512:], "SHA-256 mismatch: it is truncated or damaged", id="a page lost"),
+        pytest.param(b"", "0 bytes: it is truncated, or not an etcd snapshot", id="empty"),
     ],
 )
-def test_a_file_is_whole_or_the_reason_is_told(tmp_path, content, expected):
+def test_detects_incomplete_files(tmp_path, content, expected):
     path = tmp_path / "file"
     path.write_bytes(content)
 
     assert expected == backup.file_problem(path)
 
 
-def test_the_members_of_the_source_are_read_from_the_pages_and_each_is_told_once():
+def test_lists_each_embedded_member_once():
     content = (
         b'\0junk2e828e11dff3e635{"id":3351397280139961909,"peerURLs":["https://10.0.0.11:2380"],"name":"m10",'
         b'"clientURLs":["https://10.0.0.11:2379"]}7625{"id":5,"peerURLs":["https://10.0.0.1:2380"],"isLearner":true}'
@@ -128,49 +125,45 @@ def test_the_members_of_the_source_are_read_from_the_pages_and_each_is_told_once
             [status(2, 2, errors=["memberID:2 alarm:CORRUPT "]), status(1, 1)], "https://h:1", id="no corrupt one"
         ),
         pytest.param([status(2, 2, errors=["memberID:2 alarm:NOSPACE "])], "https://h:2", id="a full one can be saved"),
-        pytest.param([status(1, 1, leader=0)], None, id="nobody"),
-        pytest.param([], None, id="nobody answers"),
+        pytest.param([status(1, 1, leader=0)], None, id="no healthy member"),
+        pytest.param([], None, id="no member responds"),
     ],
 )
 def test_a_snapshot_comes_from_a_healthy_member(statuses, expected):
-    assert expected == backup.best_member(statuses, first="https://h:3")
+    assert expected == backup.best_member(statuses, local="https://h:3")
 
 
-def test_the_environment_of_etcds_programs_holds_none_of_their_variables_e23(monkeypatch):
-    monkeypatch.setenv("ETCDCTL_ENDPOINTS", "http://elsewhere")
-    monkeypatch.setenv("ETCD_NAME", "elsewhere")
+def test_etcd_variables_are_removed_from_the_environment_e23():
+    tools = backup.Tools({}, {"ETCDCTL_ENDPOINTS": "http://elsewhere", "ETCD_NAME": "elsewhere", "LANG": "C"})
 
-    tools = backup.Tools({})
-
-    assert [] == [name for name in tools.environment if name.startswith("ETCD")]
+    assert {"LANG": "C"} == tools.env
 
 
-def test_a_program_that_is_missing_is_told_e14(tmp_path):
+def test_a_missing_binary_is_reported_e14(tmp_path):
     tools = backup.Tools({"programs": str(tmp_path)})
 
     with pytest.raises(backup.BackupError, match=f"^{tmp_path}/etcd: No such file or directory$"):
-        tools.tried()
+        tools.version()
 
 
-def test_a_full_disk_is_told_with_the_numbers_e10(tmp_path, monkeypatch):
-    monkeypatch.setattr(backup.shutil, "disk_usage", lambda _path: backup.shutil._ntuple_diskusage(0, 0, 5 << 20))
+def test_a_full_disk_is_reported_with_the_numbers_e10(tmp_path):
 
-    with pytest.raises(backup.BackupError, match="5 MiB free, 10 MiB wanted for the snapshot and its drill"):
-        backup.room(tmp_path, 10 << 20)
+    with pytest.raises(backup.BackupError, match=r": \d+ MiB free \(expected 1099511627776 MiB for the snapshot and"):
+        backup.require_space(tmp_path, 1 << 60)
 
 
 @pytest.mark.parametrize(
     ("expected", "text"),
     [
-        pytest.param("it has failed and said nothing", " \n", id="nothing"),
+        pytest.param("failed without output", " \n", id="nothing"),
         pytest.param("context deadline exceeded", "warning\nError: context deadline exceeded\n", id="a client's error"),
         pytest.param(
             'discovery failed: version "3.7.0" is not supported',
             '{"msg":"discovery failed","error":"version \\"3.7.0\\" is not supported","stacktrace":""}',
-            id="a snapshot of a newer release, by the log of the member that was restored from it",
+            id="a snapshot of a newer version, by the log of the member that was restored from it",
         ),
         pytest.param("12", "12", id="a number"),
     ],
 )
-def test_what_a_program_said_last_is_told_in_words(expected, text):
+def test_extracts_the_last_error_message(expected, text):
     assert expected == backup.last_line(text)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""When a certificate is made anew, and what a member's certificates say."""
+"""The certificates of a member, and when they are renewed."""
 
 from __future__ import annotations
 
@@ -11,17 +11,14 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates import (
     CurrentCertificate,
     DesiredCertificate,
-    foreign,
-    member_files,
-    reasons,
-    wanted,
+    member_certificates,
+    renewal_reasons,
+    trusts_other_ca,
 )
 
 NOW = datetime(2026, 11, 30, tzinfo=timezone.utc)
-WANT = DesiredCertificate("m1", "", frozenset({"m1"}), frozenset({"10.77.0.1"}), frozenset({"server", "client"}))
-SOUND = CurrentCertificate(
-    WANT, signed=True, key_fits=True, begins=NOW - timedelta(days=1), ends=NOW + timedelta(days=364)
-)
+DESIRED = DesiredCertificate("m1", "", frozenset({"m1"}), frozenset({"10.77.0.1"}), frozenset({"server", "client"}))
+BASELINE = CurrentCertificate(DESIRED, signed_by_ca=True, matches_key=True, expires=NOW + timedelta(days=364))
 
 
 def pem(text):
@@ -29,9 +26,9 @@ def pem(text):
 
 
 @pytest.mark.parametrize(
-    ("expected", "trusted", "authority"),
+    ("expected", "trusted", "ca"),
     [
-        pytest.param(False, "", pem("new"), id="a host that trusts nobody yet"),
+        pytest.param(False, "", pem("new"), id="a host that trusts no CA yet"),
         pytest.param(False, pem("old"), pem("old"), id="the same"),
         pytest.param(False, pem("old"), pem("old") + pem("next"), id="a rotation begins"),
         pytest.param(False, pem("old") + pem("next"), pem("next").strip(), id="a rotation ends"),
@@ -39,38 +36,40 @@ def pem(text):
         pytest.param(True, pem("old"), "", id="none yet"),
     ],
 )
-def test_an_authority_that_a_host_does_not_trust_is_foreign(expected, trusted, authority):
-    assert expected == foreign(trusted, authority)
+def test_detects_a_host_that_trusts_another_ca(expected, trusted, ca):
+    assert expected == trusts_other_ca(trusted, ca)
 
 
 @pytest.mark.parametrize(
     ("expected", "found"),
     [
-        pytest.param([], SOUND, id="a certificate that serves on"),
-        pytest.param([], SOUND._replace(ends=NOW + timedelta(days=90)), id="the last day of its rest"),
-        pytest.param(["there is none"], None, id="E7: none"),
+        pytest.param([], BASELINE, id="a certificate that serves on"),
+        pytest.param([], BASELINE._replace(expires=NOW + timedelta(days=90)), id="the last day of its rest"),
+        pytest.param(["it does not exist"], None, id="E7: none"),
         pytest.param(
-            ["it ends on 2027-02-27, in less than 90 days"],
-            SOUND._replace(ends=NOW + timedelta(days=90, seconds=-1)),
-            id="it ends soon",
+            ["it expires on 2027-02-27, in less than 90 days"],
+            BASELINE._replace(expires=NOW + timedelta(days=90, seconds=-1)),
+            id="it expires soon",
         ),
-        pytest.param(["it ended on 2026-11-29"], SOUND._replace(ends=NOW - timedelta(days=1)), id="it has ended"),
         pytest.param(
-            ["the key beside it is another's", "the cluster's authority has not signed it"],
-            SOUND._replace(signed=False, key_fits=False),
-            id="another key and another authority",
+            ["it expired on 2026-11-29"], BASELINE._replace(expires=NOW - timedelta(days=1)), id="it has expired"
+        ),
+        pytest.param(
+            ["it does not match its key", "the etcd CA has not signed it"],
+            BASELINE._replace(signed_by_ca=False, matches_key=False),
+            id="another key and another ca",
         ),
         pytest.param(
             [
-                "it is m10's, not m1's",
+                "its subject is m10, not m1",
                 "it lacks m1",
-                "it has m10, which is not wanted any more",
+                "it has m10, which is no longer needed",
                 "it lacks 10.77.0.1",
-                "it has 10.77.0.11, which is not wanted any more",
+                "it has 10.77.0.11, which is no longer needed",
                 "it lacks client",
             ],
-            SOUND._replace(
-                wanted=DesiredCertificate(
+            BASELINE._replace(
+                content=DesiredCertificate(
                     "m10", "", frozenset({"m10"}), frozenset({"10.77.0.11"}), frozenset({"server"})
                 )
             ),
@@ -78,21 +77,21 @@ def test_an_authority_that_a_host_does_not_trust_is_foreign(expected, trusted, a
         ),
     ],
 )
-def test_every_reason_is_told(expected, found):
-    assert expected == reasons(found, WANT, NOW, 90)
+def test_returns_all_renewal_reasons(expected, found):
+    assert expected == renewal_reasons(found, DESIRED, NOW, 90)
 
 
 def test_a_member_has_a_certificate_for_each_of_its_tasks():
     member = {"name": "m1", "address": "10.77.0.1", "addresses": ["10.77.0.1", "fd77:0::1"], "names": ["m1.k8s.lan"]}
 
-    found = member_files(member, ["etcd.k8s.lan", "10.77.0.9"], "/pki")
+    names, addresses = {"m1.k8s.lan", "m1", "etcd.k8s.lan"}, {"10.77.0.1", "fd77::1", "10.77.0.9"}
 
-    assert [
-        ("/pki/server.crt", "etcd", "m1", ["localhost", "m1.k8s.lan", "m1", "etcd.k8s.lan"]),
-        ("/pki/peer.crt", "etcd", "m1", ["m1.k8s.lan", "m1", "etcd.k8s.lan"]),
-        ("/pki/health.crt", "root", "etcd-health", []),
-        ("/pki/backup.crt", "root", "etcd-backup", []),
-    ] == [(file["certificate"], file["owner"], file["common_name"], file["names"]) for file in found]
-    assert ["127.0.0.1", "::1", "10.77.0.1", "fd77::1", "10.77.0.9"] == found[0]["addresses"]
-    assert [["server", "client"], ["server", "client"], ["client"], ["client"]] == [file["usages"] for file in found]
-    assert frozenset({"server", "client"}) == wanted(found[0]).usages
+    found = member_certificates(member, ["etcd.k8s.lan", "10.77.0.9"])
+
+    assert {
+        "server": ("m1", "", {*names, "localhost"}, {*addresses, "127.0.0.1", "::1"}, {"server", "client"}),
+        "peer": ("m1", "", names, addresses, {"server", "client"}),
+        "health": ("etcd-health", "", set(), set(), {"client"}),
+        "backup": ("etcd-backup", "", set(), set(), {"client"}),
+    } == found
+    assert ["etcd", "etcd", "root", "root"] == [certificate.key_owner for certificate in found.values()]

@@ -1,17 +1,16 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The flags of a member: what each release calls them. The scenario etcd starts the real programs with them."""
+"""The flags of each minor version. The scenario etcd starts the real binaries with them."""
 
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.flags import flags
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.flags import build_flags
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 MEMBER = {"name": "m1", "address": "10.77.0.1"}
 SETTINGS = {
-    "pki_dir": "/etc/etcd/pki",
     "data_dir": "/var/lib/etcd",
     "wal_dir": "",
     "heartbeat_ms": 100,
@@ -57,14 +56,14 @@ GATED = ["--watch-progress-notify-interval=5s", "--feature-gates=CompactHashChec
 
 
 @pytest.mark.parametrize(
-    ("version", "own"), [("3.5.33", OLD), ("v3.6.14", GATED), ("3.7.3", GATED)], ids=["3.5", "3.6", "3.7"]
+    ("version", "specific"), [("3.5.33", OLD), ("v3.6.14", GATED), ("3.7.3", GATED)], ids=["3.5", "3.6", "3.7"]
 )
-def test_E19_E33_every_release_gets_the_names_that_it_knows(version, own):
-    assert COMMON + own == flags(MEMBER, SETTINGS, version)
+def test_E19_E33_each_version_gets_its_flag_names(version, specific):
+    assert COMMON + specific == build_flags(MEMBER, SETTINGS, version)
 
 
 def test_E5_addresses_of_ipv6_are_in_brackets():
-    found = flags({"name": "m1", "address": "fd77::1"}, SETTINGS, "3.6.14")
+    found = build_flags({"name": "m1", "address": "fd77::1"}, SETTINGS, "3.6.14")
 
     assert [
         "--listen-client-urls=https://[fd77::1]:2379,https://127.0.0.1:2379",
@@ -73,14 +72,14 @@ def test_E5_addresses_of_ipv6_are_in_brackets():
     ] == found[2:5]
 
 
-def test_further_flags_win_and_add():
+def test_extra_flags_override_and_extend():
     settings = {
         **SETTINGS,
         "wal_dir": "/wal",
         "extra_flags": {"--log-level": "warn", "max-txn-ops": 256, "pre-vote": False},
     }
 
-    found = flags(MEMBER, settings, "3.6.14")
+    found = build_flags(MEMBER, settings, "3.6.14")
 
     assert ["--wal-dir=/wal"] == [flag for flag in found if "wal" in flag]
     assert ["--log-level=warn"] == [flag for flag in found if "log-level" in flag]
@@ -91,21 +90,16 @@ def test_further_flags_win_and_add():
     ("expected", "version", "extra"),
     [
         pytest.param(
-            [
-                (
-                    "etcd_version: 3.4.45 is of an unknown line or of one that is not maintained "
-                    "(expected a release of 3.5, 3.6, 3.7)"
-                )
-            ],
+            [("etcd_version: 3.4.45 is not supported (expected one of the minor versions 3.5, 3.6, 3.7)")],
             "3.4.45",
             {},
-            id="a release of the past",
+            id="a version of the past",
         ),
         pytest.param(
             ['etcd_version: "3.6" is not an etcd version (expected three numbers such as 3.6.14)'],
             "3.6",
             {"name": "x"},
-            id="no release",
+            id="no version",
         ),
         pytest.param(
             ["etcd_extra_flags: --initial-cluster (expected no flag that sets the cluster identity)"],
@@ -116,16 +110,16 @@ def test_further_flags_win_and_add():
         pytest.param(
             [
                 "etcd_extra_flags: --name (expected no flag that sets the cluster identity)",
-                "etcd_extra_flags: --experimental-max-learners (expected the name that etcd 3.7 has for it)",
+                "etcd_extra_flags: --experimental-max-learners (expected its name in etcd 3.7)",
             ],
             "3.7.3",
             {"--name": "x", "--experimental-max-learners": 2},
-            id="all mistakes at once",
+            id="all problems at once",
         ),
     ],
 )
-def test_what_cannot_be_is_refused_with_every_mistake(expected, version, extra):
-    with pytest.raises(InputError) as refused:
-        flags(MEMBER, {**SETTINGS, "extra_flags": extra}, version)
+def test_invalid_input_raises_all_problems(expected, version, extra):
+    with pytest.raises(InputError) as raised:
+        build_flags(MEMBER, {**SETTINGS, "extra_flags": extra}, version)
 
-    assert expected == [str(problem) for problem in refused.value.problems]
+    assert expected == [str(problem) for problem in raised.value.problems]

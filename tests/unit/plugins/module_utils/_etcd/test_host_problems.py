@@ -1,22 +1,25 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What stands on a host against a member of ours."""
+"""The problems that prevent a host from running etcd."""
 
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.host_problems import EtcdHostState, obstacles
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host_problems import (
+    DesiredMember,
+    EtcdHostState,
+    host_problems,
+)
 
 SETTINGS = {
     "data_dir": "/var/lib/etcd",
-    "unit_path": "/etc/systemd/system/etcd.service",
     "upgrade_allowed": False,
     "version": "3.6.14",
     "wal_dir": "",
 }
 BLANK = EtcdHostState(False, False, "", 0, (), "", False, "", {}, (), "", False)
-OURS = EtcdHostState(
+MANAGED = EtcdHostState(
     True, False, "/etc/systemd/system/etcd.service", 812, ("member",), "", False, "", {}, (), "3.6.14", False
 )
 
@@ -26,10 +29,10 @@ def listener(port, process, pid, protocol="tcp"):
 
 
 @pytest.mark.parametrize(
-    ("expected", "look", "settings"),
+    ("expected", "state", "settings"),
     [
         pytest.param([], BLANK, {}, id="a blank host"),
-        pytest.param([], OURS._replace(listening=[listener(2379, "etcd", 812)]), {}, id="our member, running"),
+        pytest.param([], MANAGED._replace(listening=[listener(2379, "etcd", 812)]), {}, id="a managed member, running"),
         pytest.param(
             [], BLANK._replace(listening=[listener(2379, "x", 9, "udp")]), {}, id="the port of another protocol"
         ),
@@ -41,21 +44,22 @@ def listener(port, process, pid, protocol="tcp"):
                 ),
                 (
                     "etcd.service is /lib/systemd/system/etcd.service and runs (pid 311) "
-                    "(expected none, or ours at /etc/systemd/system/etcd.service)"
+                    "(expected none, or the managed unit /etc/systemd/system/etcd.service)"
                 ),
                 (
-                    "/var/lib/etcd holds the data of member 8e9e05c52164694d of cluster cdf818194e3a8c32, "
-                    "which this role did not start (expected an empty folder: move it aside, nothing is ever deleted)"
+                    "/var/lib/etcd contains the data of member 8e9e05c52164694d of cluster cdf818194e3a8c32, "
+                    "which this role did not create "
+                    "(expected an empty directory: move it aside, the role never deletes data)"
                 ),
-                "port 2379 is taken by etcd, pid 311 (expected free)",
-                "port 2380 is taken by etcd, pid 311 (expected free)",
+                "port 2379 is in use by etcd, pid 311 (expected free)",
+                "port 2380 is in use by etcd, pid 311 (expected free)",
             ],
             BLANK._replace(
                 unit_path="/lib/systemd/system/etcd.service",
                 unit_pid=311,
                 data=("default",),
-                owner="member 8e9e05c52164694d of cluster cdf818194e3a8c32",
-                others={"/usr/bin/etcd": "3.4.23"},
+                data_owner="member 8e9e05c52164694d of cluster cdf818194e3a8c32",
+                other_binaries={"/usr/bin/etcd": "3.4.23"},
                 listening=[listener(2380, "etcd", 311), listener(2379, "etcd", 311), listener(2379, "etcd", 311)],
             ),
             {},
@@ -71,7 +75,7 @@ def listener(port, process, pid, protocol="tcp"):
             [
                 (
                     "etcd.service is /lib/systemd/system/etcd.service and runs (pid 311) "
-                    "(expected none, or ours at /etc/systemd/system/etcd.service)"
+                    "(expected none, or the managed unit /etc/systemd/system/etcd.service)"
                 )
             ],
             BLANK._replace(packaged=True, unit_path="/lib/systemd/system/etcd.service", unit_pid=311),
@@ -81,76 +85,78 @@ def listener(port, process, pid, protocol="tcp"):
         pytest.param(
             [
                 (
-                    "/var/lib/etcd holds lost+found, which this role did not start "
-                    "(expected an empty folder: move it aside, nothing is ever deleted)"
+                    "/var/lib/etcd contains lost+found, which this role did not create "
+                    "(expected an empty directory: move it aside, the role never deletes data)"
                 )
             ],
             BLANK._replace(data=("lost+found",)),
             {"data_dir": "/var/lib/etcd"},
-            id="a folder with other things in it",
+            id="a directory with other things in it",
         ),
-        pytest.param([], OURS._replace(log=True, unit_log="/wal"), {"wal_dir": "/wal"}, id="a log of its own"),
         pytest.param(
-            ["/wal holds a member's log, and /var/lib/etcd not its data (expected both, or neither: move it aside)"],
-            BLANK._replace(log=True),
+            [], MANAGED._replace(has_separate_wal=True, unit_wal_dir="/wal"), {"wal_dir": "/wal"}, id="a WAL of its own"
+        ),
+        pytest.param(
+            ["/wal contains a WAL, but /var/lib/etcd has no data (expected both, or neither: move it aside)"],
+            BLANK._replace(has_separate_wal=True),
             {"wal_dir": "/wal"},
-            id="a log whose data is gone",
+            id="a WAL whose data is gone",
         ),
         pytest.param(
             [
                 (
-                    "etcd_wal_dir leads to /wal and the member's log is in /var/lib/etcd/member/wal (expected "
-                    "the folder of the first start: to move it, remove the member and let it join again)"
+                    "etcd_wal_dir selects /wal, but the WAL is in /var/lib/etcd/member/wal (expected "
+                    "the directory of the first start: to move it, remove the member and let it join again)"
                 )
             ],
-            OURS,
+            MANAGED,
             {"wal_dir": "/wal"},
-            id="a log that would be left behind",
+            id="a WAL that would be left behind",
         ),
         pytest.param(
             [
                 (
-                    "etcd_wal_dir leads to /var/lib/etcd/member/wal and the member's log is in /wal (expected "
-                    "the folder of the first start: to move it, remove the member and let it join again)"
+                    "etcd_wal_dir selects /var/lib/etcd/member/wal, but the WAL is in /wal (expected "
+                    "the directory of the first start: to move it, remove the member and let it join again)"
                 )
             ],
-            OURS._replace(unit_log="/wal"),
+            MANAGED._replace(unit_wal_dir="/wal"),
             {},
-            id="a log that would not be found",
+            id="a WAL that would not be found",
         ),
         pytest.param(
-            ["port 2381 is taken by an unseen process, pid None (expected free)"],
-            OURS._replace(listening=[listener(2381, "", None)]),
+            ["port 2381 is in use by an unknown process, pid None (expected free)"],
+            MANAGED._replace(listening=[listener(2381, "", None)]),
             {},
-            id="a port of our member held by another",
+            id="a port of a managed member held by another",
         ),
         pytest.param(
             [
                 (
                     "etcd 3.5.33 is installed and etcd_version is 3.6.14 "
-                    "(expected the same minor release, or the playbook quorum.kube.etcd_upgrade)"
+                    "(expected the same minor version, or the playbook quorum.kube.etcd_upgrade)"
                 )
             ],
-            OURS._replace(running="3.5.33"),
+            MANAGED._replace(version="3.5.33"),
             {},
-            id="another minor release over a member",
+            id="another minor version over a member",
         ),
         pytest.param(
             [
                 (
-                    "the member runs with another authority than that of etcd_ca_dir (expected that folder from its "
+                    "the member runs with another CA than that of etcd_ca_dir (expected that directory from its "
                     "controller or a backup; if it is lost, stop etcd on every member first)"
                 )
             ],
-            OURS._replace(foreign=True),
+            MANAGED._replace(other_ca=True),
             {},
-            id="a run from a controller that has no authority, or another one",
+            id="a run from a controller that has no CA, or another one",
         ),
-        pytest.param([], OURS._replace(foreign=True, unit_pid=0), {}, id="a stopped member takes another authority"),
-        pytest.param([], OURS._replace(running="3.5.33"), {"upgrade_allowed": True}, id="an upgrade"),
-        pytest.param([], OURS._replace(running="3.6.11"), {}, id="another patch"),
-        pytest.param([], BLANK._replace(running="3.5.33"), {}, id="programs without a member"),
+        pytest.param([], MANAGED._replace(other_ca=True, unit_pid=0), {}, id="a stopped member takes another CA"),
+        pytest.param([], MANAGED._replace(version="3.5.33"), {"upgrade_allowed": True}, id="an upgrade"),
+        pytest.param([], MANAGED._replace(version="3.6.11"), {}, id="another patch"),
+        pytest.param([], BLANK._replace(version="3.5.33"), {}, id="programs without a member"),
     ],
 )
-def test_everything_is_told_at_once(expected, look, settings):
-    assert expected == obstacles(look, {**SETTINGS, **settings})
+def test_returns_all_problems(expected, state, settings):
+    assert expected == host_problems(state, DesiredMember(**{**SETTINGS, **settings}))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The arithmetic of quorum, and the changes that it refuses."""
+"""Quorum arithmetic."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.quorum import (
     REMOVE,
     STOP,
     Voters,
-    after,
-    refusal,
+    quorum_problem,
+    voters_after,
 )
 
 
@@ -37,8 +37,8 @@ def test_members_that_are_down_count_into_the_total_e9():
         pytest.param(STOP, True, Voters(3, 2), id="stopped"),
     ],
 )
-def test_what_a_change_makes_of_the_voters(change, healthy, expected):
-    assert expected == after(Voters(3, 3), change, healthy)
+def test_voters_after_a_change(change, healthy, expected):
+    assert expected == voters_after(Voters(3, 3), change, healthy)
 
 
 @pytest.mark.parametrize(
@@ -54,7 +54,7 @@ def test_what_a_change_makes_of_the_voters(change, healthy, expected):
     ],
 )
 def test_a_change_that_keeps_quorum_is_allowed_e9(voters, change, healthy):
-    assert refusal(voters, change, "m3", healthy) is None
+    assert quorum_problem(voters, change, "m3", healthy) is None
 
 
 @pytest.mark.parametrize(
@@ -66,7 +66,7 @@ def test_a_change_that_keeps_quorum_is_allowed_e9(voters, change, healthy):
             True,
             "stop m2: quorum would be lost: now 2 of 3 voting members healthy, quorum 2; then 1 of 3 voting "
             "members healthy, "
-            "quorum 2 (expected the members that are down started again, or removed, first)",
+            "quorum 2 (expected a quorum: start or remove the failed members first)",
             id="a second of three stopped",
         ),
         pytest.param(
@@ -75,7 +75,7 @@ def test_a_change_that_keeps_quorum_is_allowed_e9(voters, change, healthy):
             True,
             "remove m2: quorum would be lost: now 2 of 3 voting members healthy, quorum 2; then 1 of 2 voting "
             "members healthy, "
-            "quorum 2 (expected the members that are down started again, or removed, first)",
+            "quorum 2 (expected a quorum: start or remove the failed members first)",
             id="a healthy one removed while another is down",
         ),
         pytest.param(
@@ -92,7 +92,7 @@ def test_a_change_that_keeps_quorum_is_allowed_e9(voters, change, healthy):
             False,
             "promote m2: quorum would be lost: now 2 of 3 voting members healthy, quorum 2; then 2 of 4 "
             "voting members healthy, "
-            "quorum 3 (expected the learner and enough of the others healthy first)",
+            "quorum 3 (expected a quorum: start the learner and the other members first)",
             id="a learner that does not answer",
         ),
         pytest.param(
@@ -104,5 +104,5 @@ def test_a_change_that_keeps_quorum_is_allowed_e9(voters, change, healthy):
         ),
     ],
 )
-def test_a_change_that_costs_quorum_is_refused_with_the_numbers_e9(voters, change, healthy, expected):
-    assert expected == str(refusal(voters, change, "m2", healthy))
+def test_a_change_that_loses_quorum_is_rejected_with_the_numbers_e9(voters, change, healthy, expected):
+    assert expected == str(quorum_problem(voters, change, "m2", healthy))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which releases of etcd may run, and what is said against the others."""
+"""Supported versions and known issues."""
 
 from __future__ import annotations
 
@@ -11,10 +11,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import 
     NEWEST,
     Version,
     add_problem,
-    advice,
-    flaws,
+    describe_issues,
     parse_version,
-    run_problems,
+    support_problems,
 )
 
 
@@ -31,17 +30,17 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import 
         ("v", None),
     ],
 )
-def test_a_release_is_three_numbers(text, expected):
+def test_a_version_is_three_numbers(text, expected):
     assert expected == parse_version(text)
 
 
-def test_releases_are_ordered_by_number_and_not_by_text():
+def test_versions_sort_numerically():
     assert Version(3, 5, 9) < Version(3, 5, 33) < Version(3, 6, 0)
 
 
 @pytest.mark.parametrize("text", [str(version) for version in NEWEST.values()])
-def test_the_newest_of_each_line_may_run_and_nothing_is_said_against_it(text):
-    assert ([], []) == (run_problems(text), advice(parse_version(text)))
+def test_the_newest_patches_have_no_known_issues(text):
+    assert ([], "") == (support_problems(text), describe_issues(parse_version(text)))
 
 
 @pytest.mark.parametrize(
@@ -51,7 +50,7 @@ def test_the_newest_of_each_line_may_run_and_nothing_is_said_against_it(text):
             "3.5.2",
             "etcd_version: 3.5.2 is not safe: members hold different data after a crash (etcd#13766; fixed in 3.5.3); "
             "a single member acknowledges writes before they are on disk (etcd#14424; fixed in 3.5.5); "
-            "a crash during defragmentation leaves another revision than the other members' (etcd#14733; "
+            "revisions diverge after a crash during defragmentation (etcd#14733; "
             "fixed in 3.5.6); "
             "the revision goes back after a crash during compaction (etcd#17865; fixed in 3.5.14); "
             "a snapshot that arrives during defragmentation corrupts the member (etcd#20653; fixed in 3.5.23) "
@@ -62,12 +61,11 @@ def test_the_newest_of_each_line_may_run_and_nothing_is_said_against_it(text):
             "3.6.4",
             "etcd_version: 3.6.4 is not safe: a snapshot that arrives during defragmentation corrupts the member "
             "(etcd#20650; fixed in 3.6.5) (expected 3.6.14)",
-            id="the last release of a range",
+            id="the last version of a range",
         ),
         pytest.param(
             "3.4.23",
-            "etcd_version: 3.4.23 is of an unknown line or of one that is not maintained (expected a release "
-            "of 3.5, 3.6, 3.7)",
+            "etcd_version: 3.4.23 is not supported (expected one of the minor versions 3.5, 3.6, 3.7)",
             id="a distribution's",
         ),
         pytest.param(
@@ -75,27 +73,27 @@ def test_the_newest_of_each_line_may_run_and_nothing_is_said_against_it(text):
         ),
     ],
 )
-def test_a_release_that_loses_data_is_refused_with_the_reason_e18(text, expected):
-    assert [expected] == [str(problem) for problem in run_problems(text)]
+def test_a_version_that_loses_data_is_rejected_e18(text, expected):
+    assert [expected] == [str(problem) for problem in support_problems(text)]
 
 
-def test_the_first_release_without_a_flaw_that_loses_data_may_run():
-    assert ([], []) == (run_problems("3.5.23"), run_problems("3.6.5"))
+def test_the_first_safe_patches_may_run():
+    assert ([], []) == (support_problems("3.5.23"), support_problems("3.6.5"))
 
 
-def test_a_security_flaw_is_told_and_the_release_may_run():
-    expected = ["3.7.0: a TLS handshake can take the server down (GHSA-6vch-q96h-7gc3; fixed in 3.7.1)"]
+def test_a_security_issue_does_not_block_a_version():
+    expected = "a TLS handshake can take the server down (GHSA-6vch-q96h-7gc3; fixed in 3.7.1)"
 
-    assert ([], expected) == (run_problems("3.7.0"), advice(Version(3, 7, 0)))
-
-
-def test_flaws_are_chosen_by_their_effect():
-    problems = [flaw.problem for flaw in flaws(Version(3, 6, 11), MEMBERS)]
-
-    assert ["an update of a member's URL may promote a learner"] == problems
+    assert ([], expected) == (support_problems("3.7.0"), describe_issues(Version(3, 7, 0)))
 
 
-def test_an_old_release_adds_no_member_while_another_is_down_e22():
+def test_issues_are_filtered_by_effect():
+    issues = describe_issues(Version(3, 6, 11), MEMBERS)
+
+    assert "an update of a member's URL may promote a learner (etcd#21736; fixed in 3.6.12)" == issues
+
+
+def test_an_old_version_adds_no_member_while_another_is_down_e22():
     expected = (
         "etcd 3.6.10: no member can be added while another is down (etcd#21667; fixed in 3.6.11); down: m3 "
         "(expected all members up, the dead one removed, or an upgrade to 3.6.14 first)"
@@ -105,5 +103,5 @@ def test_an_old_release_adds_no_member_while_another_is_down_e22():
 
 
 @pytest.mark.parametrize(("version", "down"), [(Version(3, 6, 14), ["m3"]), (Version(3, 6, 10), [])])
-def test_members_are_added_by_newer_releases_and_when_all_are_up_e22(version, down):
+def test_a_fixed_version_or_a_healthy_cluster_adds_members_e22(version, down):
     assert add_problem(version, down) is None

@@ -1,9 +1,9 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Records what real members of etcd answer, for the tests beside it: one JSON file for each release.
+"""Records what real members of etcd answer, for the tests beside it: one JSON file for each version.
 
-    record.py PROGRAMS RELEASE...        PROGRAMS holds etcd-vRELEASE/{etcd,etcdctl,etcdutl}
+    record.py BIN_DIR VERSION...        BIN_DIR holds etcd-vVERSION/{etcd,etcdctl,etcdutl}
 
 Three members run on loopback, and four are talked to: all well, with a learner, read-only, with one and with two down.
 """
@@ -27,19 +27,19 @@ FIRST = ",".join(f"{name}=http://127.0.0.1:{PORTS[name] + 1}" for name in NAMES)
 SECONDS = 20
 
 
-class Site:
-    """Members of one release in a folder."""
+class Cluster:
+    """Members of one version in a directory."""
 
-    def __init__(self, programs: Path, folder: Path) -> None:
-        self.programs = programs
-        self.folder = folder
+    def __init__(self, bin_dir: Path, directory: Path) -> None:
+        self.bin_dir = bin_dir
+        self.directory = directory
         self.running: dict[str, subprocess.Popen[bytes]] = {}
 
     def start(self, name: str, cluster: str, state: str) -> None:
         client, peer = (f"http://127.0.0.1:{PORTS[name] + more}" for more in (0, 1))
         flags = {
             "name": name,
-            "data-dir": self.folder / name,
+            "data-dir": self.directory / name,
             "listen-client-urls": client,
             "advertise-client-urls": client,
             "listen-peer-urls": peer,
@@ -48,8 +48,8 @@ class Site:
             "initial-cluster-state": state,
             "log-level": "error",
         }
-        words = [str(self.programs / "etcd"), *(f"--{flag}={value}" for flag, value in flags.items())]
-        with (self.folder / f"{name}.log").open("w") as log:
+        words = [str(self.bin_dir / "etcd"), *(f"--{flag}={value}" for flag, value in flags.items())]
+        with (self.directory / f"{name}.log").open("w") as log:
             self.running[name] = subprocess.Popen(words, stdout=log, stderr=log)
 
     def stop(self, name: str) -> None:
@@ -74,7 +74,7 @@ class Site:
 
     def ctl(self, *words: str, names: tuple[str, ...] = NAMES) -> Any:
         endpoints = ",".join(f"http://127.0.0.1:{PORTS[name]}" for name in names)
-        program = [str(self.programs / "etcdctl"), f"--endpoints={endpoints}", "--command-timeout=3s", "-w=json"]
+        program = [str(self.bin_dir / "etcdctl"), f"--endpoints={endpoints}", "--command-timeout=3s", "-w=json"]
         done = subprocess.run([*program, *words], capture_output=True, text=True, check=False, timeout=60)
         try:
             return json.loads(done.stdout)
@@ -85,19 +85,19 @@ class Site:
         """Every running member answers and says the same of the leader."""
         end = time.monotonic() + SECONDS
         while time.monotonic() < end:
-            told = list(self.statuses().values())
-            known = {one.get("leader", "") for one in told if one}
-            if None not in told and len(known) == 1 and bool(known - {""}) == leader:
+            recording = list(self.statuses().values())
+            known = {one.get("leader", "") for one in recording if one}
+            if None not in recording and len(known) == 1 and bool(known - {""}) == leader:
                 return
             time.sleep(0.2)
         raise SystemExit("the members do not agree")
 
 
-def identity(site: Site, name: str) -> str:
+def identity(site: Cluster, name: str) -> str:
     return str(site.statuses()[name]["header"]["member_id"])
 
 
-def well(site: Site) -> dict[str, Any]:
+def well(site: Cluster) -> dict[str, Any]:
     return {
         "members": site.gateway("m1", "/v3/cluster/member/list"),
         "statuses": site.statuses(),
@@ -110,14 +110,14 @@ def well(site: Site) -> dict[str, Any]:
     }
 
 
-def snapshot(site: Site) -> Any:
-    path = site.folder / "snapshot.db"
+def snapshot(site: Cluster) -> Any:
+    path = site.directory / "snapshot.db"
     site.ctl("snapshot", "save", str(path), names=("m1",))
-    words = [str(site.programs / "etcdutl"), "snapshot", "status", str(path), "-w=json"]
+    words = [str(site.bin_dir / "etcdutl"), "snapshot", "status", str(path), "-w=json"]
     return json.loads(subprocess.run(words, check=True, capture_output=True, text=True).stdout)
 
 
-def learner(site: Site) -> dict[str, Any]:
+def learner(site: Cluster) -> dict[str, Any]:
     url = f"http://127.0.0.1:{PORTS[LEARNER] + 1}"
     added, hasty = {}, None
     end = time.monotonic() + SECONDS
@@ -126,7 +126,7 @@ def learner(site: Site) -> dict[str, Any]:
         added = site.gateway("m1", "/v3/cluster/member/add", {"peerURLs": [url], "isLearner": True})
         time.sleep(0.5)
     body = {"ID": added["member"]["ID"]}
-    told = {
+    recording = {
         "hasty addition": hasty,
         "members": site.gateway("m1", "/v3/cluster/member/list"),
         "promotion": site.gateway("m1", "/v3/cluster/member/promote", body),
@@ -136,28 +136,28 @@ def learner(site: Site) -> dict[str, Any]:
     while not site.gateway(LEARNER, "/v3/maintenance/status") and time.monotonic() < end:
         time.sleep(0.2)
     time.sleep(1)
-    told["started"] = site.gateway("m1", "/v3/cluster/member/list")
-    told["statuses"] = site.statuses()
-    told["etcdctl"] = {"endpoint status": site.ctl("endpoint", "status", names=(*NAMES, LEARNER))}
+    recording["started"] = site.gateway("m1", "/v3/cluster/member/list")
+    recording["statuses"] = site.statuses()
+    recording["etcdctl"] = {"endpoint status": site.ctl("endpoint", "status", names=(*NAMES, LEARNER))}
     site.gateway("m1", "/v3/cluster/member/remove", body)
     site.stop(LEARNER)
-    return told
+    return recording
 
 
-def full(site: Site) -> dict[str, Any]:
+def full(site: Cluster) -> dict[str, Any]:
     body = {"memberID": identity(site, "m2"), "alarm": "NOSPACE"}
     site.gateway("m1", "/v3/maintenance/alarm", {**body, "action": "ACTIVATE"})
     time.sleep(1)
-    told = {
+    recording = {
         "statuses": site.statuses(),
         "write": site.gateway("m1", "/v3/kv/put", {"key": "YQ==", "value": "YQ=="}),
         "etcdctl": {"alarm list": site.ctl("alarm", "list"), "endpoint status": site.ctl("endpoint", "status")},
     }
     site.gateway("m1", "/v3/maintenance/alarm", {**body, "action": "DEACTIVATE"})
-    return told
+    return recording
 
 
-def refusals(site: Site) -> dict[str, Any]:
+def refusals(site: Cluster) -> dict[str, Any]:
     revision = site.statuses()["m1"]["header"]["revision"]
     site.gateway("m1", "/v3/kv/compaction", {"revision": revision, "physical": True})
     return {
@@ -166,7 +166,7 @@ def refusals(site: Site) -> dict[str, Any]:
     }
 
 
-def one_down(site: Site) -> dict[str, Any]:
+def one_down(site: Cluster) -> dict[str, Any]:
     site.stop("m10")
     time.sleep(2)
     site.settled()
@@ -180,7 +180,7 @@ def one_down(site: Site) -> dict[str, Any]:
     }
 
 
-def two_down(site: Site) -> dict[str, Any]:
+def two_down(site: Cluster) -> dict[str, Any]:
     site.stop("m2")
     site.settled(leader=False)
     return {
@@ -191,29 +191,29 @@ def two_down(site: Site) -> dict[str, Any]:
     }
 
 
-def recorded(programs: Path) -> dict[str, Any]:
+def recorded(bin_dir: Path) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as name:
-        site = Site(programs, Path(name))
+        site = Cluster(bin_dir, Path(name))
         try:
             for member in NAMES:
                 site.start(member, FIRST, "new")
             site.settled()
             for number in range(5):
                 site.gateway("m1", "/v3/kv/put", {"key": "a2V5", "value": f"MDA{number}"})
-            told = {"well": well(site), "snapshot": snapshot(site), "refusals": refusals(site)}
+            recording = {"well": well(site), "snapshot": snapshot(site), "refusals": refusals(site)}
             for step in (full, learner, one_down, two_down):
-                told[step.__name__.replace("_", " ")] = step(site)
-            return told
+                recording[step.__name__.replace("_", " ")] = step(site)
+            return recording
         finally:
             for member in list(site.running):
                 site.stop(member)
 
 
-def main(programs: str, *releases: str) -> None:
-    for release in releases:
-        told = recorded(Path(programs).expanduser() / f"etcd-v{release}")
-        path = Path(__file__).with_name(f"{release}.json")
-        path.write_text(json.dumps(told, indent=1, sort_keys=True) + "\n")
+def main(bin_dir: str, *versions: str) -> None:
+    for version in versions:
+        recording = recorded(Path(bin_dir).expanduser() / f"etcd-v{version}")
+        path = Path(__file__).with_name(f"{version}.json")
+        path.write_text(json.dumps(recording, indent=1, sort_keys=True) + "\n")
         print(path.name, path.stat().st_size, "bytes")
 
 

@@ -1,5 +1,5 @@
 ---
-- name: Make the folders of the program and of the snapshots
+- name: Create the script and backup directories
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: directory
@@ -7,15 +7,15 @@
     group: root
     mode: "{{ item.mode }}"
   loop:
-    - {path: "{{ __etcd_backup_program | dirname }}", mode: "0755"}
+    - {path: "{{ __etcd_backup_script | dirname }}", mode: "0755"}
     - {path: "{{ etcd_backup_dir }}", mode: "0700"}
   loop_control:
     label: "{{ item.path }}"
 
-- name: Install the backup program with its settings
+- name: Write the backup script and its settings
   quorum.kube.config_files:
     files:
-      - path: "{{ __etcd_backup_program }}"
+      - path: "{{ __etcd_backup_script }}"
         content: "{{ lookup('ansible.builtin.file', 'etcd_backup.py', rstrip=false) }}"
-      - path: "{{ __etcd_backup_settings }}"
-        content: "{{ __etcd_backup_values | to_nice_json(sort_keys=false) }}\n"
+      - path: /etc/etcd/backup.json
+        content: "{{ lookup('ansible.builtin.template', 'backup.json.j2') }}"

@@ -1,0 +1,13 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The fixed paths of the role etcd on a member."""
+
+from __future__ import annotations
+
+UNIT = "/etc/systemd/system/etcd.service"
+BACKUP_TIMER = "/etc/systemd/system/etcd-backup.timer"
+INITIAL_ENV = "/etc/etcd/initial.env"
+PACKAGE_RECORD = "/var/lib/quorum.kube/etcd.installed"
+PKI_DIR = "/etc/etcd/pki"
+CA_CERT = f"{PKI_DIR}/ca.crt"

@@ -1,0 +1,11 @@
+---
+# While this file exists, a host without data never starts a second cluster.
+- name: Save the cluster ID on the controller
+  ansible.builtin.copy:
+    content: "{{ etcd_cluster.cluster_id }}\n"
+    dest: "{{ __etcd_id_file }}"
+    mode: "0644"
+  when: etcd_cluster.reachable and __etcd_known_id != etcd_cluster.cluster_id
+  throttle: 1
+  delegate_to: localhost
+  become: false

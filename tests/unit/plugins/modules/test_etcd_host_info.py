@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module etcd_host_info."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.modules import etcd_host_info
+
+
+@pytest.fixture(autouse=True)
+def proc(host):
+    host.file("/proc").mkdir()
+
+
+def test_an_incomplete_installation_is_present(host):
+    assert not any(host.run_module(etcd_host_info)["present"].values())
+    host.write("/etc/etcd/pki/ca.crt", "")
+
+    assert {"member": True, "unit": False, "timer": False, "client": False} == host.run_module(etcd_host_info)[
+        "present"
+    ]
+
+
+def test_reports_problems_of_the_settings_and_of_the_host_together(host):
+    host.write("/var/lib/etcd/other", "")
+
+    result = host.run_module(etcd_host_info, version="3.6", member_name="m1", source={"kind": "local"})
+
+    assert ["etcd_member_name", "etcd_version", "etcd_source_dir", "m1"] == [
+        problem.partition(":")[0] for problem in result["problems"]
+    ]
+    assert [] == result["flags"]
+
+
+@pytest.mark.parametrize(("etcdutl", "expected"), [("3.6.14", True), ("3.5.33", False), ("", False)])
+def test_all_binaries_must_have_the_desired_version(host, etcdutl, expected):
+    for name, version in {"etcd": "3.6.14", "etcdctl": "3.6.14", "etcdutl": etcdutl}.items():
+        host.add_script(f"/usr/local/bin/{name}", f"echo {name} Version: {version}")
+
+    assert expected == host.run_module(etcd_host_info, version="3.6.14")["installed"]

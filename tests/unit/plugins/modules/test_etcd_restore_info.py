@@ -1,0 +1,40 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The checks before a restore."""
+
+from __future__ import annotations
+
+import json
+
+from ansible_collections.quorum.kube.plugins.modules import etcd_restore_info
+
+REPORT = {"cluster": "guide", "members": [{"name": "m1", "peer_urls": []}], "revision": 7, "drill": {"keys": 5}}
+OPTIONS = {
+    "path": "/a.db",
+    "script": "/backup.py",
+    "directories": ["/data"],
+    "members": [{"name": "m1", "address": "10.77.0.1"}],
+    "cluster_name": "guide",
+}
+MOUNTED = "/data is a mount point, which cannot be moved aside (expected a directory below it)"
+
+
+def test_returns_the_revision_and_the_key_count(host):
+    host.add_script("/usr/bin/python3", f"echo '{json.dumps(REPORT)}'")
+
+    assert {"changed": False, "revision": 7, "key_count": 5} == host.run_module(etcd_restore_info, **OPTIONS)
+
+
+def test_a_script_that_crashes_without_a_report_stops_the_restore(host):
+    host.add_script("/usr/bin/python3", '[ "$2" = drill ] && exit 137', "echo {}")
+
+    assert {"failed": True, "msg": "exit code 137"} == host.run_module(etcd_restore_info, **OPTIONS)
+
+
+def test_reports_all_problems_and_runs_no_script_in_check_mode(host):
+    host.add_script("mountpoint", "true")
+    host.add_script("/usr/bin/python3", 'echo "$2 failed" >&2', "exit 1")
+
+    assert f"{MOUNTED}\ntools failed\ndrill failed" == host.run_module(etcd_restore_info, **OPTIONS)["msg"]
+    assert MOUNTED == host.run_module(etcd_restore_info, check_mode=True, **OPTIONS)["msg"]
