@@ -36,7 +36,7 @@
 
     kubeadm_control_plane_host: "{{ kubeadm_state.api_servers | map(attribute='name') | select | first | default('') }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
-    kubeadm_nodes: "{{ kubeadm_listed.stdout | default('{}', true) | from_json }}"
+    kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
     kubeadm_api_url: "{{ __topology.url }}"
     kubeadm_network: "{{ __topology.network }}"

@@ -25,7 +25,7 @@
 # haproxy needs the cluster CA to verify the API servers, and a host has it only after it has joined.
 - name: Enable certificate verification on the load balancers
   ansible.builtin.import_playbook: load_balancer.yml
-  when: kubeadm_made is defined and kubeadm_made is changed
+  when: kubeadm_result is defined and kubeadm_result is changed
 
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml

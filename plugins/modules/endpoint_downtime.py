@@ -49,7 +49,7 @@ errors: {type: dict, returned: success, description: Number of failures by messa
 from collections import Counter
 from collections.abc import Callable
 
-from ..module_utils._clients.http import HttpClient, tls_context
+from ..module_utils._clients.https import HttpClient, tls_context
 from ..module_utils._host.host import Clock, Host
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run

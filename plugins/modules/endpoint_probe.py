@@ -87,7 +87,7 @@ from itertools import cycle, islice
 from typing import Any, NamedTuple
 
 from ..module_utils._clients.endpoint import ProbeRequest, failed_attempt, is_local, resolve
-from ..module_utils._clients.http import tls_context
+from ..module_utils._clients.https import tls_context
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run

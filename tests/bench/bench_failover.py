@@ -27,7 +27,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from advertisements import Advertisements
-from ansible_collections.quorum.kube.plugins.module_utils._clients.http import HttpClient, tls_context
+from ansible_collections.quorum.kube.plugins.module_utils._clients.https import HttpClient, tls_context
 from ansible_collections.quorum.kube.plugins.modules.endpoint_downtime import measure_downtime
 from quorum_lab.settings import read_settings
 

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from .._net.endpoint import OK, REFUSED, RESET, TIMEOUT, UNREACHABLE, Attempt, subject_alt_names, verify_hostname
-from .http import HttpClient
+from .https import HttpClient
 
 _KINDS = {errno.ECONNREFUSED: REFUSED, errno.ECONNRESET: RESET, errno.EPIPE: RESET, errno.ETIMEDOUT: TIMEOUT}
 

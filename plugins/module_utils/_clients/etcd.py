@@ -15,7 +15,7 @@ from .._etcd.cluster import EtcdCluster, MemberStatus
 from .._etcd.members import EndpointStatus, MemberList, parse_members, parse_status
 from .._etcd.paths import CA_CERT, PKI_DIR
 from .._etcd.urls import client_url, peer_url
-from .http import HttpClient, tls_context
+from .https import HttpClient, tls_context
 
 _MEMBER_KEYS = {
     "name": {"type": "str", "required": True},

@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from typing import Any, Optional
 
-from .._clients.http import HttpClient, tls_context
+from .._clients.https import HttpClient, tls_context
 from .._cluster.next_step import ApiServer, HostState
 from .._cluster.x509 import public_key_hash
 from .._net.urls import host_port

@@ -134,7 +134,7 @@ argument_specs:
         default: 60
   nodes:
     short_description: Get the nodes of the cluster
-    description: Waits until the expected nodes have a pod subnet, and registers the list as C(kubeadm_listed).
+    description: Waits until the expected nodes have a pod subnet, and registers the list as C(kubeadm_node_list).
     author: [The quorum.kube authors]
     options:
       kubeadm_control_plane_host: &control_plane_host

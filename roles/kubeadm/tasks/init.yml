@@ -15,4 +15,4 @@
     ignore_preflight_errors: "{{ kubeadm_ignore_preflight_errors }}"
     bin_dir: "{{ __kubeadm_bin_dir }}"
     timeout: "{{ kubeadm_timeout_seconds }}"
-  register: kubeadm_made
+  register: kubeadm_result

@@ -37,7 +37,7 @@
         bin_dir: "{{ __kubeadm_bin_dir }}"
         timeout: "{{ kubeadm_timeout_seconds }}"
       throttle: "{{ 1 if __kubeadm_is_control_plane else 0 }}"
-      register: kubeadm_made
+      register: kubeadm_result
 
   always:
     - name: Revoke the bootstrap token

@@ -6,10 +6,10 @@
   run_once: true
   check_mode: false
   changed_when: false
-  register: kubeadm_listed
+  register: kubeadm_node_list
   until: >-
     ansible_check_mode
-    or kubeadm_expected_nodes | difference((kubeadm_listed.stdout | default('{}', true) | from_json).get('items', [])
+    or kubeadm_expected_nodes | difference((kubeadm_node_list.stdout | default('{}', true) | from_json).get('items', [])
     | selectattr('spec.podCIDR', 'defined') | map(attribute='metadata.name')) | length == 0
   retries: 30
   delay: 1

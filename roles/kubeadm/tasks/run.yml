@@ -12,4 +12,4 @@
     file: inspect.yml
     apply:
       tags: [kubeadm, kubeadm_run]
-  when: kubeadm_made is defined and kubeadm_made is changed
+  when: kubeadm_result is defined and kubeadm_result is changed

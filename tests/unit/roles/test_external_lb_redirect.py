@@ -21,7 +21,7 @@ def watcher():
 
 
 def settings(balancer="172.19.170.200", own="172.19.170.183"):
-    return {"balancer": {"address": balancer, "port": 6443}, "own": {"address": own, "port": 6443}}
+    return {"load_balancer": {"address": balancer, "port": 6443}, "own": {"address": own, "port": 6443}}
 
 
 @pytest.mark.parametrize(

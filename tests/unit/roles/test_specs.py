@@ -122,3 +122,10 @@ def strip_names(text):
     keywords = "when|that|until|failed_when|changed_when"
     conditions = re.findall(rf"^\s*(?:{keywords}):.*(?:\n\s+- .*)*", text, flags=re.MULTILINE)
     return "\n".join(re.sub(r"quorum\.kube\.\w+", "", part) for part in expressions + conditions)
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_no_two_options_have_the_same_description(role):
+    descriptions = [str(option["description"]) for option in options(role).values()]
+
+    assert [] == [text for text in descriptions if descriptions.count(text) > 1]

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._clients.endpoint impo
     is_local,
     resolve,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._clients.http import tls_context
+from ansible_collections.quorum.kube.plugins.module_utils._clients.https import tls_context
 
 
 @pytest.fixture

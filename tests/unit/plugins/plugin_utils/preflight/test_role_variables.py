@@ -205,7 +205,7 @@ def test_results_and_facts_are_not_reported_as_typos():
     words = set(re.findall(r"(?<![.\w])[a-z][a-z0-9_]+", text))
     results = {word: {} for word in words if word.startswith(role_prefixes()) and word not in role_options()}
 
-    assert {"haproxy_state", "kubeadm_made", "etcd_cluster"} <= results.keys()
+    assert {"haproxy_state", "kubeadm_result", "etcd_cluster"} <= results.keys()
     assert [] == reported(results)
 
 

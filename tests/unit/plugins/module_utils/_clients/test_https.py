@@ -13,7 +13,7 @@ import time
 from contextlib import suppress
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients.http import HttpClient, status_code, tls_context
+from ansible_collections.quorum.kube.plugins.module_utils._clients.https import HttpClient, status_code, tls_context
 
 OK = b"HTTP/1.1 200 OK\r\n"
 SLOW = [bytes([byte]) for byte in OK + b"\r\n"]
