@@ -177,7 +177,7 @@
       rescue:
         - name: Verify that the checksum caused the failure
           ansible.builtin.assert:
-            that: ansible_failed_result | string is search('checksum')
+            that: ansible_failed_result | string is search('The checksum for .* did not match')
             fail_msg: "{{ ansible_failed_result | string }}"
 
     - name: Test the role container_runtime
@@ -200,7 +200,7 @@
       rescue:
         - name: Verify that the checksum caused the failure
           ansible.builtin.assert:
-            that: ansible_failed_result | string is search('checksum')
+            that: ansible_failed_result | string is search('The checksum for .* did not match')
             fail_msg: "{{ ansible_failed_result | string }}"
 
     - name: Get the files after the installation
