@@ -6,7 +6,7 @@
   become: true
   any_errors_fatal: false
   pre_tasks:
-    - name: Read the site
+    - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:

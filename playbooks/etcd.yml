@@ -3,7 +3,7 @@
 # Does nothing with kube_etcd: stacked, or with kube_bootstrap: none and no group etcd.
 # A problem on one host stops all hosts before anything changes. A host that is down only prevents restarts.
 # The first play exists because `serial` can read inventory variables only after a play has run.
-- name: Topology for etcd
+- name: Load the topology for etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   tasks:
@@ -12,7 +12,7 @@
       vars:
         __roles: [etcd]
 
-- name: Members of etcd
+- name: Set up the etcd members
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -30,7 +30,7 @@
       when: __topology.etcd_mode == 'external'
       tags: always
 
-- name: Client certificates for etcd
+- name: Set up the etcd clients
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true

@@ -1,6 +1,6 @@
 ---
 # Saves and verifies an etcd snapshot, copies it to the controller, and installs a backup timer on each member.
-- name: Backup of etcd
+- name: Set up etcd backups and save a snapshot
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true

@@ -1,6 +1,6 @@
 ---
 # Defragments one etcd member at a time, the leader last, and makes a full cluster writable again.
-- name: Maintenance of etcd
+- name: Run etcd maintenance
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true

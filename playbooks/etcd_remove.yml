@@ -1,7 +1,7 @@
 ---
 # Removes running or dead etcd members by name, peer URL or ID: -e kube_etcd_remove=master-3
-# Fails if the cluster would lose its quorum. Then stops etcd on hosts with these names and moves their data aside.
-- name: Removal of etcd members
+# Fails if the cluster would lose its quorum. After the removal, stops etcd on these hosts and moves their data aside.
+- name: Remove etcd members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd'])
     | difference(kube_etcd_remove | default('', true) | split(',')) }}
@@ -22,7 +22,7 @@
       vars:
         etcd_remove: "{{ kube_etcd_remove | default('', true) | split(',') | select }}"
 
-- name: Hosts of the removed members
+- name: Stop the removed members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node'])
     | intersect(kube_etcd_remove | default('', true) | split(',')) }}

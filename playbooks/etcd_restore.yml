@@ -3,7 +3,7 @@
 #   etcd_restore_snapshot  path of the snapshot on the controller
 #   etcd_restore_confirm   the value of kube_cluster_name
 # Nothing stops until all checks have passed and the restored data is staged on every member.
-- name: Checks before the restore
+- name: Check the snapshot and the members
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -28,7 +28,7 @@
         name: quorum.kube.etcd
         tasks_from: restore_check
 
-- name: Shutdown of the control plane
+- name: Stop the control plane
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
@@ -40,7 +40,7 @@
         name: quorum.kube.etcd
         tasks_from: stop_api_servers
 
-- name: Restore of etcd
+- name: Restore etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -53,7 +53,7 @@
         name: quorum.kube.etcd
         tasks_from: restore
 
-- name: Startup of the control plane
+- name: Start the control plane
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true

@@ -1,7 +1,7 @@
 ---
 # Rotates the etcd CA in three phases: trust both CAs, issue certificates with the new one, trust only the new one.
 # Members restart twice, one at a time, and API servers once. You can repeat an interrupted run.
-- name: New etcd CA
+- name: Create the new etcd CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -30,10 +30,10 @@
         name: quorum.kube.etcd
         tasks_from: rotate_begin
 
-- name: Both CAs on the members
+- name: Configure the members to trust both CAs
   ansible.builtin.import_playbook: etcd.yml
 
-- name: Both CAs in the API servers
+- name: Restart the API servers to trust both CAs
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
@@ -51,7 +51,7 @@
         name: quorum.kube.etcd
         tasks_from: start_api_servers
 
-- name: Switch of the signing key
+- name: Enable the new CA for signing
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -64,10 +64,10 @@
         name: quorum.kube.etcd
         tasks_from: rotate_switch
 
-- name: Certificates from the new CA
+- name: Issue certificates with the new CA
   ansible.builtin.import_playbook: etcd.yml
 
-- name: Removal of the old CA
+- name: Remove the old etcd CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
@@ -80,5 +80,5 @@
         name: quorum.kube.etcd
         tasks_from: rotate_end
 
-- name: Only the new CA on the members
+- name: Configure the members to trust only the new CA
   ansible.builtin.import_playbook: etcd.yml

@@ -1,6 +1,6 @@
 ---
 # Shows a table of the etcd members. Changes nothing.
-- name: Status of etcd
+- name: Show the state of etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true

@@ -1,7 +1,7 @@
 ---
 # Saves a snapshot, then updates one etcd member at a time to etcd_version, the leader last.
 # etcd supports only steps of one minor version, from a recent patch version.
-- name: Upgrade of etcd
+- name: Run the etcd upgrade
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   become: true
