@@ -34,7 +34,7 @@ class Clock(Protocol):
         """Return the seconds of a clock that never goes back."""
 
     def sleep(self, seconds: float, /) -> None:
-        """Let the time pass."""
+        """Wait for that many seconds."""
 
 
 class CommandResult(NamedTuple):

@@ -32,7 +32,7 @@ IGNORABLE_CHECKS = (
     "two-holders",
     "vrrp-heard",
 )
-"""The values of `kube_preflight_ignore`. No cluster can work with an error of another check."""
+"""The values of `kube_preflight_ignore`. An error from any other check prevents a working cluster."""
 
 
 class PreflightContext(NamedTuple):

@@ -23,7 +23,7 @@ __external_lb_files:
   forward:
     - path: /etc/quorum.kube/lb-forward.nft
       content: "{{ lookup('ansible.builtin.template', 'lb-forward.nft.j2') }}"
-      # nft is still missing only in check mode.
+      # In check mode, nft may not be installed yet.
       validate: "{{ '' if __external_lb_host.install_nft else external_lb_nft ~ ' --check --file %s' }}"
     - path: /etc/systemd/system/quorum-kube-lb-forward.service
       content: "{{ lookup('ansible.builtin.template', 'quorum-kube-lb-forward.service.j2') }}"

@@ -165,7 +165,8 @@ def run_rules(context: CheckContext, scopes: Container[str] = (OBJECT, RELEASE))
     warnings: dict[int, list[tuple[Rule, Diagnostic]]] = {}
     for rule in RULES:
         for diagnostic in rule.check(context) if rule.scope in scopes else ():
-            if rule.group or PATCH not in diagnostic.target.document.value:  # Of a patch, only traps are findings.
+            # A kustomize patch is incomplete, so it gets findings only from the rules of the group TRAP.
+            if rule.group or PATCH not in diagnostic.target.document.value:
                 findings.append(to_finding(rule, diagnostic))
             if rule.scope == OBJECT and not diagnostic.finding_only:
                 warnings.setdefault(id(diagnostic.target.document), []).append((rule, diagnostic))

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run the score plugins, and select the best node."""
+"""Run the score plugins, and select the best node. `numbers` are the indexes of the feasible nodes."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def select_node(cycle: CycleState, numbers: Sequence[int]) -> int:
 
 
 def _local_totals(cycle: CycleState, numbers: Sequence[int]) -> list[int]:
-    """Return the total of the local plugins for each node, scoring only one node of each new group."""
+    """Return the total of the `is_local` plugins for each node. Nodes with equal resources are scored once."""
     profile = cycle.profile
     resources = {name for name, _weight in (*profile.strategy.resources, *profile.balanced_resources)}
     group_of = cycle.cluster.node_groups(tuple(sorted(resources)))
