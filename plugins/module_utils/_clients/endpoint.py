@@ -10,7 +10,7 @@ import socket
 import ssl
 import time
 from collections.abc import Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from .._net.endpoint import OK, REFUSED, RESET, TIMEOUT, UNREACHABLE, Attempt, subject_alt_names, verify_hostname
 from .https import HttpClient
@@ -64,15 +64,17 @@ def failed_attempt(error: Exception, milliseconds: float = 0.0) -> Attempt:
 
 def resolve(name: str) -> list[str]:
     """Return the distinct addresses of a name in the resolver's order. Raise OSError if it has none."""
-    return list(dict.fromkeys(str(entry[4][0]) for entry in socket.getaddrinfo(name, None, type=socket.SOCK_STREAM)))
+    entries: list[Any] = socket.getaddrinfo(name, None, type=socket.SOCK_STREAM)
+    # getnameinfo appends the zone, without which a link-local IPv6 address is unreachable.
+    return list(dict.fromkeys(socket.getnameinfo(entry[4], socket.NI_NUMERICHOST)[0] for entry in entries))
 
 
 def is_local(address: str) -> bool:
     """Return whether this host has the address: the kernel then chooses it as the source too. Send no packet."""
     try:
-        target = resolve(address)[0]
-        with socket.socket(socket.AF_INET6 if ":" in target else socket.AF_INET, socket.SOCK_DGRAM) as probe:
-            probe.connect((target, 9))
-            return bool(probe.getsockname()[0] == target)
+        family, kind, _protocol, _name, target = socket.getaddrinfo(address, 9, type=socket.SOCK_DGRAM)[0]
+        with socket.socket(family, kind) as probe:
+            probe.connect(target)
+            return bool(probe.getsockname()[0] == target[0])
     except OSError:
         return False

@@ -91,3 +91,8 @@ def test_an_unknown_name_has_no_address_and_a_reason():
 
 def test_only_addresses_of_this_host_are_local():
     assert [True, False] == [is_local("127.0.0.1"), is_local("192.0.2.1")]
+
+
+@pytest.mark.parametrize("address", ["192.0.2.1", "2001:db8::1", "fe80::1%lo"])
+def test_an_address_resolves_to_itself_including_its_zone(address):
+    assert [address] == resolve(address)
