@@ -13,10 +13,9 @@
         seed: "{{ lookup('env', 'QUORUM_SEED') or lookup('pipe', 'date +%s') }}"
 
     - name: "Kill site at random tasks with the seed {{ seed }}"
-      ansible.builtin.include_tasks: ../site/steps/run.yml
+      ansible.builtin.include_tasks: steps/kill.yml
       vars:
-        prefix: ["{{ ansible_playbook_python }}", "{{ kill_at }}", "{{ range(5, 85) | random(seed=seed ~ ' ' ~ count) }}"]
-        arguments: [quorum.kube.site]
+        kill_seed: "{{ seed ~ ' ' ~ count }}"
       loop: "{{ range(kills) | list }}"
       loop_control:
         loop_var: count
