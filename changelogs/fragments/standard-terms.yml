@@ -9,6 +9,7 @@ breaking_changes:
   - modules, filters - those for hosts have new option names and return values; see ``ansible-doc``. Plugins marked as
     internal serve only the roles and can change in any version.
   - snapshot, node_eviction_info - return ``version`` instead of ``release``.
+  - keepalived - remove ``keepalived_interfaces``; the role reads the interfaces from the host.
 minor_changes:
   - collection - reword task names, messages and documentation. Rule IDs, the structure of reports and the messages of
     Kubernetes stay the same.

@@ -33,7 +33,8 @@
       ansible.builtin.command:
         argv: >-
           {{ ['ansible-playbook', 'quorum.kube.etcd', '--extra-vars=@' ~ directory ~ '/etcd_restore/steps/values.yml']
-          + ['--extra-vars=@' ~ directory ~ '/etcd_scale/steps/urls.yml', item] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
+          + ['--extra-vars=@' ~ directory ~ '/etcd_scale/steps/urls.yml', item]
+          + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
       delegate_to: localhost
       become: false
       run_once: true

@@ -24,7 +24,9 @@
         fail_msg: "{{ found.stdout_lines }}"
         quiet: true
       vars:
-        expected: "{{ cluster_hosts | map('extract', hostvars, 'ansible_host') | zip(cluster_hosts | map('regex_replace', '$', '.' ~ kube_domain), cluster_hosts) | list }}"
+        expected: >-
+          {{ cluster_hosts | map('extract', hostvars, 'ansible_host')
+          | zip(cluster_hosts | map('regex_replace', '$', '.' ~ kube_domain), cluster_hosts) | list }}
 
     - name: "H9: verify the address of the hostname"
       ansible.builtin.shell:

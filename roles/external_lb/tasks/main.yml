@@ -13,7 +13,7 @@
 
 - name: Verify the API endpoint
   when: not ansible_check_mode
-  tags: [external_lb, external_lb_prove]
+  tags: [external_lb, external_lb_verify]
   block:
     - name: Test the connections to the API endpoint
       quorum.kube.endpoint_probe:

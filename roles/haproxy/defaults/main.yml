@@ -81,7 +81,7 @@ haproxy_package: haproxy
 haproxy_config_path: /etc/haproxy/haproxy.cfg
 
 # Path of the haproxy binary.
-haproxy_program: /usr/sbin/haproxy
+haproxy_binary: /usr/sbin/haproxy
 
 # Whether to set haproxy_connect_any if SELinux is enabled and denies a port.
 haproxy_selinux_managed: true

@@ -121,7 +121,7 @@ argument_specs:
         description: Path of the haproxy configuration.
         type: path
         default: /etc/haproxy/haproxy.cfg
-      haproxy_program:
+      haproxy_binary:
         description: Path of the haproxy binary.
         type: path
         default: /usr/sbin/haproxy

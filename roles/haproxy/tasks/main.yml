@@ -1,7 +1,7 @@
 ---
 - name: Check the settings and the host
   quorum.kube.haproxy_host_info:
-    binary: "{{ haproxy_program }}"
+    binary: "{{ haproxy_binary }}"
     config: "{{ haproxy_config_path }}"
     settings:
       hostname: "{{ haproxy_hostname }}"

@@ -4,7 +4,7 @@
   block:
     - name: Get the state of haproxy
       quorum.kube.haproxy_host_info:
-        binary: "{{ haproxy_program }}"
+        binary: "{{ haproxy_binary }}"
         config: "{{ haproxy_config_path }}"
       register: __haproxy_host
 

@@ -50,7 +50,7 @@ keepalived_nft_chain: "inet filter input"
 keepalived_package: keepalived
 
 # Path of the keepalived binary.
-keepalived_program: /usr/sbin/keepalived
+keepalived_binary: /usr/sbin/keepalived
 
 # Path of the keepalived configuration.
 keepalived_config_path: /etc/keepalived/keepalived.conf

@@ -75,7 +75,7 @@ argument_specs:
         description: Name of the keepalived package.
         type: str
         default: keepalived
-      keepalived_program:
+      keepalived_binary:
         description: Path of the keepalived binary.
         type: path
         default: /usr/sbin/keepalived

@@ -1,7 +1,7 @@
 ---
 - name: Check the settings and the host
   quorum.kube.keepalived_host_info:
-    binary: "{{ keepalived_program }}"
+    binary: "{{ keepalived_binary }}"
     config: "{{ keepalived_config_path }}"
     script_dir: "{{ keepalived_script_dir }}"
     script_user: "{{ keepalived_script_user }}"

@@ -9,7 +9,7 @@ __keepalived_files:
   - path: "{{ keepalived_config_path }}"
     content: "{{ lookup('ansible.builtin.template', 'keepalived.conf.j2') }}"
     # After testing a script as its user, keepalived 2.2 concludes that its parent died, and exits. PID 1 has no parent.
-    validate: unshare --pid --fork {{ keepalived_program }} -t -f %s
+    validate: unshare --pid --fork {{ keepalived_binary }} -t -f %s
   - path: "{{ __keepalived_host.drop_in }}"
     content: "{{ lookup('ansible.builtin.template', 'quorum-kube.conf.j2') }}"
 
