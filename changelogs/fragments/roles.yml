@@ -17,3 +17,4 @@ bugfixes:
   - haproxy, keepalived - ``uninstall`` removes the directories that the packages leave behind.
   - keepalived - ``uninstall`` removes the firewall rule, and keeps an unmanaged ``keepalived_script_user``.
   - kubeadm - ``kube_network_manifests`` accepts a comma-separated string, and paths relative to the working directory.
+  - ssh_trust - ``uninstall`` removes the key of an incomplete rotation.

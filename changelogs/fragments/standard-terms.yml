@@ -10,6 +10,9 @@ breaking_changes:
     internal serve only the roles and can change in any version.
   - snapshot, node_eviction_info - return ``version`` instead of ``release``.
   - keepalived - remove ``keepalived_interfaces``; the role reads the interfaces from the host.
+  - endpoint_probe, endpoint_downtime - return ``state``, ``healthy``, ``downtime`` and ``responses`` instead of
+    ``verdict``, ``fine``, ``gap`` and ``answers``.
+  - filters - remove those that only one role or playbook used, such as ``vrid``, ``hosts_entries`` and ``etcd_members``.
 minor_changes:
   - collection - reword task names, messages and documentation. Rule IDs, the structure of reports and the messages of
     Kubernetes stay the same.
