@@ -60,11 +60,12 @@ class Snapshot(NamedTuple):
 class Tools:
     """Runs etcd's binaries. Every failure raises BackupError."""
 
-    def __init__(self, settings: Mapping[str, Any], environ: Mapping[str, str] = os.environ) -> None:
+    def __init__(self, settings: Mapping[str, Any], environ: Optional[Mapping[str, str]] = None) -> None:
         self.bin_dir = Path(settings.get("programs", "/usr/local/bin"))
         self.endpoints = list(settings.get("endpoints", ()))
         files = {"cacert": "ca", "cert": "certificate", "key": "key"}
         self.tls_flags = [f"--{flag}={settings[name]}" for flag, name in files.items() if settings.get(name)]
+        environ = os.environ if environ is None else environ
         # Only flags configure the binaries, because etcd 3.6.0 ignored these variables.
         self.env = {name: value for name, value in environ.items() if not name.startswith(("ETCDCTL_", "ETCD_"))}
 

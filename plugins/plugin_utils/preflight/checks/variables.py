@@ -32,7 +32,7 @@ def misspelled_role_variables(topology: Topology) -> Findings:
     names = {name for host in topology.inventory.hosts for name in host.unread if name.startswith(role_prefixes())}
     for name in sorted(names - role_options().keys()):
         # The common prefix would make all names look similar.
-        prefix = next(prefix for prefix in role_prefixes() if name.startswith(prefix))
+        prefix = max(filter(name.startswith, role_prefixes()), key=len)
         suffixes = [option.removeprefix(prefix) for option in role_options() if option.startswith(prefix)]
         if similar := get_close_matches(name.removeprefix(prefix), suffixes, n=2, cutoff=TYPO_SIMILARITY):
             yield from _unknown_variable(topology, name, [prefix + suffix for suffix in similar])
