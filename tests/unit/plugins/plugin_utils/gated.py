@@ -20,6 +20,7 @@ from ansible_collections.quorum.kube.plugins.plugin_utils.reports.excerpts impor
 CHECKOUT = Path(__file__).resolve().parents[4]
 NODES = CHECKOUT / "examples" / "gate" / "nodes.yml"
 MANIFESTS = CHECKOUT / "examples" / "manifests"
+CASES = CHECKOUT / "tests" / "unit" / "cases" / "gate"
 TODAY = date(2027, 1, 15)
 
 
@@ -36,6 +37,17 @@ def gated(
     return run_checks(
         read_request(options(**{"src": src, "mode": "each", "node_memory": "8Gi", **nodes, **params})), today
     )
+
+
+def run_default(**params: Any) -> GateResult:
+    """Run the checks like the action `manifest`: every option that is not in `params` has its default."""
+    return run_checks(read_request(options(**params)), TODAY)
+
+
+def run_case(name: str, **params: Any) -> GateResult:
+    """Check a case of `CASES`, such as `gh2-01`, against its snapshot `<name>.cluster.*` if it has one."""
+    snapshot = [str(path) for path in CASES.glob(f"{name}.cluster.*")]
+    return run_default(**{"src": [str(CASES / f"{name}.yml")], "snapshot": snapshot, **params})
 
 
 def policy_findings(result: GateResult) -> list[Finding]:
