@@ -72,6 +72,19 @@ KINDS = (
     ("v1", "LimitRange"),
     ("v1", "ResourceQuota"),
     ("v1", "ServiceAccount"),
+    ("v1", "ReplicationController"),
+    ("apps/v1", "DaemonSet"),
+    ("apps/v1", "Deployment"),
+    ("apps/v1", "ReplicaSet"),
+    ("apps/v1", "StatefulSet"),
+    ("batch/v1", "CronJob"),
+    ("batch/v1", "Job"),
+    ("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
+    ("apiregistration.k8s.io/v1", "APIService"),
+    ("networking.k8s.io/v1", "Ingress"),
+    ("networking.k8s.io/v1", "IngressClass"),
+    ("rbac.authorization.k8s.io/v1", "ClusterRoleBinding"),
+    ("rbac.authorization.k8s.io/v1", "RoleBinding"),
     ("autoscaling/v2", "HorizontalPodAutoscaler"),
     ("policy/v1", "PodDisruptionBudget"),
     ("scheduling.k8s.io/v1", "PriorityClass"),
@@ -81,9 +94,11 @@ KINDS = (
     ("storage.k8s.io/v1", "CSIDriver"),
     ("storage.k8s.io/v1", "CSIStorageCapacity"),
     ("storage.k8s.io/v1", "VolumeAttachment"),
+    ("storage.k8s.io/v1", "VolumeAttributesClass"),
     ("resource.k8s.io/v1", "DeviceClass"),
+    ("resource.k8s.io/v1", "ResourceClaimTemplate"),
 )
-"""The kinds in a cluster snapshot: those that scheduling and the lint rules read."""
+"""The kinds in a cluster snapshot: those that validation, scheduling and the lint rules read."""
 
 PAGE_SIZE = 500
 ATTEMPTS = 10

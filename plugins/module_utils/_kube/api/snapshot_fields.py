@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import zlib
 from collections.abc import Iterator, Sequence
 from typing import Any
 
@@ -46,8 +47,10 @@ _CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _KEPT_ANNOTATION_DOMAINS = ("kubernetes.io", "k8s.io", "quorum.kube")
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "images")
-_DROPPED_POD_STATUS = frozenset(["conditions", "hostIP", "hostIPs", "message", "podIP", "podIPs"])
+_DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
 _KEPT_CONTAINER_STATUS = ("allocatedResources", "allocatedResourcesStatus", "name", "ready", "resources")
+_TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet")
+_REDACTED_FIELDS = frozenset(["annotations", "args", "command", "options", "path", "value", "volumeAttributes"])
 
 
 def snapshot_header(kinds: Sequence[str], version: str) -> dict[str, Any]:
@@ -64,12 +67,68 @@ def header_kinds(document: Object) -> Iterator[str]:
 def prune_object(document: Object) -> dict[str, Any]:
     """Return the object without commands, environments, probes, mounts, addresses and third-party annotations."""
     result = {**document, "metadata": _metadata(mapping(document.get("metadata")))}
-    if document.get("kind") == "Pod":
-        result["spec"] = _pod_spec(mapping(document.get("spec")))
-        result["status"] = _pod_status(mapping(document.get("status")))
-    elif document.get("kind") == "Node":
-        result["status"] = _pick(mapping(document.get("status")), _KEPT_NODE_STATUS)
+    kind, spec, status = document.get("kind"), mapping(document.get("spec")), mapping(document.get("status"))
+    if kind == "Pod":
+        result.update(spec=_pod_spec(spec), status=_pod_status(status))
+    elif kind == "Node":
+        result["status"] = _pick(status, _KEPT_NODE_STATUS)
+    elif kind in _TEMPLATE_OWNERS:
+        result.update(spec=_workload_spec(spec), status=_short_conditions(status))
+        if kind in ("Job", "ReplicaSet") and "ownerReferences" in result["metadata"]:  # numerous, and in no manifest
+            result["spec"].pop("template", None)
+        elif kind == "Job":  # Its template is immutable, so every field counts.
+            result["spec"]["template"] = _redact(spec.get("template"))
+    elif kind in ("APIService", "CustomResourceDefinition"):
+        result.update(spec=_without_descriptions(spec), status=_short_conditions(status))
+    elif kind in ("ClusterRoleBinding", "RoleBinding"):
+        result.pop("subjects", None)
+    elif kind == "Ingress":  # Snippets of proxy configuration may contain credentials.
+        annotations = result["metadata"].get("annotations", {})
+        annotations.update({name: redacted(value) for name, value in annotations.items() if name.endswith("-snippet")})
     return result
+
+
+def redacted(value: str) -> str:
+    """Return what a snapshot has in place of a string that may be secret.
+
+    One byte of a checksum reveals 255 of 256 changes. A full hash would let a reader verify a guessed password.
+    """
+    return f"(redacted {zlib.crc32(value.encode(errors='replace')) & 0xFF:02x})"
+
+
+def _redact(value: Any, is_secret: bool = False) -> Any:
+    if isinstance(value, dict):
+        return {name: _redact(field, is_secret or name in _REDACTED_FIELDS) for name, field in value.items()}
+    if isinstance(value, list):
+        return [_redact(item, is_secret) for item in value]
+    return redacted(value) if is_secret and text(value) else value
+
+
+def _workload_spec(spec: Object) -> dict[str, Any]:
+    kept = dict(spec)
+    for name, prune in (("template", _pod_spec), ("jobTemplate", _workload_spec)):
+        if template := mapping(spec.get(name)):
+            metadata = _metadata(mapping(template.get("metadata")))
+            kept[name] = {"metadata": metadata, "spec": prune(mapping(template.get("spec")))}
+    return kept
+
+
+def _without_descriptions(value: Any) -> Any:
+    """Drop the descriptions of a schema, which are most of its size. Defaults and enums are data, and stay."""
+    if isinstance(value, list):
+        return [_without_descriptions(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    return {
+        name: field if name in ("default", "enum") else _without_descriptions(field)
+        for name, field in value.items()
+        if name != "description" or not isinstance(field, str)
+    }
+
+
+def _short_conditions(status: Object) -> dict[str, Any]:
+    conditions = [_pick(each, ("reason", "status", "type")) for each in mappings(status.get("conditions"))]
+    return {**status, "conditions": conditions}
 
 
 def _metadata(metadata: Object) -> dict[str, Any]:
@@ -95,8 +154,7 @@ def _pod_spec(spec: Object) -> dict[str, Any]:
 
 
 def _pod_status(status: Object) -> dict[str, Any]:
-    kept = _omit(status, _DROPPED_POD_STATUS)
-    kept["conditions"] = [_pick(each, ("reason", "status", "type")) for each in mappings(status.get("conditions"))]
+    kept = _short_conditions(_omit(status, _DROPPED_POD_STATUS))
     for name in ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses"):
         if name in kept:
             kept[name] = [_pick(each, _KEPT_CONTAINER_STATUS) for each in mappings(kept[name])]

@@ -15,7 +15,7 @@ from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ...api.scopes import CLUSTER_SCOPED
 from ...api.selectors import EVERYTHING, Selector, selects
 from ...api.versions import FeatureGates, default_feature_gates
-from ...api.workloads import WORKLOADS, TemplatePaths, is_workload, pod_templates
+from ...api.workloads import WORKLOADS, TemplatePaths, api_group, is_workload, pod_templates
 from ...resources.limit_ranges import LimitRange, parse_limit_range
 from ...scheduling.cluster.cache import Cluster
 from ...scheduling.cluster.node import parse_node
@@ -126,6 +126,11 @@ class CheckContext:
                 namespace, name = namespaced_name(value)
                 self._existing[kind]["" if kind in CLUSTER_SCOPED else namespace, name] = value
         return self._existing[kind]
+
+    def stored(self, obj: InputObject) -> Optional[Object]:
+        """Return the object of the cluster that a manifest updates, or None if it is new or unknown."""
+        value = self.existing(obj.kind).get((obj.namespace, obj.name))
+        return value if value and ("apiVersion" not in value or api_group(value) == obj.group) else None
 
     def after_apply(self, kind: str, group: str = "") -> ByName:
         """Return the objects of a kind in the manifests and the cluster."""

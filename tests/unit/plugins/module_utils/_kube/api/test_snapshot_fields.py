@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import (
     header_kinds,
     prune_object,
@@ -129,3 +130,19 @@ def test_a_malformed_header_lists_no_kinds():
     assert ["Node"] == list(header_kinds({**snapshot_header([], ""), "kinds": ["Node", 7]}))
     assert [] == list(header_kinds({**snapshot_header([], ""), "kinds": "Node"}))
     assert [] == list(header_kinds({"kind": "List", "kinds": ["Node"]}))
+
+
+@pytest.mark.parametrize("kind", ["CronJob", "DaemonSet", "Deployment", "Job", "ReplicaSet", "StatefulSet"])
+def test_a_workload_keeps_its_template_without_secrets(kind):
+    spec = {"template": {"metadata": POD["metadata"], "spec": POD["spec"]}}
+
+    saved = str(prune_object({"kind": kind, "spec": {"jobTemplate": {"spec": spec}} if kind == "CronJob" else spec}))
+
+    assert (True, False) == ("'hostPort': 80" in saved, "hunter2" in saved)
+
+
+def test_a_crd_loses_descriptions_but_no_field_or_default_of_that_name():
+    kept = {"properties": {"description": {"type": "string"}}, "default": {"description": "none"}}
+    crd = {"kind": "CustomResourceDefinition", "spec": {"versions": [{"schema": {**kept, "description": "long"}}]}}
+
+    assert {"versions": [{"schema": kept}]} == prune_object(crd)["spec"]
