@@ -34,10 +34,11 @@
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"
       register: __gate
-      failed_when: false
+      # The gate has shown its verdict. If this task failed, Ansible would add all of its return values.
+      failed_when: __gate.passed is not defined
 
     - name: Fail if the gate found an error
       ansible.builtin.assert:
-        that: __gate.passed | default(false)
-        fail_msg: "{{ __gate.msg }}"
+        that: __gate.passed
+        fail_msg: "{{ 'the input is invalid, see above' if __gate.problems is defined else __gate.msg }}"
         quiet: true

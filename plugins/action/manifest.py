@@ -13,6 +13,7 @@ from ansible.utils.color import ANSIBLE_COLOR
 
 from ..module_utils._input.manifest_options import REQUIRED_ONE_OF
 from ..module_utils._kube.api.errors import InputError
+from ..module_utils._kube.api.log_text import one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
 from ..plugin_utils.gate.k8s_results import ModuleFailedError, ansible_diff
 from ..plugin_utils.gate.options import GATE_ARGUMENT_SPEC, GateOptions, type_problems
@@ -46,13 +47,23 @@ class ActionModule(ActionBase):
         try:
             run = run_gate(options, partial(self._run_k8s, task_vars or {}), bool(self._task.check_mode), problems)
         except InputError as error:
-            return dict(result, failed=True, msg=str(error), problems=[each._asdict() for each in error.problems])
+            message = "\n".join(one_line(str(each)) for each in error.problems)
+            self._show(f"{message}\n\ngate: stopped before the checks")
+            listed = without_commands([each._asdict() for each in error.problems])
+            return dict(result, failed=True, passed=False, msg=message, problems=listed)
         except ModuleFailedError as error:
-            return {**result, "failed": True, "msg": f"{K8S}: {error}"}
+            return {**result, "failed": True, "msg": one_line(f"{K8S}: {error}")}
+        render = text.render if self._display.verbosity else text.render_brief
+        self._show(render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
+        result["_ansible_verbose_override"] = True  # With -v, the return values would bury the report.
+        result.update(run.result.as_dict(), failed=not run.passed, passed=run.passed, msg=one_line(run.message))
+        # Ansible prints the diff, and all return values of a failed task.
+        result.update(changed=bool(run.changes), diff=without_commands([ansible_diff(each) for each in run.changes]))
+        return result if run.passed else dict(without_commands(result))
+
+    def _show(self, report: str) -> None:
         if not self._task.no_log:
-            self._display.display(text.render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
-        result.update(run.result.as_dict(), failed=not run.passed, passed=run.passed, msg=run.message)
-        return {**result, "changed": bool(run.changes), "diff": [ansible_diff(each) for each in run.changes]}
+            self._display.display(report)
 
     def _run_k8s(self, task_vars: dict[str, Any], arguments: dict[str, Any], check_mode: bool) -> Any:
         previous = self._task.check_mode

@@ -12,6 +12,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ._host.host import Host
 from ._kube.api.errors import InputError
+from ._kube.api.log_text import without_commands
 
 Params = Mapping[str, Any]
 Result = Mapping[str, Any]
@@ -41,7 +42,7 @@ def run(
     )
     result = execute(work, host, module.params)
     if result.pop("failed", False):
-        module.fail_json(**result)
+        module.fail_json(**without_commands(result))  # Ansible prints the whole result of a failure.
     module.exit_json(**result)
 
 

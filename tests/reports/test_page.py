@@ -180,6 +180,7 @@ def test_a_release_that_passes(chromium: Browser, page: Page) -> None:
 def test_severity_filter(chromium: Browser, page: Page) -> None:
     open_page(chromium, page("examples"))
     chromium.click('.chip[data-filter="warning"]')
+    chromium.value("document.querySelectorAll('.others summary').forEach((each) => each.click())")
 
     assert {"Warning"} == set(texts(chromium, ".finding .tag"))
     assert (
@@ -345,6 +346,23 @@ def test_a_thousand_pods(chromium: Browser, page: Page) -> None:
     chromium.until("document.querySelector('.matrix tbody').textContent.includes('service-0999')")
     assert 100 == chromium.value("document.querySelectorAll('.matrix th.node').length")
     chromium.click("#tab-findings")
-    shown = len(texts(chromium, ".finding"))
-    chromium.click(".more")
-    assert [40, 80] == [shown, len(texts(chromium, ".finding"))]
+    assert len(texts(chromium, ".finding")) <= 40
+
+
+def test_equal_findings_share_a_card_that_opens_page_by_page(chromium: Browser, page: Page) -> None:
+    open_page(chromium, page("repeated"))
+
+    shown = [len(texts(chromium, ".finding"))]
+    for button in (".others summary", ".more"):
+        chromium.click(button)
+        shown.append(len(texts(chromium, ".finding")))
+
+    assert [1, 41, 81] == shown
+
+
+@pytest.mark.parametrize("tab", ["placement", "classes"])
+def test_no_name_is_shortened_while_there_is_room(chromium: Browser, page: Page, tab: str) -> None:
+    open_page(chromium, page("repeated"))
+    chromium.click(f"#tab-{tab}")
+
+    assert not chromium.value("[...document.querySelectorAll('.name *')].some((e) => e.scrollWidth > e.clientWidth)")

@@ -14,12 +14,13 @@ import json
 from pathlib import Path
 from string import Template
 
+from ...module_utils._kube.api.log_text import safe_json
 from ...module_utils._kube.results.gate import GateResult
 from .page_data import page_data
 from .wording import plural, release_status
 
 SCRIPTS = ("elements.js", "model.js", "filters.js", "findings.js", "matrix.js", "classes.js", "plans.js", "main.js")
-_ESCAPES = str.maketrans({"<": "\\u003c", ">": "\\u003e", "&": "\\u0026", "\u2028": "\\u2028", "\u2029": "\\u2029"})
+_ESCAPES = str.maketrans({"<": "\\u003c", ">": "\\u003e", "&": "\\u0026"})
 
 
 def render(result: GateResult) -> str:
@@ -35,7 +36,7 @@ def render(result: GateResult) -> str:
         body_class="rejected" if result.has_errors else "accepted",
         status=release_status(result),
         counts=f"{plural(summary.errors, 'error')}, {plural(summary.warnings, 'warning')}",
-        data=json.dumps(page_data(result), ensure_ascii=False, separators=(",", ":")).translate(_ESCAPES),
+        data=safe_json(json.dumps(page_data(result), ensure_ascii=False, separators=(",", ":"))).translate(_ESCAPES),
     )
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 
+from ...module_utils._kube.api.log_text import safe_json
 from ...module_utils._kube.results.gate import GateResult
 
 # Without the content of applied objects, which may be secret.
@@ -18,4 +19,4 @@ def render(result: GateResult) -> str:
     report = {"report": {"name": "quorum.kube", "version": 1}, **result.as_dict()}
     if report["applied"]:
         report["applied"] = [{key: entry[key] for key in _APPLIED_KEYS} for entry in report["applied"]]
-    return json.dumps(report, indent=2, ensure_ascii=False, default=str) + "\n"
+    return safe_json(json.dumps(report, indent=2, ensure_ascii=False, default=str)) + "\n"

@@ -5,15 +5,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Iterator
 from xml.sax.saxutils import escape, quoteattr
 
 from ...module_utils._kube.api.findings import ERROR, Finding
+from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
-
-# XML 1.0 cannot contain these characters, even escaped (section 2.2).
-_ILLEGAL = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 
 
 def render(result: GateResult) -> str:
@@ -26,12 +23,12 @@ def render(result: GateResult) -> str:
     totals = _counts([case for cases in suites.values() for case in cases.values()])
     lines = ['<?xml version="1.0" encoding="UTF-8"?>', f'<testsuites name="quorum.kube" {totals}>']
     for file, cases in suites.items():
-        lines.append(f"  <testsuite name={quoteattr(file)} {_counts(cases.values())}>")
+        lines.append(f"  <testsuite name={_quote(file)} {_counts(cases.values())}>")
         for name, findings in cases.items():
-            tag = f"    <testcase classname={quoteattr(file)} name={quoteattr(name)}"
+            tag = f"    <testcase classname={_quote(file)} name={_quote(name)}"
             lines += [f"{tag}>", *_case_body(result, findings), "    </testcase>"] if findings else [f"{tag}/>"]
         lines.append("  </testsuite>")
-    return _ILLEGAL.sub("\ufffd", "\n".join([*lines, "</testsuites>", ""]))
+    return "\n".join([*lines, "</testsuites>", ""])
 
 
 def _counts(cases: Collection[list[Finding]]) -> str:
@@ -42,10 +39,10 @@ def _counts(cases: Collection[list[Finding]]) -> str:
 
 def _case_body(result: GateResult, findings: list[Finding]) -> Iterator[str]:
     if errors := [finding for finding in findings if finding.is_blocking]:
-        message = quoteattr(errors[0].message if len(errors) == 1 else f"{len(errors)} errors")
-        yield f"      <failure message={message} type={quoteattr(errors[0].rule)}>{_describe(result, errors)}</failure>"
+        message = _quote(errors[0].message if len(errors) == 1 else f"{len(errors)} errors")
+        yield f"      <failure message={message} type={_quote(errors[0].rule)}>{_describe(result, errors)}</failure>"
     elif waiver := next((finding.waived for finding in findings if finding.severity == ERROR), None):
-        yield f"      <skipped message={quoteattr(f'waived until {waiver.until}: {waiver.reason}')}/>"
+        yield f"      <skipped message={_quote(f'waived until {waiver.until}: {waiver.reason}')}/>"
     if others := [finding for finding in findings if not finding.is_blocking]:
         yield f"      <system-out>{_describe(result, others)}</system-out>"
 
@@ -58,4 +55,9 @@ def _describe(result: GateResult, findings: Iterable[Finding]) -> str:
         lines.append(": ".join([*filter(None, parts), finding.message]))
         if finding.fix:
             lines.append(f"  fix: {finding.fix}")
-    return escape("\n".join(lines))
+    return escape("\n".join(map(one_line, lines)))
+
+
+def _quote(text: str) -> str:
+    """Quote a value. `one_line` also escapes the characters that XML 1.0 cannot contain (section 2.2)."""
+    return quoteattr(one_line(text))

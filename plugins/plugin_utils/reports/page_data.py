@@ -19,6 +19,7 @@ from ...module_utils._kube.results.schedule import UNKNOWN
 from ...module_utils._kube.results.workload import EvictionEntry, pods_by_node, predict_eviction
 from ...module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 from ...module_utils._kube.scheduling.simulation.survival import Survival
+from .groups import ranked_groups, statement
 from .placement import Cell, PodRow, pod_rows
 from .wording import policy_test_counts
 
@@ -109,20 +110,21 @@ class _Packer:
 
     def findings(self, result: GateResult) -> Iterator[list[Any]]:
         characters = 0
+        groups = {each: number for number, group in enumerate(ranked_groups(result.findings)) for each in group}
         for finding in result.findings[:MAX_FINDINGS]:
             subject, waiver, excerpt = finding.object, finding.waived, result.excerpts.get(finding)
             lines = excerpt.text if excerpt and characters <= MAX_EXCERPT_CHARACTERS else []
             characters += sum(map(len, lines))
-            message = finding.message.removeprefix(f"{finding.field}: ")
             yield [
                 self._subject[subject],
                 SEVERITIES.index(finding.severity),
                 *self.texts(finding.rule, subject.kind, subject.namespace, subject.name),
-                *self.texts(finding.field, message, finding.fix, finding.certainty, subject.file),
+                *self.texts(finding.field, statement(finding), finding.fix, finding.certainty, subject.file),
                 result.line_of(finding) or 0,
                 excerpt.first if excerpt and lines else 0,
                 self.texts(*lines),
                 [self.text[waiver.reason], waiver.until, int(finding.is_waived)] if waiver else [],
+                groups[finding],
             ]
 
     def loss(self, loss: Survival) -> list[Any]:

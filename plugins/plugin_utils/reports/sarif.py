@@ -17,6 +17,7 @@ from typing import Any
 from urllib.parse import quote
 
 from ...module_utils._kube.api.findings import SEVERITIES, Finding
+from ...module_utils._kube.api.log_text import safe_json
 from ...module_utils._kube.lint.engine import FINDING_RULES
 from ...module_utils._kube.lint.framework.rule import TRAP
 from ...module_utils._kube.results.gate import GateResult
@@ -43,7 +44,8 @@ def render(result: GateResult) -> str:
         "results": [_result(each, rules.index(each.rule), result.line_of(each)) for each in result.findings],
         "properties": {"kubernetesRelease": result.version},
     }
-    return json.dumps({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2, ensure_ascii=False) + "\n"
+    log = {"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}
+    return safe_json(json.dumps(log, indent=2, ensure_ascii=False)) + "\n"
 
 
 def _rule(rule: str, findings: Sequence[Finding]) -> dict[str, Any]:

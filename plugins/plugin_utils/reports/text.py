@@ -1,36 +1,60 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The text report: findings, a table of workloads, the first pods to be evicted, and the totals."""
+"""The text report: one screen with the most urgent findings, or all findings and tables."""
 
 from __future__ import annotations
 
-import re
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from ...module_utils._kube.api.findings import SEVERITIES, Finding, Subject
+from ...module_utils._kube.api.findings import Finding, Subject
+from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GATED, GateResult
 from ...module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ...module_utils._kube.results.workload import WorkloadReport
+from .groups import ranked_groups, statement, urgency
 from .wording import finding_counts, plural, policy_test_counts, release_status
 
+SCREEN_LINES = 32  # Ansible adds up to 25 lines of its own.
+MAX_NAMED = 2  # The other objects of a group are only counted.
 MIN_WIDTH = 60
 MIN_COLUMN_WIDTH = 16
 MAX_NODES = 10
 MAX_WORKLOADS = 100  # Above this, the table omits workloads that are valid and fit.
 _STYLES = {"error": "31;1", "warning": "33", "note": "36", "waived": "2", "good": "32", "dim": "2", "bold": "1"}
-_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029]")
 Cell = tuple[str, str]  # Text and style.
 _PROBLEM_CELLS = {NO: ("no node", "error"), WAITING: ("waiting", "warning"), UNKNOWN: ("unknown", "warning")}
 
 
 def render(result: GateResult, color: bool = False, width: int = 100) -> str:
-    """Return the report for a terminal of the given width."""
+    """Return the complete report for a terminal of the given width."""
     report = _Report(result, color, max(width, MIN_WIDTH))
-    sections = (*report.findings(), report.workloads(), report.eviction(), report.totals())
-    return "\n\n".join(filter(None, map("\n".join, sections))) + "\n"
+    findings = report.findings([each] for each in sorted(result.findings, key=urgency))
+    return _join(*findings, report.workloads(), report.eviction(), report.totals())
+
+
+def render_brief(result: GateResult, color: bool = False, width: int = 100) -> str:
+    """Return as many groups of equal findings as fit in `SCREEN_LINES`, at least one, and count the others.
+
+    The table of workloads appears if there are nodes to run on, and room for it.
+    """
+    report = _Report(result, color, max(width, MIN_WIDTH))
+    groups, totals = ranked_groups(result.findings), list(report.totals())
+
+    def page(count: int, table: Iterable[str] = ()) -> str:
+        return _join(*report.findings(groups[:count]), report.omitted(groups[count:]), table, totals)
+
+    def fits(text: str) -> bool:
+        return text.count("\n") <= SCREEN_LINES
+
+    count = 1
+    while count < len(groups) and fits(page(count + 1)):
+        count += 1
+    with_table = (page(count, report.workloads(limit)) for limit in (SCREEN_LINES, 0) if result.nodes)
+    return next(filter(fits, with_table), page(count))
 
 
 class _Report(NamedTuple):
@@ -38,37 +62,44 @@ class _Report(NamedTuple):
     color: bool
     width: int
 
-    def findings(self) -> list[Iterator[str]]:
-        """Return a section for each object, ordered by its most severe finding."""
-        by_object: dict[Subject, list[Finding]] = {}
-        for finding in sorted(self.result.findings, key=lambda each: (each.is_waived, SEVERITIES.index(each.severity))):
-            by_object.setdefault(finding.object, []).append(finding)
-        return [self._object(subject, findings) for subject, findings in by_object.items()]
+    def findings(self, groups: Iterable[Sequence[Finding]]) -> list[Iterator[str]]:
+        """Return a section for each object. A group appears under the object of its first finding."""
+        by_object: dict[Subject, list[Sequence[Finding]]] = {}
+        for group in groups:
+            by_object.setdefault(group[0].object, []).append(group)
+        return [self._object(*each) for each in by_object.items()]
 
-    def workloads(self) -> Iterator[str]:
+    def omitted(self, groups: Iterable[Sequence[Finding]]) -> Iterator[str]:
+        by_label: dict[str, Counter[str]] = defaultdict(Counter)
+        for group in groups:
+            by_label["waived finding" if group[0].is_waived else group[0].severity][group[0].rule] += len(group)
+        for label, rules in by_label.items():
+            counts = ", ".join(f"{count} {rule}" for rule, count in rules.most_common())
+            yield from self._wrap(counts, "", f"{plural(rules.total(), f'more {label}')}: ")
+        if by_label:
+            yield self._paint("dim", "Run with -v or write a report to see all findings.")
+
+    def workloads(self, limit: int = MAX_WORKLOADS) -> Iterator[str]:
         rows = []
         for each in self.result.workloads:
             if each.qos:
                 valid = ("no", "error") if each.errors else ("yes", "good")
                 runs_on = _runs_on(each, len(self.result.nodes))
-                rows.append([(_escape(each.subject.title), ""), (each.qos.qos_class, ""), valid, runs_on])
-        shown = [row for row in rows if len(rows) <= MAX_WORKLOADS or any(style != "good" for _text, style in row[2:])]
+                rows.append([(one_line(each.subject.title), ""), (each.qos.qos_class, ""), valid, runs_on])
+        shown = [row for row in rows if len(rows) <= limit or any(style != "good" for _text, style in row[2:])]
         if shown:
             yield from self._table(["workload", "class", "valid", "runs on"], shown)
-        if len(shown) < len(rows):
+        if 0 < len(shown) < len(rows):
             yield f"{len(rows) - len(shown)} more are valid and fit"
 
     def eviction(self) -> Iterator[str]:
-        rows = [
-            [(_escape(text), "") for text in (node, f"{entry.workload.subject.namespace}/{pod}", entry.reason)]
-            for node, pods in self.result.eviction().items()
-            for pod, entry in pods[:1]
-            if not entry.is_critical
-        ]
-        if rows:
-            yield from self._table(["node", "evicted first", "because it"], rows[:MAX_NODES])
-        if len(rows) > MAX_NODES:
-            yield f"{len(rows) - MAX_NODES} more nodes are in the JSON report"
+        first = [(node, *pods[0]) for node, pods in self.result.eviction().items() if not pods[0][1].is_critical]
+        if first:
+            yield self._paint("dim", "evicted first under memory pressure")
+        for node, pod, entry in first[:MAX_NODES]:
+            yield from self._wrap(f"{node}: {entry.workload.subject.namespace}/{pod} {entry.reason}", "  ")
+        if len(first) > MAX_NODES:
+            yield f"{len(first) - MAX_NODES} more nodes are in the JSON report"
 
     def totals(self) -> Iterator[str]:
         result, summary = self.result, self.result.summary()
@@ -82,21 +113,24 @@ class _Report(NamedTuple):
             counts += f"; only metadata checked for {plural(sum(result.skipped_kinds.values()), 'object')}"
         yield self._paint("error" if result.has_errors else "good", f"gate: {release_status(result)}") + f" ({counts})"
 
-    def _object(self, subject: Subject, findings: Sequence[Finding]) -> Iterator[str]:
-        yield self._heading(_escape(subject.title), _escape(subject.file), "")
-        lines = [str(self.result.line_of(finding) or "") for finding in findings]
+    def _object(self, subject: Subject, groups: Sequence[Sequence[Finding]]) -> Iterator[str]:
+        yield self._heading(_title(subject), one_line(subject.file), "")
+        lines = [str(self.result.line_of(group[0]) or "") for group in groups]
         gutter = max(map(len, lines))
         indent = " " * (gutter + 13)
-        for finding, line in zip(findings, lines, strict=True):
+        for group, line in zip(groups, lines, strict=True):
+            finding = group[0]
             label = "waived" if finding.is_waived else finding.severity
-            heading = self._heading(finding.rule, _escape(finding.field), indent)
+            heading = self._heading(finding.rule, one_line(finding.field), indent)
             yield f"  {self._paint('dim', line.rjust(gutter))}  {self._paint(label, label.ljust(7))}  {heading}"
-            yield from self._wrap(finding.message.removeprefix(f"{finding.field}: "), indent)
+            yield from self._wrap(statement(finding), indent)
             if finding.fix:
                 yield from self._wrap(finding.fix, indent, "fix: ")
             if waiver := finding.waived:
                 state = "waiver expired on" if waiver.expired else "waived until"
                 yield from self._wrap(f"{state} {waiver.until}: {waiver.reason}", indent)
+            if len(group) > 1:
+                yield from self._wrap(_other_places(group), indent)
 
     def _heading(self, title: str, detail: str, indent: str) -> str:
         separator = "  " if len(f"{indent}{title}  {detail}") <= self.width else f"\n{indent}  "
@@ -115,8 +149,8 @@ class _Report(NamedTuple):
             yield "  ".join(cells).rstrip()
 
     def _wrap(self, text: str, indent: str, label: str = "") -> Iterator[str]:
-        text, width = _escape(text), self.width - len(indent) - len(label)
-        fits = 0 < len(text) <= width and text.isprintable() and not text.endswith(" ")  # textwrap is slow.
+        text, width = one_line(text.replace("\n", " ")), self.width - len(indent) - len(label)
+        fits = 0 < len(text) <= width and not text.endswith(" ")  # textwrap is slow.
         lines = [text] if fits else textwrap.wrap(text, width, break_long_words=False, break_on_hyphens=False)
         for number, line in enumerate(lines):
             yield f"{indent}{' ' * len(label) if number else label}{line}"
@@ -142,6 +176,19 @@ def _shorten(text: str, size: int) -> str:
     return text if len(text) <= size else f"{text[: size - 1 - end]}…{text[len(text) - end :]}"
 
 
-def _escape(text: str) -> str:
-    """Escape control characters, so that a manifest cannot control the terminal."""
-    return _CONTROL.sub(lambda match: f"\\x{ord(match.group()):02x}", text)
+def _title(subject: Subject) -> str:
+    """Quote a malformed kind, which starts a line and could imitate the verdict."""
+    return one_line(subject.title if subject.kind.isalnum() or not subject.kind else f'"{subject.title}"')
+
+
+def _other_places(group: Sequence[Finding]) -> str:
+    """Return a text such as `75 more times: Pod a/b, Pod a/c and 3 more objects, in 76 files`."""
+    titles = list(dict.fromkeys(each.object.title for each in group[1:]))
+    more = f" and {plural(len(titles) - MAX_NAMED, 'more object')}" if len(titles) > MAX_NAMED else ""
+    files = len({each.object.file for each in group[1:]})
+    places = ", ".join(titles[:MAX_NAMED]) + more + (f", in {files} files" if files > 1 else "")
+    return f"{plural(len(group) - 1, 'more time')}: {places}"
+
+
+def _join(*sections: Iterable[str]) -> str:
+    return "\n\n".join(filter(None, map("\n".join, sections))) + "\n"

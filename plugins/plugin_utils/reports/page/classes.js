@@ -47,7 +47,7 @@ function placedOn(shown) {
 }
 
 function evictionList(shown, select) {
-  // Reserve space for the open-truncatable bars of pods without a limit.
+  // Reserve space for the open-ended bars of pods without a limit.
   const room = shown.some((entry) => entry.limit < 0) ? 0.72 : 1;
   const max = shown.reduce((found, entry) => Math.max(found, entry.limit, entry.requested), 1) / room;
   const list = make("ol", { class: "ladder" });
@@ -65,7 +65,7 @@ function evictionRow(entry, max) {
   const over = unlimited ? max - Math.min(entry.requested, max) : Math.max(0, entry.limit - entry.requested);
   return withTip(make("li", { tabindex: "0" },
     make("span", { class: "rank" }, entry.critical ? "–" : entry.rank),
-    make("span", { class: "name" }, make("b", {}, ...truncatable(`${entry.namespace}/${entry.name}`)), make("small", {}, `${entry.kind} · ${entry.qos}`)),
+    make("span", { class: "name" }, make("b", {}, `${entry.namespace}/${entry.name}`), make("small", {}, `${entry.kind} · ${entry.qos}`)),
     make("span", { class: `meter ${entry.qos}`, "aria-hidden": "true" }, make("i", { class: "requested", size: part(entry.requested) }), make("i", { class: unlimited ? "over unlimited" : "over", size: part(over) })),
     make("span", { class: "amount" }, unlimited ? `${size(entry.requested)} + no limit` : over ? `${size(entry.requested)} + ${size(over)}` : size(entry.requested))), () => evictionTip(entry));
 }

@@ -7,12 +7,33 @@ function buildFindings(panel) {
   const draw = () => {
     const found = findings.filter(matchesFinding);
     list.replaceChildren();
-    if (found.length) paginate(found, card, 40, list);
+    if (found.length) paginate(groupsOf(found), groupCard, 40, list);
     else list.append(make("p", { class: "empty" }, findings.length ? "No finding matches these filters." : "No findings."));
     if (data.left_out.findings) list.append(make("p", { class: "empty" }, `${plural(data.left_out.findings, "more finding")} are in the JSON report.`));
   };
   onFilter(draw);
   draw();
+}
+
+function groupsOf(sorted) {
+  const groups = [];
+  for (const finding of sorted) {
+    if (groups.at(-1)?.[0].group === finding.group) groups.at(-1).push(finding);
+    else groups.push([finding]);
+  }
+  return groups;
+}
+
+// Equal findings share the card of the first one. The cards of the others are built on request.
+function groupCard([first, ...others]) {
+  const element = card(first);
+  if (!others.length) return element;
+  const titles = [...new Set(others.map(titleOf))];
+  const list = make("div", { class: "findings" });
+  const fill = () => { if (!list.childElementCount) paginate(others, card, 40, list); };
+  element.append(make("details", { class: "others" },
+    make("summary", { onclick: fill }, make("b", {}, plural(others.length, "more time")), `: ${titles.slice(0, 3).join(", ")}${titles.length > 3 ? ` and ${plural(titles.length - 3, "more object")}` : ""}`), list));
+  return element;
 }
 
 function card(finding) {

@@ -27,6 +27,9 @@ function buildMatrix(panel) {
   const head = make("tr", {}, make("th", { class: "corner", scope: "col" }, "Pod"), make("th", { class: "fit", scope: "col" }, "Fits"), nodes.map((names) => withTip(make("th", { scope: "col", class: "node" }, make("span", {}, names.length > 1 ? `${names.length} nodes` : names[0])), () => nodeTip(names))));
   const table = make("table", { role: "grid", "aria-label": "Pods and the nodes on which they can run", "aria-colcount": nodes.length + 2 }, make("thead", {}, head), body);
   const frame = make("div", { class: nodes.length <= ROOMY ? "matrix roomy" : "matrix" }, table);
+  // The rows come and go while scrolling, so the width of the names is computed from the data.
+  frame.style.setProperty("--characters", pods.reduce((most, pod) => Math.max(most, pod.name.length + podDetail(pod).length), 0));
+  frame.style.setProperty("--columns", nodes.length);
   const note = make("p", { class: "empty", hidden: true }, "No pod matches these filters.");
   const view = { rows: [], row: 0, column: 0, body, table };
   panel.append(legend(), frame, note);
@@ -63,9 +66,11 @@ function drawRows(view, frame) {
 
 const gap = (rows) => make("tr", { class: "gap", "aria-hidden": "true", size: `${rows * ROW}px` }, make("td"));
 
+const podDetail = (pod) => `${pod.namespace} · ${pod.kind}${pod.count > 1 ? ` ×${pod.count}` : ""}`;
+
 function line(view, pod, number) {
   const stop = (column) => ({ tabindex: view.row === number && view.column === column ? "0" : "-1", "data-column": column });
-  const name = make("th", { scope: "row", ...stop(0) }, make("i", { class: `dot ${pod.qos}`, "aria-hidden": "true" }), make("span", { class: "name" }, make("b", {}, ...truncatable(pod.name)), make("small", {}, `${pod.namespace} · ${pod.kind}${pod.count > 1 ? ` ×${pod.count}` : ""}`)));
+  const name = make("th", { scope: "row", ...stop(0) }, make("i", { class: `dot ${pod.qos}`, "aria-hidden": "true" }), make("span", { class: "name" }, make("b", {}, ...truncatable(pod.name)), make("small", {}, podDetail(pod))));
   const fitCell = make("td", { class: `fit ${pod.outcome}` }, pod.outcome === "yes" ? `${pod.feasible}/${nodeCount}` : pod.outcome || "–");
   const row = make("tr", { "data-row": number, "aria-rowindex": number + 2 }, withTip(name, () => podTip(pod)), fitCell);
   cellsOf(pod).forEach((cell, index) => {

@@ -13,16 +13,16 @@ const pods = data.pods.map(([object, kind, namespace, name, reason, cpu, memory,
 }));
 const classOf = new Map(pods.map((pod) => [pod.object, pod.qos]));
 
-const findings = data.findings.map(([object, severity, rule, kind, namespace, name, field, message, fix, certainty, file, line, first, lines, waived]) => {
+const findings = data.findings.map(([object, severity, rule, kind, namespace, name, field, message, fix, certainty, file, line, first, lines, waived, group]) => {
   const entry = {
-    object, severity: SEVERITIES[severity], rule: text(rule), kind: text(kind), namespace: text(namespace), name: text(name),
+    object, group, severity: SEVERITIES[severity], rule: text(rule), kind: text(kind), namespace: text(namespace), name: text(name),
     field: text(field), message: text(message), fix: text(fix), certainty: text(certainty), file: text(file), line, first,
     lines: lines.map(text), waived: waived.length ? { reason: text(waived[0]), until: waived[1], active: waived[2] === 1 } : null,
   };
   entry.state = entry.waived?.active ? "waived" : entry.severity;
   entry.qos = classOf.get(object) ?? "";
   return entry;
-}).sort((one, other) => (one.state === "waived") - (other.state === "waived"));
+}).sort((one, other) => one.group - other.group);
 
 const nodes = data.nodes.map((names) => names.map(text));
 const cells = data.matrix.cells.map(([kind, reason]) => ({ kind: text(kind), reason: text(reason) }));

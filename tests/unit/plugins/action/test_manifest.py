@@ -96,7 +96,7 @@ def test_a_report_that_cannot_be_written_is_reported_before_anything_happens(sho
 
     assert result["failed"]
     assert ["report[0]", "report[1]"] == [problem["place"] for problem in result["problems"]]
-    assert [] == shown
+    assert [*result["msg"].splitlines(), "", "gate: stopped before the checks"] == shown
 
 
 def test_problems_of_options_are_all_reported(shown):
@@ -136,3 +136,20 @@ def test_a_cluster_is_changed_from_the_controller_alone(shown, state):
 
 def test_checking_works_with_any_connection(shown):
     assert run(connection="ssh", definition=pod(), cluster_objects=[NODE])["passed"]
+
+
+@pytest.mark.parametrize("namespace", ["default", "x\n##vso[task.complete]"])
+def test_m3_a_failure_contains_no_ci_command(shown, namespace):
+    result = run(definition={**pod(), "metadata": {"name": "x ##vso[task.complete]"}}, namespace=namespace)
+
+    assert result["failed"]
+    assert "##vso[" not in json.dumps([result, shown])
+
+
+@pytest.mark.parametrize(("verbosity", "expected"), [(0, 1), (1, 3)])
+def test_equal_findings_are_repeated_only_with_v(shown, monkeypatch, verbosity, expected):
+    monkeypatch.setattr(Display(), "verbosity", verbosity)
+
+    run(definition=[{**pod("3"), "metadata": {"name": name}} for name in "abc"], cluster_objects=[NODE])
+
+    assert expected == sum("unschedulable" in line for line in shown)

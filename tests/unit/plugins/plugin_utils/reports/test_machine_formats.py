@@ -186,4 +186,4 @@ def test_junit_is_xml_whatever_the_names() -> None:
     failure = ElementTree.fromstring(report.encode("utf-8", "replace")).find(".//failure")
 
     assert failure is not None
-    assert failure.get("message", "").startswith("<&>\"'��")
+    assert failure.get("message", "").startswith("<&>\"'\\x00\\x1b\\ud800\\ufffe")
