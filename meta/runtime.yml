@@ -7,6 +7,8 @@ plugin_routing:
   modules:
     endpoint_gap:
       redirect: quorum.kube.endpoint_downtime
+    health_info:
+      action_plugin: quorum.kube.host_info
     host_probe:
       redirect: quorum.kube.host_info
 action_groups:
@@ -32,6 +34,7 @@ action_groups:
     - external_lb_host_info
     - haproxy_host_info
     - haproxy_info
+    - health_info
     - host_info
     - hosts_file
     - keepalived_host_info

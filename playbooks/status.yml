@@ -1,5 +1,5 @@
 ---
-# Shows the VIP, the haproxy backends, the API endpoint, the SSH logins and the nodes. Changes nothing.
+# Shows the state of the cluster and all its problems, and changes nothing. See docs/status.md.
 # At the end of site, it reuses the results that the roles have registered.
 - name: Show the state of the cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
@@ -9,17 +9,15 @@
   tags: [always, status]
   vars:
     __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
-    __reachable_control_plane: >-
-      {{ ansible_play_hosts | intersect(__topology.control_plane) | map('extract', hostvars)
-      | rejectattr('__status_host.unreachable', 'defined') | map(attribute='inventory_hostname') }}
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
   tasks:
-    - name: Get the load balancer services and the VIP
-      quorum.kube.load_balancer_info:
+    - name: Get the health of the host
+      quorum.kube.health_info:
         address: "{{ __topology.address }}"
+        directories: "{{ [etcd_data_dir, etcd_wal_dir, etcd_backup_dir] | select('defined') | select }}"
       register: __status_host
       ignore_unreachable: true
       failed_when: false
@@ -54,28 +52,10 @@
       when: __reachable and ssh_trust_logins is not defined
       failed_when: false
 
-    - name: Get the nodes
-      ansible.builtin.command:
-        argv:
-          - kubectl
-          - --kubeconfig=/etc/kubernetes/admin.conf
-          - --cache-dir=/run/quorum-kube-kubectl
-          - get
-          - nodes
-          - --output=json
-          - --request-timeout=5s
-        removes: /etc/kubernetes/admin.conf
-      register: __status_nodes
-      when: inventory_hostname == __reachable_control_plane | first | default('')
-      check_mode: false
-      changed_when: false
-      failed_when: false
-
     - name: Show the status
       quorum.kube.status:
         host: [__status_host]
         haproxy: [haproxy_state, __status_haproxy]
         endpoint: [__status_endpoint]
         logins: [ssh_trust_logins, __status_logins]
-        nodes: [__status_nodes]
       run_once: true

@@ -11,11 +11,11 @@ from ansible import constants
 from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.plain import plain
-from ..plugin_utils.status.cluster import host_status, problems, render
-from ..plugin_utils.status.nodes import read_nodes
+from ..plugin_utils.status.cluster import problems, render
+from ..plugin_utils.status.context import StatusContext, host_status
 from ..plugin_utils.topology_fact import topology
 
-OPTIONS = ("host", "haproxy", "endpoint", "logins", "nodes")
+OPTIONS = ("host", "haproxy", "endpoint", "logins")
 
 
 class ActionModule(ActionBase):
@@ -34,19 +34,10 @@ class ActionModule(ActionBase):
         names = [host["name"] for host in cluster["hosts"]]
         failed = set(variables["ansible_play_hosts_all"]) - set(variables["ansible_play_hosts"])
         results = {name: self._results(hostvars[name], options) for name in names}
-        hosts = [host_status(name, results[name], name in failed) for name in names]
-        nodes = read_nodes(registered["nodes"] for registered in results.values() if "nodes" in registered)
-        lines = problems(cluster, hosts, nodes)
-        self._display.display(
-            render(cluster, hosts, nodes), color=constants.COLOR_WARN if lines else constants.COLOR_OK
-        )
-        return {
-            **result,
-            "changed": False,
-            "problems": lines,
-            "hosts": [host._asdict() for host in hosts],
-            "nodes": [node._asdict() for node in nodes.items],
-        }
+        context = StatusContext(cluster, [host_status(name, results[name], name in failed) for name in names])
+        lines = problems(context)
+        self._display.display(render(context), color=constants.COLOR_WARN if lines else constants.COLOR_OK)
+        return {**result, "changed": False, "problems": lines}
 
     @staticmethod
     def _results(variables: Any, options: dict[str, list[str]]) -> dict[str, Any]:

@@ -20,7 +20,7 @@ extends_documentation_fragment:
   - quorum.kube.attributes.internal
 options:
   host:
-    description: Results of M(quorum.kube.load_balancer_info).
+    description: Results of M(quorum.kube.health_info).
     type: list
     elements: str
     default: []
@@ -39,17 +39,12 @@ options:
     type: list
     elements: str
     default: []
-  nodes:
-    description: Results of C(kubectl get nodes --output=json) on at least one host.
-    type: list
-    elements: str
-    default: []
 """
 
 EXAMPLES = r"""
 - name: Show the state of the cluster
   quorum.kube.status:
-    host: [load_balancer]
+    host: [health]
     endpoint: [endpoint]
   run_once: true
 """
@@ -61,14 +56,4 @@ problems:
   type: list
   elements: str
   sample: ["node-2 is unreachable: Failed to connect to the host via ssh"]
-hosts:
-  description: State of each host.
-  returned: success
-  type: list
-  elements: dict
-nodes:
-  description: C(name), C(not_ready_reason), C(cordoned), C(version), number of C(labels) and C(taints) of each node.
-  returned: success
-  type: list
-  elements: dict
 """

@@ -10,11 +10,13 @@ import hashlib
 import ipaddress
 import re
 from collections.abc import Iterator
+from datetime import datetime
 from typing import NamedTuple
 
 _PEM = re.compile(r"-----BEGIN CERTIFICATE-----(.+?)-----END CERTIFICATE-----", re.DOTALL)
 _VERSION = 0xA0
 _EXTENSIONS = 0xA3
+_UTC_TIME = 0x17
 _OCTETS = 0x04
 _DNS = 0x82
 _ADDRESS = 0x87
@@ -33,6 +35,18 @@ def public_key_hash(pem: str) -> str:
     """Return kubeadm's CA certificate hash: `sha256:` and the digest of the SubjectPublicKeyInfo (RFC 7469)."""
     fields = [element for element in _fields(pem) if element.tag != _VERSION]
     return "sha256:" + hashlib.sha256(fields[5].encoded).hexdigest()
+
+
+def validity(pem: str) -> tuple[float, float]:
+    """Return notBefore and notAfter in seconds since the epoch (RFC 5280, section 4.1.2.5)."""
+    fields = [element for element in _fields(pem) if element.tag != _VERSION]
+    not_before, not_after = map(_seconds, _elements(fields[3].content))
+    return not_before, not_after
+
+
+def _seconds(element: Element) -> float:
+    year = "%y" if element.tag == _UTC_TIME else "%Y"
+    return datetime.strptime(element.content.decode("ascii"), year + "%m%d%H%M%S%z").timestamp()
 
 
 def alternative_names(pem: str) -> list[str]:

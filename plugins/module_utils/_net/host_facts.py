@@ -30,10 +30,16 @@ def os_release(text: str) -> dict[str, str]:
     }
 
 
-def memory_bytes(meminfo: str) -> int:
-    """Return the total memory. A kB in /proc/meminfo is 1024 bytes (man 5 proc_meminfo)."""
-    total = re.search(r"^MemTotal:\s+(\d+) kB$", meminfo, re.MULTILINE)
+def memory_bytes(meminfo: str, field: str = "MemTotal") -> int:
+    """Return a field, or 0 if it is missing. A kB in /proc/meminfo is 1024 bytes (man 5 proc_meminfo)."""
+    total = re.search(rf"^{field}:\s+(\d+) kB$", meminfo, re.MULTILINE)
     return int(total.group(1)) * 1024 if total else 0
+
+
+def fstab_swap(fstab: str) -> list[str]:
+    """Return the swap devices and files that are enabled at boot (man 5 fstab)."""
+    entries = ([*line.split(), "", "", "", ""] for line in fstab.splitlines() if not line.lstrip().startswith("#"))
+    return [fields[0] for fields in entries if fields[2] == "swap" and "noauto" not in fields[3].split(",")]
 
 
 def cgroup_version(mounts: str) -> str:

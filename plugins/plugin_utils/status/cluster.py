@@ -6,125 +6,69 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Mapping, Sequence
 
+from ...module_utils._cluster.expiry import describe
+from ...module_utils._cluster.health import Node
 from ..table import table
-from .nodes import NodeList, node_problems, node_table
+from .checks import endpoint, hosts, kubernetes
+from .context import EXCLUDED, HostStatus, StatusContext
 
-API_BACKEND = "kube_api"
-EXCLUDED = "excluded from this run"
-NO_NODES = NodeList()
-
-
-class HostStatus(NamedTuple):
-    """The state of a host. `unknown_reason` is empty if the host was inspected."""
-
-    name: str
-    unknown_reason: str
-    holds_vip: bool
-    units: Mapping[str, str]
-    backends: Mapping[str, Mapping[str, Any]]
-    endpoint: Mapping[str, Any]
-    logins: Mapping[str, str]
-
-
-def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = False) -> HostStatus:
-    """Combine the module results `host`, `haproxy`, `endpoint` and `logins`, each of which may be missing."""
-    host = results.get("host", {})
-    servers = results.get("haproxy", {}).get("servers", [])
-    return HostStatus(
-        name=name,
-        unknown_reason=_unknown_reason(host, failed_earlier),
-        holds_vip=bool(host.get("holds_vip")),
-        units={unit: state["text"] for unit, state in host.get("units", {}).items()},
-        backends={server["name"]: server for server in servers if server["backend"] == API_BACKEND},
-        endpoint=results.get("endpoint", {}),
-        logins=results.get("logins", {}).get("logins", {}),
-    )
+CHECKS = (
+    hosts.unchecked,
+    hosts.resources,
+    hosts.swap,
+    hosts.clock_skew,
+    hosts.certificates,
+    hosts.units,
+    kubernetes.files,
+    kubernetes.control_plane,
+    endpoint.vip,
+    endpoint.backends,
+    endpoint.connections,
+    hosts.logins,
+    kubernetes.api_access,
+    kubernetes.nodes,
+    kubernetes.system_pods,
+    kubernetes.routed_network,
+)
+"""Causes come before their effects. Each check yields one line for each problem."""
 
 
-def _unknown_reason(result: Mapping[str, Any], failed_earlier: bool) -> str:
-    message = " ".join(str(result.get("msg", "")).partition("\n")[0].split())
-    if result.get("unreachable"):
-        return f"unreachable: {message.rpartition('over ssh: ')[2]}"
-    if "holds_vip" in result:
-        return ""
-    if message or failed_earlier:
-        return f"not checked: {message or 'failed or unreachable earlier in this run'}"
-    return EXCLUDED
+def problems(context: StatusContext) -> list[str]:
+    """Return the lines of all checks."""
+    return [line for check in CHECKS for line in check(context)]
 
 
-def problems(topology: Mapping[str, Any], hosts: Sequence[HostStatus], nodes: NodeList = NO_NODES) -> list[str]:
-    """Return one line for each problem, even if several hosts report it."""
-    lines = [f"{host.name} is {host.unknown_reason}" for host in hosts if host.unknown_reason not in ("", EXCLUDED)]
-    if topology["mode"] == "keepalived":
-        lines += _vip_problems(topology["address"], [host for host in hosts if host.name in topology["load_balancers"]])
-    for host in hosts:
-        lines += _unit_problems(topology, host)
-    backend_errors = (
-        (f"{name} is {server['status']}, {server['check']}", host.name)
-        for host in hosts
-        for name, server in host.backends.items()
-        if not server["up"]
-    )
-    lines += [f"{error}, reported by haproxy on {names}" for error, names in _group_by_error(backend_errors)]
-    unhealthy = (host for host in hosts if host.endpoint.get("state", "healthy") != "healthy")
-    endpoint_errors = ((host.endpoint["message"], host.name) for host in unhealthy)
-    lines += [f"API endpoint from {names}: {error}" for error, names in _group_by_error(endpoint_errors)]
-    for host in hosts:
-        login_errors = ((result, target) for target, result in host.logins.items() if result != "ok")
-        lines += [f"{host.name} cannot log in to {names}: {error}" for error, names in _group_by_error(login_errors)]
-    return [*lines, *node_problems(topology, nodes)]
-
-
-def _group_by_error(errors: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
-    hosts: dict[str, list[str]] = {}
-    for error, host in errors:
-        hosts.setdefault(error, []).append(host)
-    return [(error, ", ".join(names)) for error, names in hosts.items()]
-
-
-def _unit_problems(topology: Mapping[str, Any], host: HostStatus) -> Iterator[str]:
-    is_load_balancer = topology["mode"] == "keepalived" and host.name in topology["load_balancers"]
-    required = ("haproxy", "keepalived") if is_load_balancer and not host.unknown_reason else ()
-    yield from (f"{unit} is not installed on {host.name}" for unit in required if unit not in host.units)
-    for unit, state in host.units.items():
-        is_local_proxy = topology["mode"] == "external" and unit == "haproxy"
-        if (unit in required or is_local_proxy) and not state.startswith("active ("):
-            yield f"{unit} on {host.name} is {state}"
-
-
-def _vip_problems(vip: str, load_balancers: Sequence[HostStatus]) -> Iterator[str]:
-    active = [host.name for host in load_balancers if host.holds_vip]
-    unknown = {host.name: host.unknown_reason for host in load_balancers if host.unknown_reason}
-    if len(active) > 1:
-        yield f"{vip} is held by {' and '.join(active)} at once; allow IP protocol 112 (VRRP) between them"
-    elif not active and len(unknown) < len(load_balancers) and EXCLUDED not in unknown.values():
-        yield f"{vip} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
-
-
-def render(topology: Mapping[str, Any], hosts: Sequence[HostStatus], nodes: NodeList = NO_NODES) -> str:
-    """Return the complete status text."""
-    lines = [f"  {problem}" for problem in problems(topology, hosts, nodes)]
-    scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in hosts) else ""
+def render(context: StatusContext) -> str:
+    """Return the complete status text. It ends with the problems, or with one line if there are none."""
+    lines = [f"  {problem}" for problem in problems(context)]
+    scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
     sections = [
-        _header(topology, hosts),
-        table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(host) for host in hosts]),
-        _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in hosts}),
-        _matrix("SSH logins, from row to column", {host.name: _login_cells(host) for host in hosts}),
-        node_table(nodes),
+        list(_header(context)),
+        table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(host) for host in context.hosts]),
+        _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in context.hosts}),
+        _matrix("SSH logins, from row to column", {host.name: _login_cells(host) for host in context.hosts}),
+        _node_table(context.cluster.nodes),
         [f"problems ({len(lines)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]
     return "\n\n".join("\n".join(section) for section in sections if section)
 
 
-def _header(topology: Mapping[str, Any], hosts: Sequence[HostStatus]) -> list[str]:
-    endpoint = f"{topology['cluster_name']}: {topology['name']} ({topology['address']}) port {topology['port']}"
+def _header(context: StatusContext) -> Iterator[str]:
+    topology = context.topology
+    title = f"{topology['cluster_name']}: {topology['name']} ({topology['address']}) port {topology['port']}"
     if topology["mode"] == "external":
-        return [f"{endpoint}, external load balancer, {topology['external_lb_method']}"]
-    active = [host.name for host in hosts if host.holds_vip and host.name in topology["load_balancers"]]
-    return [f"{endpoint}, keepalived", f"VIP held by {' and '.join(active) or 'no checked host'}"]
+        yield f"{title}, external load balancer, {topology['external_lb_method']}"
+    else:
+        active = [host.name for host in context.inspected_hosts(topology["load_balancers"]) if host.health.holds_vip]
+        yield f"{title}, keepalived"
+        yield f"VIP held by {' and '.join(active) or 'no checked host'}"
+    if context.kubeadm_nodes and topology["network"] == "routed":
+        yield "pod network: routed, which does not enforce NetworkPolicy"
+    if certificates := [(entry, host.name) for host in context.hosts for entry in host.health.certificates]:
+        first, name = min(certificates, key=lambda pair: pair[0].seconds_left)
+        yield f"the first certificate {describe(first)}: {first.path} on {name}"
 
 
 def _host_row(host: HostStatus) -> list[str]:
@@ -132,8 +76,16 @@ def _host_row(host: HostStatus) -> list[str]:
         return [host.name, host.unknown_reason]
     median = host.endpoint.get("latency_ms", {}).get("median")
     first_clause = re.split(r"\. | \(|;", host.endpoint.get("message", "-"))[0]
-    endpoint = first_clause if median is None else f"{first_clause}, {median:.0f} ms"
-    return [host.name, host.units.get("haproxy", "-"), host.units.get("keepalived", "-"), endpoint]
+    units = (unit.text if unit else "-" for unit in map(host.unit, ("haproxy", "keepalived")))
+    return [host.name, *units, first_clause if median is None else f"{first_clause}, {median:.0f} ms"]
+
+
+def _node_table(nodes: Sequence[Node]) -> list[str]:
+    rows = []
+    for node in nodes:
+        state = ("not ready" if node.not_ready_reason else "ready") + (", cordoned" if node.cordoned else "")
+        rows.append([node.name, state, node.version, str(node.labels), ", ".join(node.taints) or "-"])
+    return table(("node", "state", "version", "labels", "taints"), rows) if rows else []
 
 
 def _backend_cells(host: HostStatus) -> dict[str, str]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ....module_utils._cluster import clocks
 from ....module_utils._cluster.versions import parse_version
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
 from ..context import Findings, PreflightContext
@@ -55,29 +56,15 @@ def processors(context: PreflightContext) -> Findings:
 
 
 def clock_skew(context: PreflightContext) -> Findings:
-    """Report a clock that certainly differs from the others; a slow connection never counts as skew.
-
-    If the module ran from S to E on the controller's clock and from s to e on the host's, the host's offset is between
-    e - E and s - S. The reference is the median host, so one wrong clock, even the controller's, blames no other host.
-    """
+    """Report a clock that certainly differs from the others."""
     limit = context.topology.settings["kube_preflight_clock_seconds"]
-    offsets = {
-        host.name: sorted(info["clock"][event] - info["controller_clock"][event] for event in ("started", "ended"))
-        for host, info in context.inspected_hosts()
-    }
-    if limit is None or not offsets:
+    if limit is None:
         return
-    median = sorted(offsets, key=lambda name: sum(offsets[name]))[(len(offsets) - 1) // 2]
-    median_low, median_high = offsets[median]
-    for name, (low, high) in offsets.items():
-        ahead, behind = low - median_high, median_low - high
-        if max(ahead, behind) > limit:
-            found = f"at least {max(ahead, behind):.0f} s {'ahead of' if ahead > behind else 'behind'} {median}"
-            if context.host_info[name]["clock"]["synchronized"] is False:
-                found += ", and not synchronized"
-            expected = f"clocks that differ by {limit:g} s at most"
-            fix = "synchronize the clock with chrony or systemd-timesyncd"
-            yield PreflightFinding("clock", name, "kube_preflight_clock_seconds", found, expected, fix)
+    offsets = {host.name: clocks.offset(info) for host, info in context.inspected_hosts()}
+    for name, skew in clocks.skewed(offsets, limit):
+        found = skew + (", and not synchronized" if context.host_info[name]["clock"]["synchronized"] is False else "")
+        expected = f"clocks that differ by {limit:g} s at most"
+        yield PreflightFinding("clock", name, "kube_preflight_clock_seconds", found, expected, clocks.FIX)
 
 
 def swap(context: PreflightContext) -> Findings:

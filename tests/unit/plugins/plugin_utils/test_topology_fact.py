@@ -114,6 +114,8 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "etcd_allow_even_members": False,
         "source": "urls",
         "source_dir": "",
+        "preflight_clock_seconds": 2.0,
+        "preflight_ignore": [],
         "source_remote": False,
         "api_servers": places("m1", "m2", "m3"),
         "load_balancer_hosts": places("m1", "m2", "m3"),

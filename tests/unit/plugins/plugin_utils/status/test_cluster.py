@@ -5,12 +5,11 @@
 
 from __future__ import annotations
 
-import json
 import textwrap
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import host_status, problems, render
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.nodes import node_problems, read_nodes
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import problems, render
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
 
 CONTROL_PLANE_HOSTS = ["master-1", "master-2", "master-3"]
 
@@ -24,6 +23,12 @@ def site(mode="keepalived"):
         "mode": mode,
         "external_lb_method": "redirect",
         "load_balancers": CONTROL_PLANE_HOSTS,
+        "bootstrap": "none",
+        "etcd_mode": "none",
+        "etcd": CONTROL_PLANE_HOSTS,
+        "external_lb_proxies": {},
+        "preflight_ignore": [],
+        "preflight_clock_seconds": 5,
         "network": "routed",
         "control_plane": CONTROL_PLANE_HOSTS,
         "nodes": ["node-1"],
@@ -34,7 +39,7 @@ def site(mode="keepalived"):
 
 
 def unit(active="active", sub="running"):
-    return {"active": active, "sub": sub, "text": f"{active} ({sub})"}
+    return {"active": active, "text": f"{active} ({sub})"}
 
 
 def server(name, up=True, backend="kube_api"):
@@ -43,8 +48,9 @@ def server(name, up=True, backend="kube_api"):
 
 
 def results(held=False, down=(), endpoint=None, logins=None, **units):
+    units = {"haproxy": unit(), "keepalived": unit(), **units}
     return {
-        "host": {"holds_vip": held, "units": {"haproxy": unit(), "keepalived": unit(), **units}},
+        "host": {"health": {"holds_vip": held, "units": [{"name": name, **units[name]} for name in units]}},
         "haproxy": {"running": True, "servers": [server(name, name not in down) for name in CONTROL_PLANE_HOSTS]},
         "endpoint": endpoint or {"state": "healthy", "message": "6 of 6 answer", "latency_ms": {"median": 8.6}},
         "logins": {"logins": logins or {}},
@@ -52,7 +58,7 @@ def results(held=False, down=(), endpoint=None, logins=None, **units):
 
 
 def worker():
-    return {"host": {"holds_vip": False, "units": {}}, "haproxy": {"running": False, "servers": []}}
+    return {"host": {"health": {}}, "haproxy": {"running": False, "servers": []}}
 
 
 def reports(*given):
@@ -76,7 +82,7 @@ def test_a_healthy_cluster():
         ("node-1", {**worker(), "endpoint": endpoint, "logins": {"logins": logins["node-1"]}}),
     )
 
-    assert [] == problems(site(), well)
+    assert [] == problems(StatusContext(site(), well))
     assert text(
         """
         guide: api.k8s.example.com (172.19.170.100) port 8443, keepalived
@@ -103,7 +109,7 @@ def test_a_healthy_cluster():
 
         everything is healthy
         """
-    ) == render(site(), well)
+    ) == render(StatusContext(site(), well))
 
 
 def test_a_dead_host_and_a_dead_api_server():
@@ -139,7 +145,7 @@ def test_a_dead_host_and_a_dead_api_server():
           master-3 is DOWN, L4CON Connection refused, reported by haproxy on master-2, master-3
           master-2 cannot log in to master-1: No route to host
         """
-    ) == render(site(), unhealthy)
+    ) == render(StatusContext(site(), unhealthy))
 
 
 def test_excluded_hosts_are_marked():
@@ -161,7 +167,7 @@ def test_excluded_hosts_are_marked():
 
         everything is healthy on the hosts of this run
         """
-    ) == render(site(), limited)
+    ) == render(StatusContext(site(), limited))
 
 
 HAIRPIN = {"state": "hairpin", "message": "2 of 6 fail: hairpin. This host (172.19.170.183) is one of 3 backends"}
@@ -197,7 +203,7 @@ PROBLEMS = {
     "a load balancer without its services": (
         site(),
         [("master-1", results(held=True)), ("master-2", worker())],
-        ["haproxy is not installed on master-2", "keepalived is not installed on master-2"],
+        ["haproxy is not installed on master-2, or masked", "keepalived is not installed on master-2, or masked"],
     ),
     "a module that failed on a host": (
         site("external"),
@@ -214,83 +220,13 @@ PROBLEMS = {
 
 @pytest.mark.parametrize(("given", "host_results", "expected"), PROBLEMS.values(), ids=PROBLEMS.keys())
 def test_problems_are_reported(given, host_results, expected):
-    assert expected == problems(given, reports(*host_results))
+    assert expected == problems(StatusContext(given, reports(*host_results)))
 
 
 def test_other_backends_of_haproxy_are_not_api_servers():
     host_results = {
-        "host": {"holds_vip": True, "units": {}},
+        "host": {"health": {}},
         "haproxy": {"servers": [server("peer", False, "other_balancers")]},
     }
 
     assert {} == host_status("master-1", host_results).backends
-
-
-def node(name, ready="True", message="kubelet is posting ready status", taints=(), **spec):
-    return {
-        "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name, "disk": "ssd"}},
-        "spec": {**spec, "taints": list(taints)},
-        "status": {
-            "nodeInfo": {"kubeletVersion": "v1.37.2"},
-            "conditions": [
-                {"type": "MemoryPressure", "status": "False"},
-                {"type": "Ready", "status": ready, "message": message},
-            ],
-        },
-    }
-
-
-def node_list(*nodes):
-    return read_nodes([{"rc": 0, "stdout": ""}, {"rc": 0, "stdout": json.dumps({"items": nodes})}])
-
-
-CONTROL_PLANE = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
-FOR_DATABASES = {"key": "dedicated", "value": "db", "effect": "NoExecute"}
-
-
-def test_the_nodes_are_shown_and_one_that_is_not_ready_is_a_problem():
-    nodes = node_list(
-        node("worker-1", taints=[FOR_DATABASES], unschedulable=True),
-        node("master-1", taints=[CONTROL_PLANE]),
-        node("master-2", ready="Unknown", message="Kubelet stopped posting node status."),
-    )
-
-    shown = render(site(), reports(("master-1", results(held=True))), nodes)
-
-    assert (
-        text(
-            """
-              node      state            version  labels  taints
-              master-1  ready            v1.37.2  2       node-role.kubernetes.io/control-plane:NoSchedule
-              master-2  not ready        v1.37.2  2       -
-              worker-1  ready, cordoned  v1.37.2  2       dedicated=db:NoExecute
-
-            problems (2):
-              the node master-2 is not ready: Kubelet stopped posting node status.
-              master-3 has not joined the cluster
-            """
-        )
-        == textwrap.dedent(shown[shown.index("  node ") :]).strip()
-    )
-
-
-def test_a_missing_pod_network_has_a_hint():
-    message = "container runtime network not ready: cni plugin not initialized"
-    nodes = node_list(*(node(name, ready="False", message=message) for name in [*CONTROL_PLANE_HOSTS, "worker-1"]))
-
-    expected = (
-        f"the node master-1 is not ready: {message} (kube_network is none: install a pod network, for example with "
-    )
-    assert expected + "kube_network_manifests)" == next(node_problems({**site(), "network": "none"}, nodes))
-
-
-def test_a_kubectl_error_is_reported():
-    refused = read_nodes([{"rc": 1, "stdout": "", "stderr": "E1130 one\nUnable to connect to the server: EOF"}])
-
-    assert ["cannot list the nodes: Unable to connect to the server: EOF"] == list(node_problems(site(), refused))
-
-
-def test_no_cluster_means_no_node_problems():
-    not_run = {"rc": 0, "stdout": "skipped, since /etc/kubernetes/admin.conf does not exist"}
-
-    assert [] == list(node_problems(site(), read_nodes([not_run])))

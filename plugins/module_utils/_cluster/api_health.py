@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reduce the objects that the API returns to their health."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+from typing import Any
+
+from .health import ClusterHealth, Node, Pod
+
+Object = Mapping[str, Any]
+
+START_SECONDS = 90
+"""How long a new pod may need to pull its image and pass its first probe."""
+_STARTING = ("ContainerCreating", "PodInitializing")
+_ELECTED = ("kube-controller-manager", "kube-scheduler")
+_ELECTION_SECONDS = 60  # four times the default duration of a lease
+_BAD_CONDITIONS = ("DiskPressure", "MemoryPressure", "NetworkUnavailable", "PIDPressure")
+
+
+def cluster_health(objects: Iterable[Object], now: float) -> ClusterHealth:
+    """Return the health of Nodes, NetworkPolicies, and the Pods and Leases of kube-system; each sorted by name."""
+    kinds: dict[str, list[Object]] = {}
+    for item in sorted(objects, key=lambda item: item["metadata"]["name"]):
+        kinds.setdefault(item["kind"], []).append(item)
+    policies = (policy["metadata"] for policy in kinds.get("NetworkPolicy", ()))
+    return ClusterHealth(
+        nodes=tuple(map(_node, kinds.get("Node", ()))),
+        pods=tuple(_pod(pod, now) for pod in kinds.get("Pod", ()) if not _has_ended(pod)),
+        leaderless=tuple(lease["metadata"]["name"] for lease in kinds.get("Lease", ()) if _is_abandoned(lease, now)),
+        network_policies=tuple(f"{policy['namespace']}/{policy['name']}" for policy in policies),
+    )
+
+
+def _node(node: Object) -> Node:
+    ready = _condition(node, "Ready")
+    return Node(
+        name=node["metadata"]["name"],
+        not_ready_reason="" if ready.get("status") == "True" else ready.get("message") or "no status from the kubelet",
+        cordoned=bool(node["spec"].get("unschedulable")),
+        version=node.get("status", {}).get("nodeInfo", {}).get("kubeletVersion", ""),
+        labels=len(node["metadata"].get("labels", {})),
+        taints=tuple(map(_format_taint, node["spec"].get("taints", []))),
+        conditions=tuple(name for name in _BAD_CONDITIONS if _condition(node, name).get("status") == "True"),
+    )
+
+
+def _format_taint(taint: Mapping[str, str]) -> str:
+    value = f"={taint['value']}" if taint.get("value") else ""
+    return f"{taint['key']}{value}:{taint['effect']}"
+
+
+def _has_ended(pod: Object) -> bool:
+    """Evictions and node shutdowns leave such pods behind, after their controllers have replaced them."""
+    return "deletionTimestamp" in pod["metadata"] or pod["status"].get("phase") in ("Succeeded", "Failed")
+
+
+def _pod(pod: Object, now: float) -> Pod:
+    metadata, status = pod["metadata"], pod["status"]
+    containers = [*status.get("initContainerStatuses", []), *status.get("containerStatuses", [])]
+    states = [state for container in containers if not container["ready"] for state in container["state"].values()]
+    reasons = [state["reason"] for state in states if "reason" in state]
+    ready, scheduled = _condition(pod, "Ready"), _condition(pod, "PodScheduled")
+    reason = ", ".join(reasons) or scheduled.get("message") or ready.get("message") or "no status from the kubelet"
+    has_failed = any(container["restartCount"] for container in containers) or not set(reasons) <= set(_STARTING)
+    # The CoreDNS pods of a new cluster wait for a node until the pod network is there.
+    age = now - _seconds(status.get("startTime") or metadata["creationTimestamp"])
+    return Pod(
+        name=metadata["name"],
+        app=metadata.get("labels", {}).get("k8s-app", ""),
+        node=pod["spec"].get("nodeName", ""),
+        not_ready_reason="" if ready.get("status") == "True" else reason,
+        starting=age < START_SECONDS and not has_failed,
+    )
+
+
+def _is_abandoned(lease: Object, now: float) -> bool:
+    renewed = lease.get("spec", {}).get("renewTime") or lease["metadata"]["creationTimestamp"]
+    return lease["metadata"]["name"] in _ELECTED and now - _seconds(renewed) > _ELECTION_SECONDS
+
+
+def _condition(item: Object, name: str) -> Object:
+    return next((entry for entry in item.get("status", {}).get("conditions", []) if entry["type"] == name), {})
+
+
+def _seconds(timestamp: str) -> float:
+    return datetime.fromisoformat(timestamp.replace("Z", "+00:00")).timestamp()

@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the module health_info reads on a host. Times are seconds since the epoch, on the clock of that host."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple, Optional
+
+
+class UnitHealth(NamedTuple):
+    """A systemd unit. `active` is its ActiveState, and `text` its state for people."""
+
+    name: str
+    active: str
+    text: str
+    enabled: bool = True
+    permanent: bool = True  # It has an [Install] section, unlike a service that a timer starts.
+    suspended: bool = False  # by SIGSTOP, which systemd does not notice
+
+
+class Component(NamedTuple):
+    """A static pod of the control plane. `error` is empty if it responds as healthy."""
+
+    name: str
+    error: str
+
+
+class FileSystem(NamedTuple):
+    """The file system that contains `path`, with the percentages of df(1)."""
+
+    path: str
+    used_percent: int
+    inodes_percent: int
+    read_only: bool
+
+
+class Certificate(NamedTuple):
+    """A certificate file, or the client certificate of a kubeconfig. `seconds_left` is negative after it expires."""
+
+    path: str
+    seconds_left: float
+    lifetime_seconds: float
+
+
+class Node(NamedTuple):
+    """A node. `labels` is the number of its labels; `conditions` are the true ones besides Ready."""
+
+    name: str
+    not_ready_reason: str
+    cordoned: bool
+    version: str
+    labels: int
+    taints: tuple[str, ...]
+    conditions: tuple[str, ...]
+
+
+class Pod(NamedTuple):
+    """A pod of kube-system that is meant to run. `app` is its label k8s-app; `node` is empty until it is scheduled."""
+
+    name: str
+    app: str
+    node: str
+    not_ready_reason: str
+    starting: bool  # It is new, and nothing has failed so far.
+
+
+class ClusterHealth(NamedTuple):
+    """What the API returns to a control plane node, or the error of kubectl."""
+
+    error: str = ""
+    nodes: tuple[Node, ...] = ()
+    pods: tuple[Pod, ...] = ()
+    leaderless: tuple[str, ...] = ()  # the components whose lease no instance renews
+    network_policies: tuple[str, ...] = ()  # namespace/name
+
+
+class HostHealth(NamedTuple):
+    """The state of a host. The defaults describe a host about which nothing is known."""
+
+    holds_vip: bool = False
+    units: tuple[UnitHealth, ...] = ()
+    components: tuple[Component, ...] = ()
+    missing_files: tuple[str, ...] = ()  # what the kubelet or a static pod needs at its next start
+    file_systems: tuple[FileSystem, ...] = ()
+    memory_used_percent: int = 0
+    swap: bool = False
+    swap_at_boot: tuple[str, ...] = ()
+    certificates: tuple[Certificate, ...] = ()
+    cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig
+
+
+def as_data(value: Any) -> Any:
+    """Return nested named tuples as the dictionaries and lists that a module can return."""
+    if hasattr(value, "_asdict"):
+        return {name: as_data(field) for name, field in value._asdict().items()}
+    return [as_data(entry) for entry in value] if isinstance(value, tuple) else value

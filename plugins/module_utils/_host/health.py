@@ -1,0 +1,140 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the health of a host. A broken host is the normal case here, so no reader raises an error."""
+
+from __future__ import annotations
+
+import base64
+import json
+import math
+import os
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Optional
+
+from .._clients.https import HttpClient, tls_context
+from .._cluster.api_health import cluster_health
+from .._cluster.health import Certificate, ClusterHealth, Component, FileSystem, UnitHealth
+from .._cluster.x509 import validity
+from .._net.host_facts import memory_bytes
+from .host import Host
+from .services import Service
+
+ADMIN_CONF = "/etc/kubernetes/admin.conf"
+MANIFESTS = "/etc/kubernetes/manifests"
+
+_UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
+_COMPONENTS = (
+    ("kube-apiserver", 6443, "/readyz"),
+    ("kube-controller-manager", 10257, "/healthz"),
+    ("kube-scheduler", 10259, "/healthz"),
+)
+_KUBELET_FILES = ("/etc/kubernetes/kubelet.conf", "/etc/kubernetes/pki/ca.crt", "/var/lib/kubelet/config.yaml")
+_DIRECTORIES = ("/", "/etc", "/run", "/var/lib", "/var/lib/containerd", "/var/lib/etcd", "/var/lib/kubelet", "/var/log")
+_CERTIFICATES = (
+    "/etc/etcd/pki/*.crt",
+    "/etc/kubernetes/*.conf",
+    "/etc/kubernetes/etcd/*.crt",
+    "/etc/kubernetes/pki/*.crt",
+    "/etc/kubernetes/pki/etcd/*.crt",
+    "/var/lib/kubelet/pki/kubelet-client-current.pem",
+)
+_QUERIES = (("nodes,pods,leases", "--namespace=kube-system"), ("networkpolicies.networking.k8s.io", "--all-namespaces"))
+
+
+def units(host: Host) -> Iterator[UnitHealth]:
+    """Yield the units of the cluster's programs, and those named quorum-kube-*, if they exist and are not masked."""
+    paths = (path for path in host.glob("/etc/systemd/system/quorum-kube-*") if not os.path.isdir(host.path(path)))
+    for name in (*_UNITS, *(os.path.basename(path).removesuffix(".service") for path in paths)):
+        unit = Service(host, name).show()
+        if unit.loaded:
+            permanent = any("[Install]" in host.read(path) for path in unit.paths)
+            yield UnitHealth(name, unit.active, str(unit), unit.enabled, permanent, _is_suspended(host, unit.pid))
+
+
+def _is_suspended(host: Host, pid: int) -> bool:
+    children = host.read(f"/proc/{pid}/task/{pid}/children").split()  # They do the work of haproxy and keepalived.
+    return any("\nState:\tT" in host.read(f"/proc/{process}/status") for process in (pid, *children))
+
+
+def components(host: Host) -> Iterator[Component]:
+    """Probe each control plane component that has a manifest. This works while the API is down."""
+    for name, default_port, path in _COMPONENTS:
+        if host.exists(f"{MANIFESTS}/{name}.yaml"):
+            flags = _flags(host, name)
+            address = flags.get("advertise-address") or flags.get("bind-address", "localhost")
+            yield Component(name, _probe_error(address, flags.get("secure-port", str(default_port)), path))
+
+
+def _flags(host: Host, component: str) -> dict[str, str]:
+    return dict(re.findall(r"^ *- --([\w-]+)=(\S+)$", host.read(f"{MANIFESTS}/{component}.yaml"), re.MULTILINE))
+
+
+def _probe_error(address: str, port: str, path: str) -> str:
+    try:
+        status, body = HttpClient(address, int(port), tls_context()).request(path, timeout=5)
+    except (OSError, ValueError) as error:
+        return f"port {port}: {getattr(error, 'strerror', None) or error}"
+    failed = ", ".join(re.findall(r"^\[-\](\S+)", body.decode(errors="replace"), re.MULTILINE))
+    # A server that rejects anonymous requests reveals only that it runs.
+    return "" if status in (200, 401, 403) else f"{path} returns {status}" + (f" for {failed}" if failed else "")
+
+
+def missing_files(host: Host) -> list[str]:
+    """Return the missing or empty files of the kubelet, and those below /etc/kubernetes that a static pod names."""
+    values = {value for component in _COMPONENTS for value in _flags(host, component[0]).values()}
+    paths = {value for value in values if re.fullmatch(r"/etc/kubernetes/[^,]+\.(conf|crt|key|pub|yaml)", value)}
+    return sorted(path for path in {*paths, *_KUBELET_FILES, *([ADMIN_CONF] if values else [])} if not host.read(path))
+
+
+def file_systems(host: Host, more_directories: Iterable[str]) -> list[FileSystem]:
+    """Return each file system to which the cluster writes once."""
+    by_device: dict[int, FileSystem] = {}
+    for path in (*_DIRECTORIES, *more_directories):
+        with suppress(OSError):
+            stats = os.statvfs(host.path(path))
+            blocks = _used_percent(stats.f_blocks - stats.f_bfree, stats.f_bavail)
+            inodes = _used_percent(stats.f_files - stats.f_ffree, stats.f_favail)
+            file_system = FileSystem(path, blocks, inodes, bool(stats.f_flag & os.ST_RDONLY))
+            by_device.setdefault(os.stat(host.path(path)).st_dev, file_system)
+    return list(by_device.values())
+
+
+def memory_used_percent(host: Host) -> int:
+    """Return the share of the memory that the kernel cannot reclaim."""
+    meminfo = host.read("/proc/meminfo")
+    available = memory_bytes(meminfo, "MemAvailable")
+    return _used_percent(memory_bytes(meminfo) - available, available)
+
+
+def _used_percent(used: int, available: int) -> int:
+    return math.ceil(100 * used / (used + available)) if used > 0 else 0
+
+
+def certificates(host: Host) -> Iterator[Certificate]:
+    """Yield the certificates of Kubernetes and etcd. Skip files without one, such as the kubelet's kubeconfig."""
+    for path in (path for pattern in _CERTIFICATES for path in host.glob(pattern)):
+        text = host.read(path)
+        embedded = re.search(r"client-certificate-data: (\S+)", text)
+        try:
+            not_before, not_after = validity(base64.b64decode(embedded[1]).decode() if embedded else text)
+        except (ValueError, IndexError, StopIteration):
+            continue
+        yield Certificate(path, not_after - host.clock.time(), not_after - not_before)
+
+
+def cluster(host: Host) -> Optional[ClusterHealth]:
+    """Query the API with the admin kubeconfig of the host. Return None if it has none."""
+    if not host.exists(ADMIN_CONF):
+        return None
+    kubectl = host.which("kubectl", prefer=["/usr/local/bin"]) or "kubectl"
+    options = [f"--kubeconfig={ADMIN_CONF}", "--cache-dir=/run/quorum-kube-kubectl", "--request-timeout=10s"]
+    now, objects = host.clock.time(), []
+    for query in _QUERIES:
+        result = host.run([kubectl, *options, "get", *query, "--output=json"], timeout=20)
+        if result.rc:
+            return ClusterHealth(error=result.error.splitlines()[-1])
+        objects += json.loads(result.stdout)["items"]
+    return cluster_health(objects, now)

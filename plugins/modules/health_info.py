@@ -1,0 +1,71 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: health_info
+short_description: "Internal: get the health of a host"
+description:
+  - Reads the services, control plane components, disks, memory and certificates of a host for M(quorum.kube.status).
+  - On a control plane node, it also reads the nodes and the pods of C(kube-system).
+options:
+  address: {type: str, required: true, description: The address of the API endpoint.}
+  directories: {type: list, elements: path, default: [], description: Data directories in other than the usual places.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the health of the host
+  quorum.kube.health_info:
+    address: 172.19.170.100
+  register: host
+"""
+
+RETURN = r"""
+health: {type: dict, returned: success, description: The fields of C(HostHealth) in C(module_utils/_cluster/health.py).}
+clock: {type: dict, returned: success, description: When the module C(started) and C(ended) on the clock of the host.}
+controller_clock: {type: dict, returned: always, description: The same on the clock of the Ansible controller.}
+"""
+
+from ..module_utils._clients.endpoint import is_local
+from ..module_utils._cluster.health import HostHealth, as_data
+from ..module_utils._host import health, swap
+from ..module_utils._host.host import Host
+from ..module_utils._module import Params, Result, run
+
+ARGUMENT_SPEC = {
+    "address": {"type": "str", "required": True},
+    "directories": {"type": "list", "elements": "path", "default": []},
+}
+
+
+def work(host: Host, params: Params) -> Result:
+    started = host.clock.time()
+    state = HostHealth(
+        holds_vip=is_local(params["address"]),
+        units=tuple(health.units(host)),
+        components=tuple(health.components(host)),
+        missing_files=tuple(health.missing_files(host)),
+        file_systems=tuple(health.file_systems(host, params["directories"])),
+        memory_used_percent=health.memory_used_percent(host),
+        swap=swap.is_on(host),
+        swap_at_boot=tuple(swap.at_boot(host)),
+        certificates=tuple(health.certificates(host)),
+        cluster=health.cluster(host),
+    )
+    return {"health": as_data(state), "clock": {"started": started, "ended": host.clock.time()}}
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

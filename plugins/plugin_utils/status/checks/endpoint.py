@@ -1,0 +1,47 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of the VIP, the load balancers and the API endpoint."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..context import EXCLUDED, StatusContext, group_by_error
+
+
+def vip(context: StatusContext) -> Iterator[str]:
+    """Report a VIP that is not on exactly one load balancer."""
+    if context.topology["mode"] != "keepalived":
+        return
+    address, load_balancers = context.topology["address"], context.topology["load_balancers"]
+    holders = [host.name for host in context.hosts if host.health.holds_vip]
+    for name in holders:
+        if name not in load_balancers:
+            yield f"{address} is on {name}, which is not a load balancer; remove it there with ip address del"
+    active = [name for name in holders if name in load_balancers]
+    hosts = [host for host in context.hosts if host.name in load_balancers]
+    unknown = {host.name: host.unknown_reason for host in hosts if host.unknown_reason}
+    if len(active) > 1:
+        yield f"{address} is held by {' and '.join(active)} at once; allow IP protocol 112 (VRRP) between them"
+    elif not active and len(unknown) < len(hosts) and EXCLUDED not in unknown.values():
+        yield f"{address} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
+
+
+def backends(context: StatusContext) -> Iterator[str]:
+    """Report the API servers that a haproxy does not use."""
+    errors = (
+        (f"{name} is {server['status']}, {server['check']}", host.name)
+        for host in context.hosts
+        for name, server in host.backends.items()
+        if not server["up"]
+    )
+    for error, names in group_by_error(errors):
+        yield f"{error}, reported by haproxy on {names}"
+
+
+def connections(context: StatusContext) -> Iterator[str]:
+    """Report the hosts from which connections to the API endpoint fail."""
+    unhealthy = (host for host in context.hosts if host.endpoint.get("state", "healthy") != "healthy")
+    for error, names in group_by_error((host.endpoint["message"], host.name) for host in unhealthy):
+        yield f"API endpoint from {names}: {error}"

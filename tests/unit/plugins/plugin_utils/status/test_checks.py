@@ -1,0 +1,192 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each status check, on a cluster of one host. The health passes through JSON, as it does in a play."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.expiry import DAY
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import (
+    Certificate,
+    ClusterHealth,
+    Component,
+    FileSystem,
+    HostHealth,
+    Node,
+    Pod,
+    UnitHealth,
+    as_data,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import CHECKS, render
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
+from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
+
+VARIABLES = {
+    "ansible_host": "10.0.0.1",
+    "kube_ha_address": "10.0.0.100",
+    "kube_ha_name": "api.example.com",
+    "kube_ha_mode": "keepalived",
+    "kube_bootstrap": "kubeadm",
+    "kube_network": "routed",
+}
+TOPOLOGY = topology({"m1": VARIABLES}, {"all": ["m1"], "kube_control_plane": ["m1"]})
+NODE = Node("m1", "", False, "v1.37.2", 2, (), ())
+PROXY = Pod("kube-proxy-x", "kube-proxy", "m1", "", False)
+RENEW = "no playbook renews it: run kubeadm certs renew all and restart the control plane, see docs/certificates.md"
+KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
+
+
+def context(health, **settings):
+    result = {"health": json.loads(json.dumps(as_data(health)))}
+    return StatusContext({**TOPOLOGY, **settings}, [host_status("m1", {"host": result})])
+
+
+def units(name, active="active", **state):
+    names = ("containerd", "etcd", "haproxy", "keepalived", "kubelet", "quorum-kube-routes")
+    others = (UnitHealth(other, "active", "active") for other in names if other != name)
+    return HostHealth(units=(*others, UnitHealth(name, active, active, **state)))
+
+
+def cluster(node=NODE, pod=PROXY, **fields):
+    return HostHealth(cluster=ClusterHealth(nodes=(node,), pods=(pod,), **fields))
+
+
+def certificates(seconds_left, *paths):
+    return HostHealth(certificates=tuple(Certificate(path, seconds_left, 365 * DAY) for path in paths))
+
+
+CASES = {
+    "a stopped kubelet": (hosts.units, units("kubelet", "inactive"), ["kubelet on m1 is inactive"]),
+    "a disabled etcd": (
+        hosts.units,
+        units("etcd", enabled=False),
+        ["etcd on m1 is disabled and does not start at boot"],
+    ),
+    "a suspended containerd": (
+        hosts.units,
+        units("containerd", suspended=True),
+        ["containerd on m1 is suspended; run systemctl kill --signal=CONT containerd"],
+    ),
+    "an idle service of a timer": (hosts.units, units("quorum-kube-x", "inactive", permanent=False), []),
+    "a failed service of a timer": (
+        hosts.units,
+        units("quorum-kube-x", "failed", permanent=False),
+        ["quorum-kube-x on m1 is failed"],
+    ),
+    "resources at their limits": (
+        hosts.resources,
+        HostHealth(file_systems=(FileSystem("/", 85, 85, False),), memory_used_percent=95),
+        [],
+    ),
+    "exhausted resources": (
+        hosts.resources,
+        HostHealth(file_systems=(FileSystem("/", 86, 99, True),), memory_used_percent=96),
+        [
+            "the file system of / on m1 is read-only",
+            "the file system of / on m1 is 86% full",
+            "the file system of / on m1 uses 99% of its inodes",
+            "m1 uses 96% of its memory",
+        ],
+    ),
+    "M1 swap now and at boot": (
+        hosts.swap,
+        HostHealth(swap=True, swap_at_boot=("dev-zram0.swap",)),
+        [
+            "m1 has swap, so its kubelet cannot restart; run swapoff --all",
+            "the next boot of m1 enables swap, so its kubelet will not start; remove dev-zram0.swap",
+        ],
+    ),
+    "F7 certificates with two minutes left": (
+        hosts.certificates,
+        certificates(120, "/etc/kubernetes/admin.conf", "/etc/kubernetes/pki/apiserver.crt"),
+        [f"on m1, the certificate /etc/kubernetes/admin.conf expires in 2 minutes (1 more due); {RENEW}"],
+    ),
+    "F7 an expired etcd certificate": (
+        hosts.certificates,
+        certificates(-3 * DAY, "/etc/etcd/pki/peer.crt"),
+        ["on m1, the certificate /etc/etcd/pki/peer.crt expired 3 days ago; run quorum.kube.etcd"],
+    ),
+    "F7 the kubelet still has time to renew": (hosts.certificates, certificates(37 * DAY, KUBELET_CERT), []),
+    "a broken control plane": (
+        kubernetes.control_plane,
+        cluster(leaderless=("kube-scheduler",))._replace(components=(Component("kube-apiserver", "timed out"),)),
+        [
+            "m1 has no manifest in /etc/kubernetes/manifests for kube-controller-manager, kube-scheduler",
+            "kube-apiserver on m1 is unhealthy: timed out",
+            "no kube-scheduler is the leader; see the logs of its pods",
+        ],
+    ),
+    "a deleted key": (
+        kubernetes.files,
+        units("kubelet")._replace(missing_files=("sa.key",)),
+        ["missing or empty on m1: sa.key"],
+    ),
+    "kubectl fails": (kubernetes.api_access, cluster(error="EOF"), ["cannot list the nodes on m1: EOF"]),
+    "no cluster": (kubernetes.nodes, HostHealth(), []),
+    "a deleted node": (kubernetes.nodes, HostHealth(cluster=ClusterHealth()), ["m1 has not joined the cluster"]),
+    "an unusable node": (
+        kubernetes.nodes,
+        cluster(NODE._replace(not_ready_reason="PLEG", cordoned=True, conditions=("DiskPressure",))),
+        [
+            "the node m1 is not ready: PLEG",
+            "the node m1 reports DiskPressure",
+            "the node m1 is cordoned; after maintenance, run kubectl uncordon m1",
+        ],
+    ),
+    "a crashing pod": (
+        kubernetes.system_pods,
+        cluster(pod=PROXY._replace(not_ready_reason="Error")),
+        ["the pod kube-system/kube-proxy-x on m1 is not ready: Error"],
+    ),
+    "a starting pod": (kubernetes.system_pods, cluster(pod=PROXY._replace(not_ready_reason="new", starting=True)), []),
+    "no kube-proxy": (
+        kubernetes.routed_network,
+        cluster(pod=PROXY._replace(app="")),
+        ["no kube-proxy pod runs on m1; check the DaemonSet kube-system/kube-proxy"],
+    ),
+    "F9 M9 a NetworkPolicy": (
+        kubernetes.routed_network,
+        cluster(network_policies=("shop/deny",)),
+        ["kube_network: routed does not enforce the NetworkPolicy shop/deny; see docs/security.md"],
+    ),
+}
+
+
+@pytest.mark.parametrize(("check", "health", "expected"), CASES.values(), ids=CASES.keys())
+def test_check(check, health, expected):
+    assert check in CHECKS
+    assert expected == list(check(context(health)))
+
+
+def test_a_skewed_clock_is_reported():
+    def result(offset):
+        return {"clock": {"started": offset, "ended": offset + 1}, "controller_clock": {"started": 0, "ended": 1}}
+
+    statuses = [host_status(name, {"host": result(offset)}) for name, offset in (("a", 0), ("b", 0), ("c", 60))]
+
+    assert [
+        "the clock of c is at least 60 s ahead of b; synchronize the clock with chrony or systemd-timesyncd"
+    ] == list(hosts.clock_skew(StatusContext(TOPOLOGY, statuses)))
+
+
+def test_f10_the_vip_on_another_host_than_a_load_balancer_is_reported():
+    lines = list(endpoint.vip(context(HostHealth(holds_vip=True), load_balancers=[])))
+
+    assert ["10.0.0.100 is on m1, which is not a load balancer; remove it there with ip address del"] == lines
+
+
+def test_a_missing_pod_network_has_a_hint():
+    lines = list(kubernetes.nodes(context(cluster(NODE._replace(not_ready_reason="no network")), network="none")))
+
+    assert [f"the node m1 is not ready: no network{kubernetes.NETWORK_HINT}"] == lines
+
+
+def test_the_nodes_are_shown():
+    shown = render(context(cluster(NODE._replace(cordoned=True, taints=("dedicated=db:NoExecute",)))))
+
+    assert "  m1    ready, cordoned  v1.37.2  2       dedicated=db:NoExecute" in shown.splitlines()
+    assert "everything is healthy" not in shown
