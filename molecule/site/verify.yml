@@ -34,7 +34,7 @@
         that: ansible_play_hosts | map('extract', hostvars, ['load_balancer', 'holds_vip']) | select | length == 1
       run_once: true
 
-    - name: Test the SSH logins between all hosts
+    - name: Test the SSH logins of the control plane nodes
       quorum.kube.ssh_trust_logins_info:
         cluster: "{{ site.cluster_name }}"
         hostname: "{{ inventory_hostname }}"

@@ -7,13 +7,13 @@
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
     playbook: quorum.kube.ssh_trust
     expected_codes: [0]
-    to_first: [exec, node-1, --, ssh, -n, -o, BatchMode=yes, master-1, "true"]
+    to_first: [exec, master-2, --, ssh, -n, -o, BatchMode=yes, master-1, "true"]
     from_first: [exec, master-1, --, ssh, -n, -o, BatchMode=yes, node-1, "true"]
   tasks:
-    - name: Run with from_first and restricted keys
+    - name: Run with from_first
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
-        arguments: [-e, ssh_trust_mesh=from_first, -e, '{"ssh_trust_authorized_options": ["restrict"], "ssh_trust_authorized_from_addresses": true}']
+        arguments: [-e, ssh_trust_mesh=from_first]
 
     - name: Verify that the first host can log in
       ansible.builtin.command:
@@ -27,14 +27,14 @@
       changed_when: false
       failed_when: rejected.rc == 0
 
-    - name: Restore the full mesh
+    - name: Restore the default mesh
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: []
 
     - name: "N9: stop a host"
       ansible.builtin.command:
-        argv: ["{{ lab }}", kill, node-2]
+        argv: ["{{ lab }}", kill, master-3]
       changed_when: true
 
     - name: "N9: run without it"
@@ -48,17 +48,17 @@
         that:
           - run.stdout is search('master-1 .*unreachable=0 .*failed=0')
           - run.stdout is search('node-1 .*unreachable=0 .*failed=0')
-          - "'master-1 -> node-2: ' in run.stdout"
+          - "'master-1 -> master-3: ' in run.stdout"
         fail_msg: "{{ run.stdout_lines }}"
 
     - name: "N9: verify that its key stays authorized"
       ansible.builtin.command:
-        argv: ["{{ lab }}", exec, master-1, --, grep, -c, quorum.kube/guide/node-2, /root/.ssh/authorized_keys]
+        argv: ["{{ lab }}", exec, master-1, --, grep, -c, quorum.kube/guide/master-3, /root/.ssh/authorized_keys]
       changed_when: false
 
     - name: "N9: start the host"
       ansible.builtin.command:
-        argv: ["{{ lab }}", start, node-2]
+        argv: ["{{ lab }}", start, master-3]
       changed_when: true
 
     - name: "H4: run with a limit"
@@ -110,7 +110,7 @@
     - name: "S9: set up trust for that user"
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
-        arguments: [-e, ssh_trust_user=deploy]
+        arguments: [-e, ssh_trust_user=deploy, -e, ssh_trust_mesh=full]
         expected_codes: [0]
 
     - name: "S9: verify the owner and modes of the files"

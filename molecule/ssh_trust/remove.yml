@@ -1,4 +1,11 @@
 ---
+- name: Set up a full mesh with unrestricted keys
+  ansible.builtin.import_playbook: quorum.kube.ssh_trust
+  vars:
+    ssh_trust_mesh: full
+    ssh_trust_authorized_options: []
+    ssh_trust_authorized_from_addresses: false
+
 - name: Remove node-2 from the mesh and revoke its key
   hosts: all:!node-2
   gather_facts: false
@@ -6,6 +13,7 @@
   vars: &mesh
     ssh_trust_cluster_name: "{{ kube_cluster_name }}"
     ssh_trust_hosts: "{{ (hostvars | quorum.kube.topology(groups)).ssh_trust_hosts | rejectattr('name', 'eq', 'node-2') }}"
+    ssh_trust_mesh: full
     ssh_trust_revocation: true
   tasks:
     - name: Get the key of node-2
@@ -77,9 +85,21 @@
     - name: Verify that a key in use is no longer revoked
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
-        arguments: [-e, ssh_trust_revocation=true]
+        arguments: [-e, ssh_trust_revocation=true, -e, ssh_trust_mesh=full]
 
-    - name: Run without revocation
+    - name: "C2: copy the key of a worker, and that of a control plane node to the worker"
+      ansible.builtin.command:
+        argv:
+          - "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
+          - exec
+          - node-1
+          - --
+          - sh
+          - -c
+          - cd /root && cp -p .ssh/quorum_guide worker_key && scp -p master-2:.ssh/quorum_guide stolen_key
+      changed_when: true
+
+    - name: Run with the default mesh and without revocation
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
         arguments: []
@@ -97,3 +117,20 @@
           ! ls /etc/ssh/quorum_kube_revoked_keys /etc/ssh/sshd_config.d/00-quorum-kube.conf && sshd -T | grep -i '^revokedkeys none'
         executable: /bin/bash
       changed_when: true
+
+    - name: "C2: verify that neither copied key works from the worker"
+      ansible.builtin.command:
+        cmd: >-
+          ssh -n -i /root/worker_key -i /root/stolen_key -o BatchMode=yes -o StrictHostKeyChecking=no
+          -o UserKnownHostsFile=/dev/null {{ hostvars['master-1'].ansible_host }} hostname
+      register: attack
+      changed_when: false
+      failed_when: "'Permission denied' not in attack.stderr or 'not accessible' in attack.stderr"
+      when: inventory_hostname == 'node-1'
+
+    - name: "C2: verify that a key allows no forwarding"
+      ansible.builtin.command: ssh -n -o BatchMode=yes -W 127.0.0.1:22 node-1
+      register: forwarding
+      changed_when: false
+      failed_when: "'administratively prohibited' not in forwarding.stderr"
+      when: inventory_hostname == 'master-1'

@@ -1,6 +1,6 @@
 ---
 - name: Prepare the rotation
-  hosts: all
+  hosts: kube_control_plane
   gather_facts: false
   become: true
   tasks:
@@ -40,7 +40,7 @@
         quiet: true
 
 - name: Use the old key
-  hosts: all
+  hosts: kube_control_plane
   gather_facts: false
   become: true
   vars:

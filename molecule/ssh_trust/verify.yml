@@ -1,6 +1,6 @@
 ---
-- name: Log in from every host to every other
-  hosts: all
+- name: Log in from every control plane node to every other host
+  hosts: kube_control_plane
   gather_facts: false
   become: true
   vars:
@@ -31,6 +31,25 @@
       changed_when: false
       failed_when: known.stdout | int != 3 * others | length
 
+    - name: "S5: verify that there is one private key with mode 0600"
+      ansible.builtin.shell:
+        cmd: set -o pipefail; stat -c '%n %a %U' /root/.ssh/quorum_* && ssh-keygen -lf /root/.ssh/quorum_guide | cut -d' ' -f2
+        executable: /bin/bash
+      register: key_files
+      changed_when: false
+      failed_when: key_files.stdout_lines[:-1] != ['/root/.ssh/quorum_guide 600 root', '/root/.ssh/quorum_guide.pub 644 root']
+
+    - name: "S5: verify that each host has a different key"
+      ansible.builtin.assert:
+        that: ansible_play_hosts | map('extract', hostvars) | map(attribute='key_files.stdout_lines') | map('last') | unique | length == ansible_play_hosts | length
+        quiet: true
+      run_once: true
+
+- name: Verify the limits of the trust
+  hosts: all
+  gather_facts: false
+  become: true
+  tasks:
     - name: "S3: verify that unmanaged lines are unchanged"
       ansible.builtin.shell:
         cmd: |
@@ -42,16 +61,12 @@
       changed_when: false
       failed_when: unmanaged.stdout + unmanaged.stderr != ''
 
-    - name: "S5: verify that there is one private key with mode 0600"
+    - name: "C2: verify that a worker has no key and cannot log in"
       ansible.builtin.shell:
-        cmd: set -o pipefail; stat -c '%n %a %U' /root/.ssh/quorum_* && ssh-keygen -lf /root/.ssh/quorum_guide | cut -d' ' -f2
-        executable: /bin/bash
-      register: key_files
+        cmd: >-
+          ls /root/.ssh/quorum_*; ssh -n -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null
+          {{ hostvars['master-1'].ansible_host }} hostname
+      register: attack
       changed_when: false
-      failed_when: key_files.stdout_lines[:-1] != ['/root/.ssh/quorum_guide 600 root', '/root/.ssh/quorum_guide.pub 644 root']
-
-    - name: "S5: verify that each host has a different key"
-      ansible.builtin.assert:
-        that: groups['all'] | map('extract', hostvars) | map(attribute='key_files.stdout_lines') | map('last') | unique | length == groups['all'] | length
-        quiet: true
-      run_once: true
+      failed_when: attack.stdout != '' or 'Permission denied' not in attack.stderr
+      when: inventory_hostname not in groups.kube_control_plane

@@ -21,7 +21,12 @@ options:
       aliases: {type: list, elements: str, default: [], description: Additional names.}
       addresses: {type: list, elements: str, required: true, description: IP addresses. Logins by name use the first.}
       port: {type: int, description: SSH port. Defaults to the port in the host's sshd configuration.}
-  mesh: {type: str, choices: [from_first, full, pairs], default: full, description: Which hosts log in to which.}
+      control_plane: {type: bool, default: false, description: Whether the host is a control plane node.}
+  mesh:
+    description: Which hosts log in to which.
+    type: str
+    choices: [from_control_plane, from_first, full, pairs]
+    default: from_control_plane
   pairs:
     description: Allowed logins with O(mesh=pairs).
     type: list
@@ -30,6 +35,7 @@ options:
     suboptions:
       source: {type: str, required: true, description: Host that logs in.}
       target: {type: str, required: true, description: Host that accepts the login.}
+  authorized_from_addresses: {type: bool, default: true, description: Whether a key works only from its host.}
   user: {type: str, default: root, description: User on both ends of a login.}
   key_file: {type: str, default: "", description: Private key in the home directory. Empty is C(.ssh/quorum_<cluster>).}
 requirements:

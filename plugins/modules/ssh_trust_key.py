@@ -9,7 +9,7 @@ DOCUMENTATION = r"""
 module: ssh_trust_key
 short_description: "Internal: create or rotate the SSH key pair of a host"
 description:
-  - Creates a key pair if the host logs in to other hosts. The private key never leaves the host.
+  - Creates a key pair if the host logs in to other hosts, and otherwise removes it. The private key stays on the host.
   - To rotate it, O(stage=next) creates a second pair, and O(stage=promote) replaces the first pair with it.
   - Fails before it changes anything if sshd would reject the logins of other hosts.
 options:
@@ -129,7 +129,11 @@ def promote(host: Host, path: str) -> bool:
 def remove_pairs(host: Host, options: TrustOptions) -> bool:
     """Remove the pairs whose comment marks them as managed, for any cluster. Return whether there were any."""
     default_paths = host.glob(os.path.join(options.user.pw_dir, ".ssh", "quorum_*"))
-    candidates = [options.key_path, options.key_path + NEXT_SUFFIX, *default_paths]
+    return remove_managed(host, [options.key_path, options.key_path + NEXT_SUFFIX, *default_paths])
+
+
+def remove_managed(host: Host, candidates: list[str]) -> bool:
+    """Remove the managed pairs among these private keys. Return whether there were any."""
     managed = [path for path in candidates if key_owner(read_exact(host, f"{path}.pub") or "")]
     if not host.check_mode:
         for path in managed:
@@ -151,13 +155,17 @@ def work(host: Host, params: Params) -> Result:
     settings = sshd_settings(host, user.pw_name)
     if trust.sources and (problems := login_problems(settings, user.pw_name)):
         raise InputError(problems)
-    comment, is_source = trust.comment(trust.hostname), bool(trust.targets)
+    comment = trust.comment(trust.hostname)
+    identity = {"name": trust.hostname, "host_keys": host_keys(host, settings), "port": port(settings)}
     keys = []
     with acting_as(user):
-        changed = is_source and ensure_directory(host, os.path.dirname(key_path), user)
+        if not trust.targets:  # a host that is down may still accept the key of a previous mesh
+            changed = remove_managed(host, [key_path, key_path + NEXT_SUFFIX])
+            return {"changed": changed, "identity": {**identity, "public_keys": []}}
+        changed = ensure_directory(host, os.path.dirname(key_path), user)
         if stage == "promote":
             changed |= promote(host, key_path)
-        for path, required in ((key_path, is_source), (key_path + NEXT_SUFFIX, is_source and stage == "next")):
+        for path, required in ((key_path, True), (key_path + NEXT_SUFFIX, stage == "next")):
             if os.path.lexists(host.path(path)):
                 key, repaired = repair_pair(host, path, key_type, comment)
                 keys.append(key)
@@ -166,8 +174,7 @@ def work(host: Host, params: Params) -> Result:
                 changed = True
                 if not host.check_mode:
                     keys.append(create_pair(host, path, key_type, bits, comment))
-    sshd = {"host_keys": host_keys(host, settings), "port": port(settings)}
-    return {"changed": changed, "identity": {"name": trust.hostname, "public_keys": keys, **sshd}}
+    return {"changed": changed, "identity": {**identity, "public_keys": keys}}
 
 
 def main() -> None:

@@ -32,17 +32,28 @@ EXAMPLES = r"""
 RETURN = r"""
 name: {type: str, returned: success, description: Name of the current host.}
 logins: {type: dict, returned: success, description: V(ok) or the error of ssh for each target.}
+unexpected_sources: {type: list, elements: str, returned: success, description: Authorized hosts that O(mesh) excludes.}
 rejected: {type: list, elements: str, returned: success, description: Hosts in O(identities) whose login failed.}
 unreachable_hosts: {type: list, elements: str, returned: success, description: Other hosts whose login failed.}
 """
 
 from concurrent.futures import ThreadPoolExecutor
-from typing import cast
+from typing import Optional, cast
 
+from ..module_utils._host.files import acting_as
 from ..module_utils._host.host import TIMED_OUT, Host
-from ..module_utils._host.ssh_trust import IDENTITIES, NEXT_SUFFIX, OPTIONS, TrustOptions, parse_options
+from ..module_utils._host.ssh_trust import (
+    IDENTITIES,
+    NEXT_SUFFIX,
+    OPTIONS,
+    TrustOptions,
+    parse_options,
+    read_block,
+    sshd_settings,
+)
 from ..module_utils._hosts.matrix import OK
-from ..module_utils._hosts.ssh_lines import NOT_CONTACTED, SSH_PORT
+from ..module_utils._hosts.ssh_lines import NOT_CONTACTED, SSH_PORT, unexpected_sources
+from ..module_utils._hosts.sshd import authorized_keys_path
 from ..module_utils._hosts.trust import Peer, Trust
 from ..module_utils._module import Params, Result, run
 
@@ -68,19 +79,19 @@ ARGUMENT_SPEC = {
 }
 
 
-def ssh_command(options: TrustOptions, peer: Peer, stage: str, timeout: int) -> list[str]:
-    """Return the command that logs in to `peer`."""
+def ssh_command(options: TrustOptions, peer: Peer, stage: str, timeout: int, source: Optional[str]) -> list[str]:
+    """Return the command that logs in to `peer`. `source` is the local address that ssh_config binds, if any."""
     ssh = ["ssh", "-n", "-T", *SSH_OPTIONS, f"-oConnectTimeout={timeout}", "-l", options.user.pw_name]
     if stage != "next":
         return [*ssh, peer.name, "true"]
     # Bypass ssh_config, which would also offer the old key.
     port = peer.port or options.identities.get(peer.name, NOT_CONTACTED).port or SSH_PORT
+    ssh += ["-b", source] if source else []
     return [*ssh, "-F", "/dev/null", "-i", options.key_path + NEXT_SUFFIX, "-p", str(port), peer.addresses[0], "true"]
 
 
-def log_in(host: Host, options: TrustOptions, peer: Peer, stage: str, timeout: int) -> str:
+def log_in(host: Host, options: TrustOptions, argv: list[str], timeout: int) -> str:
     """Return OK or the last error line of ssh. Retry while sshd is busy."""
-    argv = ssh_command(options, peer, stage, timeout)
     for attempt in range(ATTEMPTS):
         host.clock.sleep(attempt)
         result = host.run(argv, timeout=3 * timeout, user=options.user, env={"LC_ALL": "C"})
@@ -100,17 +111,28 @@ def staggered_targets(trust: Trust) -> list[Peer]:
     return sorted(trust.targets, key=lambda peer: (index[peer.name] - index[trust.hostname]) % len(index))
 
 
+def authorized_lines(host: Host, options: TrustOptions) -> list[str]:
+    """Return the managed lines of the user's authorized_keys."""
+    user = options.user
+    path = authorized_keys_path(sshd_settings(host, user.pw_name), user.pw_name, user.pw_dir)
+    with acting_as(user):
+        return list(read_block(host, path).content) if path else []
+
+
 def work(host: Host, params: Params) -> Result:
     """Test the login to each target."""
     options, stage, timeout = parse_options(params), params["stage"], params["timeout"]
     trust = cast(Trust, options.trust)  # this module has no `state: absent`
+    sources = trust.source_addresses() if params["authorized_from_addresses"] else {}
+    argv = {peer: ssh_command(options, peer, stage, timeout, sources.get(peer.name)) for peer in trust.targets}
     with ThreadPoolExecutor(PARALLEL_LOGINS) as pool:
-        futures = {peer: pool.submit(log_in, host, options, peer, stage, timeout) for peer in staggered_targets(trust)}
+        futures = {peer: pool.submit(log_in, host, options, argv[peer], timeout) for peer in staggered_targets(trust)}
     logins = {peer.name: futures[peer].result() for peer in trust.targets}
     failed = [name for name, text in logins.items() if text != OK]
     return {
         "name": trust.hostname,
         "logins": logins,
+        "unexpected_sources": unexpected_sources(trust, authorized_lines(host, options)),
         "rejected": [name for name in failed if name in options.identities],
         # Ansible reserves the key `unreachable` for a failed connection to the current host.
         "unreachable_hosts": [name for name in failed if name not in options.identities],

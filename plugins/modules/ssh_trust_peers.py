@@ -14,7 +14,6 @@ description:
 options:
   state: {type: str, choices: [present, absent], default: present, description: Whether the blocks and drop-in exist.}
   authorized_options: {type: list, elements: str, default: [], description: Options of each authorized key.}
-  authorized_from_addresses: {type: bool, default: false, description: Whether a key works only from its host.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -69,7 +68,6 @@ ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "identities": IDENTITIES,
     "authorized_options": {"type": "list", "elements": "str", "default": []},
-    "authorized_from_addresses": {"type": "bool", "default": False},
 }
 
 
@@ -78,7 +76,7 @@ def with_content(file: SplitFile, content: list[str]) -> Optional[str]:
     return insert_block(file.outside, MARKER, content, file.position) if content else join_lines(file.outside) or None
 
 
-def stage_client_files(host: Host, options: TrustOptions) -> FileChanges:
+def stage_client_files(host: Host, options: TrustOptions, from_addresses: bool) -> FileChanges:
     """Stage the known hosts, the drop-in, and an Include line if ssh_config has none."""
     changes, trust = FileChanges(host), options.trust
     targets = trust.targets if trust else ()
@@ -86,6 +84,8 @@ def stage_client_files(host: Host, options: TrustOptions) -> FileChanges:
     identities = ssh_lines.with_stored_host_keys(targets, options.identities, known_hosts.content)
     changes.stage(KNOWN_HOSTS, with_content(known_hosts, ssh_lines.known_hosts(targets, identities)))
     lines = ssh_lines.client_config(trust, options.user.pw_name, f"~/{options.key_file}", identities) if trust else []
+    if trust and from_addresses:
+        lines += ssh_lines.bind_config(trust, options.user.pw_name)
     changes.stage(DROP_IN, "\n".join([DROP_IN_HEADER, *lines, ""]) if lines else None)
     config = read_block(host, CLIENT_CONFIG)
     include = [f"Include {DROP_INS}/*.conf"] if lines and not includes_drop_ins(config, DROP_INS) else []
@@ -102,10 +102,11 @@ def work(host: Host, params: Params) -> Result:
     ssh_lines.check_options(key_options)
     settings = sshd_settings(host, user.pw_name)
     path = authorized_keys_path(settings, user.pw_name, user.pw_dir)
-    if path is None:
+    if path is None and trust and trust.sources:
         expected = f"a file in the home directory of {user.pw_name}"
         raise InputError([Problem("sshd: AuthorizedKeysFile", " ".join(settings["authorizedkeysfile"]), expected)])
-    system, home = stage_client_files(host, options), FileChanges(host)
+    path = path or f"{user.pw_dir}/.ssh/authorized_keys"
+    system, home = stage_client_files(host, options, from_addresses), FileChanges(host)
     with acting_as(user):
         file = read_block(host, path)
         lines = ssh_lines.authorized_keys(trust, identities, file.content, key_options, from_addresses) if trust else []

@@ -102,11 +102,13 @@ def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:
         "load_balancer_hosts": [target for target in targets if target["name"] in topology.load_balancers],
         "etcd_members": [_etcd_member(hosts[name]) for name in topology.etcd],
         "hosts_entries": entries,
-        "ssh_trust_hosts": [
-            {"name": name, "aliases": [] if host["fqdn"] == name else [host["fqdn"]], "addresses": host["addresses"]}
-            for name, host in hosts.items()
-        ],
+        "ssh_trust_hosts": [_ssh_trust_host(host, name in topology.control_plane) for name, host in hosts.items()],
     }
+
+
+def _ssh_trust_host(host: Mapping[str, Any], control_plane: bool) -> dict[str, Any]:
+    aliases = [] if host["fqdn"] == host["name"] else [host["fqdn"]]
+    return {"name": host["name"], "aliases": aliases, "addresses": host["addresses"], "control_plane": control_plane}
 
 
 def _etcd_member(host: Mapping[str, Any]) -> dict[str, Any]:

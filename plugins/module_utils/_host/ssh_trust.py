@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, Optional
 from .._hosts.managed_block import SplitFile, remove_block
 from .._hosts.ssh_lines import Identity, parse_identities
 from .._hosts.sshd import Settings, parse_settings
-from .._hosts.trust import Trust, parse_trust
+from .._hosts.trust import DEFAULT_MESH, MESHES, Trust, parse_trust
 from .._kube.api.errors import InputError, Problem
 from .files import read_exact
 from .host import Host
@@ -28,14 +28,16 @@ HOST_OPTIONS = {
     "aliases": {"type": "list", "elements": "str", "default": []},
     "addresses": {"type": "list", "elements": "str", "required": True},
     "port": {"type": "int"},
+    "control_plane": {"type": "bool", "default": False},
 }
 PAIR_OPTIONS = {"source": {"type": "str", "required": True}, "target": {"type": "str", "required": True}}
 OPTIONS: dict[str, Any] = {
     "cluster": {"type": "str", "default": ""},
     "hostname": {"type": "str", "default": ""},
     "hosts": {"type": "list", "elements": "dict", "options": HOST_OPTIONS, "default": []},
-    "mesh": {"type": "str", "choices": ["from_first", "full", "pairs"], "default": "full"},
+    "mesh": {"type": "str", "choices": list(MESHES), "default": DEFAULT_MESH},
     "pairs": {"type": "list", "elements": "dict", "options": PAIR_OPTIONS, "default": []},
+    "authorized_from_addresses": {"type": "bool", "default": True},
     "user": {"type": "str", "default": "root"},
     "key_file": {"type": "str", "default": "", "no_log": False},
 }

@@ -13,7 +13,7 @@ OK = "ok"
 
 def login_matrix(results: Sequence[Mapping[str, Any]]) -> list[str]:
     """Return a table with a row per source and a column per target, followed by the errors."""
-    logins = {str(result["name"]): result["logins"] for result in results}
+    logins = {str(result["name"]): result["logins"] for result in results if result["logins"]}
     targets = dict.fromkeys(target for row in logins.values() for target in row)
     columns = [name for name in dict.fromkeys([*logins, *targets]) if name in targets]
     width = max(map(len, ("from / to", *logins)))

@@ -18,7 +18,7 @@ SSH_PORT = 22
 
 _KEY = re.compile(r"(?:^|\s)((?:ssh|ecdsa|sk-ssh|sk-ecdsa)-[A-Za-z0-9@.-]+) ([A-Za-z0-9+/]+={0,2})(?: (.*))?$")
 _COMMENT = re.compile(r"quorum\.kube/[^/ ]+/(\S+)\Z")
-_OPTION = re.compile(r'[a-z][a-z0-9-]*(="(?:[^"\\\n]|\\")*")?\Z')
+_OPTION = re.compile(r'[A-Za-z][A-Za-z0-9-]*(="(?:[^"\\\n]|\\")*")?\Z')
 
 
 class PublicKey(NamedTuple):
@@ -120,6 +120,8 @@ def authorized_keys(
     trust: Trust, identities: Mapping[str, Identity], block: Sequence[str], options: Sequence[str], from_addresses: bool
 ) -> list[str]:
     """Return a line for each key of each source. A host that was not contacted keeps its keys in `block`."""
+    # sshd rejects a key with two `from` options.
+    from_addresses = from_addresses and not any(option.lower().startswith("from=") for option in options)
     lines: list[str] = []
     for peer in trust.sources:
         stored = (parse_key(line) for line in block if key_owner(line) == peer.name)
@@ -130,16 +132,20 @@ def authorized_keys(
     return lines
 
 
+def unexpected_sources(trust: Trust, block: Sequence[str]) -> list[str]:
+    """Return the hosts that have a key in the authorized_keys `block`, although the mesh does not allow it."""
+    return sorted(set(filter(None, map(key_owner, block))) - {peer.name for peer in trust.sources})
+
+
 def obsolete_keys(trust: Trust, identities: Mapping[str, Identity], block: Sequence[str]) -> list[PublicKey]:
-    """Return the keys in the authorized_keys `block` that were rotated out or belong to removed hosts."""
+    """Return the keys in the authorized_keys `block` that their host no longer has, or that belong to removed hosts."""
     names = {peer.name for peer in trust.hosts}
     obsolete: list[PublicKey] = []
     for line in block:
         owner, key = key_owner(line), parse_key(line)
         if owner is None or key is None:
             continue
-        current = identities.get(owner, NOT_CONTACTED).keys
-        if owner not in names or (current and key not in current):
+        if owner not in names or (owner in identities and key not in identities[owner].keys):
             obsolete.append(key)
     return obsolete
 
@@ -173,6 +179,16 @@ def client_config(trust: Trust, user: str, key_file: str, identities: Mapping[st
             f"    IdentityFile {key_file}",
             "    StrictHostKeyChecking yes",
         ]
+    return lines
+
+
+def bind_config(trust: Trust, user: str) -> list[str]:
+    """Return the ssh_config lines that select a source address in `from=`. The kernel may prefer another, or a VIP."""
+    sources = trust.source_addresses()
+    lines: list[str] = []
+    for address in dict.fromkeys(sources.values()):
+        patterns = ",".join(name for name, source in sources.items() if source == address)
+        lines += [f"Match localuser {user} user {user} originalhost {patterns}", f"    BindAddress {address}"]
     return lines
 
 

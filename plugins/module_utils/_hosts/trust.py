@@ -13,6 +13,9 @@ from typing import Any, NamedTuple, Optional
 from .._kube.api.errors import InputError, Problem
 from .names import NAME_RULE, is_host_name, parse_address
 
+DEFAULT_MESH = "from_control_plane"
+MESHES = (DEFAULT_MESH, "from_first", "full", "pairs")
+
 _CLUSTER_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*\Z")
 
 
@@ -23,6 +26,7 @@ class Peer(NamedTuple):
     aliases: tuple[str, ...]
     addresses: tuple[str, ...]
     port: Optional[int]
+    control_plane: bool = False
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -42,6 +46,14 @@ class Trust(NamedTuple):
         """Return the comment that marks the key of a host as managed."""
         return f"quorum.kube/{self.cluster}/{name}"
 
+    def source_addresses(self) -> dict[str, str]:
+        """Return this host's first address of the same IP family, for each name and address of its targets."""
+        local = next(peer for peer in self.hosts if peer.name == self.hostname)
+        by_family = {":" in address: address for address in reversed(local.addresses)}
+        destinations = {name: peer.addresses[0] for peer in self.targets for name in peer.names}
+        destinations.update({address: address for peer in self.targets for address in peer.addresses})
+        return {name: source for name, address in destinations.items() if (source := by_family.get(":" in address))}
+
 
 def parse_trust(
     cluster: str, hosts: Sequence[Mapping[str, Any]], mesh: str, pairs: Sequence[Mapping[str, Any]], hostname: str
@@ -56,6 +68,9 @@ def parse_trust(
     problems += [Problem("hosts", f"{name!r} more than once", "each host once") for name in duplicates]
     if hostname not in counts:
         problems.append(Problem("hostname", repr(hostname), "a name in hosts"))
+    control_plane = {peer.name for peer in peers if peer.control_plane}
+    if mesh == "from_control_plane" and not control_plane:
+        problems.append(Problem("hosts", "no host with control_plane: true", "at least one, or another mesh"))
     if mesh == "pairs":
         problems += [
             Problem(f"pairs[{index}].{end}", repr(pair[end]), "a name in hosts")
@@ -70,6 +85,8 @@ def parse_trust(
     def logs_in(source: str, target: str) -> bool:
         if mesh == "pairs":
             return (source, target) in allowed
+        if mesh == "from_control_plane":
+            return source in control_plane
         return mesh == "full" or source == peers[0].name
 
     others = [peer for peer in peers if peer.name != hostname]
@@ -95,4 +112,4 @@ def _parse_peer(item: Mapping[str, Any], place: str, problems: list[Problem]) ->
     port = item.get("port")
     if port is not None and not 1 <= port <= 65535:
         problems.append(Problem(f"{place}.port", repr(port), "a port from 1 to 65535"))
-    return Peer(name, aliases, tuple(dict.fromkeys(addresses)), port)
+    return Peer(name, aliases, tuple(dict.fromkeys(addresses)), port, bool(item.get("control_plane")))

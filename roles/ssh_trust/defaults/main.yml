@@ -4,14 +4,15 @@
 # Cluster name for key comments and the default key file.
 ssh_trust_cluster_name: kubernetes
 
-# All hosts of the mesh, including those outside --limit. Keys: name, aliases, addresses, port.
+# All hosts of the mesh, including those outside --limit. Keys: name, aliases, addresses, port, control_plane.
 ssh_trust_hosts: []
 
 # Name of the current host in ssh_trust_hosts.
 ssh_trust_hostname: "{{ inventory_hostname }}"
 
-# Whether the first host, every host, or only the listed pairs can log in. Choices: from_first, full, pairs.
-ssh_trust_mesh: full
+# Whether the control plane nodes, the first host, every host, or only the listed pairs can log in. With full, root on
+# any worker node is root on the whole cluster. Choices: from_control_plane, from_first, full, pairs.
+ssh_trust_mesh: from_control_plane
 
 # Allowed logins with ssh_trust_mesh=pairs. Keys: source, target.
 ssh_trust_pairs: []
@@ -28,11 +29,11 @@ ssh_trust_key_type: ed25519
 # Length of new RSA keys, at least 3072.
 ssh_trust_key_bits: 4096
 
-# Options of each managed key in authorized_keys, such as restrict.
-ssh_trust_authorized_options: []
+# Options of each managed key in authorized_keys. The default allows no forwarding.
+ssh_trust_authorized_options: [restrict, pty]
 
 # Whether a key works only from the addresses of its host.
-ssh_trust_authorized_from_addresses: false
+ssh_trust_authorized_from_addresses: true
 
 # Whether to add the keys of removed hosts and replaced keys to the RevokedKeys file of sshd.
 ssh_trust_revocation: false

@@ -31,15 +31,20 @@ argument_specs:
           port:
             description: SSH port. Defaults to the port in the host's sshd configuration.
             type: int
+          control_plane:
+            description: Whether the host is a control plane node.
+            type: bool
       ssh_trust_hostname:
         description: Name of the current host in O(ssh_trust_hosts).
         type: str
         default: "{{ inventory_hostname }}"
       ssh_trust_mesh:
-        description: Whether the first host, every host, or only the listed pairs can log in.
+        description: >-
+          Whether the control plane nodes, the first host, every host, or only the listed pairs can log in. With
+          V(full), root on any worker node is root on the whole cluster.
         type: str
-        choices: [from_first, full, pairs]
-        default: full
+        choices: [from_control_plane, from_first, full, pairs]
+        default: from_control_plane
       ssh_trust_pairs:
         description: Allowed logins with O(ssh_trust_mesh=pairs).
         type: list
@@ -72,14 +77,14 @@ argument_specs:
         type: int
         default: 4096
       ssh_trust_authorized_options:
-        description: Options of each managed key in C(authorized_keys), such as V(restrict).
+        description: Options of each managed key in C(authorized_keys). The default allows no forwarding.
         type: list
         elements: str
-        default: []
+        default: [restrict, pty]
       ssh_trust_authorized_from_addresses:
         description: Whether a key works only from the addresses of its host.
         type: bool
-        default: false
+        default: true
       ssh_trust_revocation:
         description: Whether to add the keys of removed hosts and replaced keys to the C(RevokedKeys) file of sshd.
         type: bool

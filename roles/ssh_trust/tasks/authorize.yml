@@ -18,4 +18,3 @@
   quorum.kube.ssh_trust_peers:
     identities: "{{ __ssh_trust_identities }}"
     authorized_options: "{{ ssh_trust_authorized_options }}"
-    authorized_from_addresses: "{{ ssh_trust_authorized_from_addresses }}"

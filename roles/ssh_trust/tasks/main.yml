@@ -7,6 +7,7 @@
       hosts: "{{ ssh_trust_hosts }}"
       mesh: "{{ ssh_trust_mesh }}"
       pairs: "{{ ssh_trust_pairs }}"
+      authorized_from_addresses: "{{ ssh_trust_authorized_from_addresses }}"
       user: "{{ ssh_trust_user }}"
       key_file: "{{ ssh_trust_key_file }}"
   tags: ssh_trust

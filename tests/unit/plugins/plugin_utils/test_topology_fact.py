@@ -771,8 +771,8 @@ def test_the_endpoint_needs_a_name():
 
 def test_ssh_trust_hosts_have_their_fqdn_as_alias():
     assert [
-        {"name": "m1", "aliases": ["m1.k8s.lan"], "addresses": ["10.77.0.1", "fd77::1"]},
-        {"name": "lb.corp.example", "aliases": [], "addresses": ["10.77.0.2"]},
+        {"name": "m1", "aliases": ["m1.k8s.lan"], "addresses": ["10.77.0.1", "fd77::1"], "control_plane": True},
+        {"name": "lb.corp.example", "aliases": [], "addresses": ["10.77.0.2"], "control_plane": False},
     ] == two_host_topology()["ssh_trust_hosts"]
 
 

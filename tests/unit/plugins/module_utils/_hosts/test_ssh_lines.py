@@ -12,6 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._hosts.ssh_lines impor
     Identity,
     PublicKey,
     authorized_keys,
+    bind_config,
     check_options,
     client_config,
     key_owner,
@@ -20,6 +21,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._hosts.ssh_lines impor
     parse_identities,
     parse_key,
     revoked_keys,
+    unexpected_sources,
     with_stored_host_keys,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._hosts.trust import parse_trust
@@ -190,3 +192,27 @@ def test_identities() -> None:
     assert ["identities: m2.public_keys", "identities: m2.host_keys"] == [
         problem.place for problem in caught.value.problems
     ]
+
+
+def test_C2_a_from_option_replaces_the_addresses() -> None:
+    expected = [f'from="10.0.0.0/8" {key("m2")} quorum.kube/guide/m2']
+
+    assert expected == authorized_keys(TRUST, {"m2": M2}, [], ['from="10.0.0.0/8"'], True)
+
+
+def test_C2_logins_start_from_an_authorized_address_of_the_same_family() -> None:
+    hosts = [{"name": "m1", "addresses": ["10.0.0.1", "fd00::1"]}, {"name": "n1", "addresses": ["fd00::3", "10.0.0.3"]}]
+
+    assert [
+        "Match localuser root user root originalhost n1,fd00::3",
+        "    BindAddress fd00::1",
+        "Match localuser root user root originalhost 10.0.0.3",
+        "    BindAddress 10.0.0.1",
+    ] == bind_config(parse_trust("guide", hosts, "full", [], "m1"), "root")
+
+
+def test_C2_the_keys_of_a_previous_mesh_are_unexpected() -> None:
+    block = authorized_keys(TRUST, {"m2": M2, "n1": N1}, [], [], False)
+    trust = parse_trust("guide", HOSTS, "pairs", [{"source": "m2", "target": "m1"}], "m1")
+
+    assert ([], ["n1"]) == (unexpected_sources(TRUST, block), unexpected_sources(trust, block))

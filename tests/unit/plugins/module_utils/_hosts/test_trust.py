@@ -12,12 +12,14 @@ from ansible_collections.quorum.kube.plugins.module_utils._hosts.trust import Pe
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 HOSTS = [
-    {"name": name, "addresses": [address]}
+    {"name": name, "addresses": [address], "control_plane": name != "n1"}
     for name, address in (("m1", "10.0.0.1"), ("m2", "10.0.0.2"), ("n1", "fd00::3"))
 ]
 PAIRS = [{"source": "n1", "target": "m1"}, {"source": "n1", "target": "n1"}]
 
 MESHES = {
+    "C2 a control plane node accepts no worker": ("from_control_plane", "m1", ["m2"], ["m2", "n1"]),
+    "C2 a worker logs in nowhere": ("from_control_plane", "n1", ["m1", "m2"], []),
     "everyone to everyone, no one to itself": ("full", "m1", ["m2", "n1"], ["m2", "n1"]),
     "the first to all others": ("from_first", "m1", [], ["m2", "n1"]),
     "the others to none": ("from_first", "n1", ["m1"], []),
@@ -46,6 +48,7 @@ INVALID: dict[str, tuple[dict[str, Any], list[str]]] = {
     "no cluster": ({"cluster": ""}, ["cluster"]),
     "a cluster that would break a line": ({"cluster": "a b"}, ["cluster"]),
     "a host that is not in the list": ({"hostname": "x"}, ["hostname"]),
+    "no control plane node": ({"mesh": "from_control_plane", "hosts": HOSTS[2:], "hostname": "n1"}, ["hosts"]),
     "a host twice": ({"hosts": [*HOSTS, HOSTS[0]]}, ["hosts"]),
     "pairs of unknown hosts": (
         {"mesh": "pairs", "pairs": [{"source": "x", "target": "y"}]},
