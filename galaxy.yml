@@ -47,5 +47,12 @@ build_ignore:
   - tests
   - "*.tar.gz"
   # Secrets of a site, which a checkout holds after a run of its examples.
+  - .etcd-backup
+  - .etcd-ca
+  - .kube
+  - "*/.etcd-backup"
   - "*/.etcd-ca"
   - "*/.kube"
+  - "*.db"
+  - "*.key"
+  - "*admin.conf"

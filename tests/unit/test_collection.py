@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import fnmatch
 import re
+import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -50,10 +52,21 @@ def test_every_link_of_a_page_leads_to_something_that_comes_with_it(page):
     assert [] == dead
 
 
-def test_a_build_from_a_checkout_leaves_its_secrets_out():
-    secrets = ["private-cloud/inventory/.kube/guide.conf", "public-cloud/inventory/.etcd-ca/guide/ca.key"]
+SECRETS = [".kube/guide.conf", ".etcd-ca/guide/ca.key", ".etcd-backup/guide/etcd-guide-20261130T100000Z-r1.db"]
 
-    assert [] == [path for path in secrets if not is_left_out(f"examples/{path}")]
+
+@pytest.mark.parametrize("inventory_dir", ["", "examples/private-cloud/inventory/"])
+def test_H6_a_build_from_a_checkout_leaves_its_secrets_out(inventory_dir):
+    assert [] == [path for path in SECRETS if not is_left_out(inventory_dir + path)]
+
+
+@pytest.mark.parametrize("project", [".", "examples/private-cloud", "examples/public-cloud"])
+def test_H6_git_ignores_the_secrets_of_a_project(project, tmp_path):
+    shutil.copy(ROOT / project / ".gitignore", tmp_path)
+    subprocess.run(["git", "init", "-q"], cwd=tmp_path, check=True)
+    paths = [f"inventory/{path}" for path in SECRETS]
+
+    assert paths == subprocess.check_output(["git", "check-ignore", *paths], cwd=tmp_path, text=True).split()
 
 
 def test_every_variable_is_in_the_table_of_variables():
