@@ -17,8 +17,10 @@ action_groups:
     - config_files
     - container_images
     - container_runtime_info
+    - control_plane_pods
     - endpoint_downtime
     - endpoint_probe
+    - etcd_backup_info
     - etcd_certificates
     - etcd_cluster_info
     - etcd_defrag
@@ -32,6 +34,7 @@ action_groups:
     - eviction_info
     - eviction_table
     - external_lb_host_info
+    - git_ignore
     - haproxy_host_info
     - haproxy_info
     - health_info

@@ -1,7 +1,7 @@
 ---
 # Saves and verifies an etcd snapshot, copies it to the controller, and installs a backup timer on each member.
-- name: Set up etcd backups and save a snapshot
-  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
+- name: Set up etcd backups
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
@@ -17,4 +17,5 @@
         tasks_from: backup
         apply:
           tags: [etcd, etcd_backup]
+      when: __topology.etcd_mode != 'none' and inventory_hostname in etcd_members | map(attribute='name')
       tags: always

@@ -1,6 +1,6 @@
 ---
 # Removes running or dead etcd members by name, peer URL or ID: -e kube_etcd_remove=master-3
-# Fails if the cluster would lose its quorum. After the removal, stops etcd on these hosts and moves their data aside.
+# Fails if the cluster would lose its quorum. Then deletes the keys on these hosts and moves their data aside.
 - name: Remove etcd members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd'])
@@ -22,10 +22,20 @@
       vars:
         etcd_remove: "{{ kube_etcd_remove | default('', true) | split(',') | select }}"
 
+    - name: Get the hosts of the removed members
+      ansible.builtin.add_host:
+        name: "{{ item.key }}"
+        groups: __etcd_removed
+      loop: "{{ etcd_members | quorum.kube.etcd_urls('peer') | dict2items }}"
+      loop_control:
+        label: "{{ item.key }}"
+      when: item.value in etcd_removal.results | map(attribute='removed_peer_urls') | flatten
+      changed_when: false
+
 - name: Stop the removed members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node'])
-    | intersect(kube_etcd_remove | default('', true) | split(',')) }}
+    | intersect(kube_etcd_remove | default('', true) | split(',') + groups.get('__etcd_removed', [])) }}
   gather_facts: false
   become: true
   ignore_unreachable: true

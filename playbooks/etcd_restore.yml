@@ -14,6 +14,12 @@
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
+    - name: Fail if kubeadm runs etcd
+      ansible.builtin.assert:
+        that: not etcd_stacked
+        fail_msg: "kube_etcd: stacked (expected external; docs/etcd_lost_quorum.md explains how to restore by hand)"
+        quiet: true
+
     - name: Fail if a member is excluded
       ansible.builtin.assert:
         that: __topology.etcd | difference(ansible_play_hosts_all) | length == 0

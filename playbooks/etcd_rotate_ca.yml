@@ -41,15 +41,10 @@
   serial: 1
   tags: [always, etcd_rotate_ca]
   tasks:
-    - name: Stop the API server
+    - name: Restart the API server
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: stop_api_servers
-
-    - name: Start the API server
-      ansible.builtin.include_role:
-        name: quorum.kube.etcd
-        tasks_from: start_api_servers
+        tasks_from: restart_api_servers
 
 - name: Enable the new CA for signing
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"

@@ -30,6 +30,12 @@
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml
 
+# Only now does etcd contain a cluster, and a stacked etcd exist.
+- name: Set up etcd backups
+  ansible.builtin.import_playbook: etcd_backup.yml
+  vars:
+    etcd_backup_now: false
+
 - name: Show the state of the cluster
   ansible.builtin.import_playbook: status.yml
 

@@ -102,3 +102,17 @@
         that: server_url.stdout == 'https://' ~ (local_server if inventory_hostname in site.control_plane else endpoint)
         fail_msg: "{{ server_url.stdout }}"
         quiet: true
+
+    - name: "H4: site has saved a backup on each control plane node and started its timer"
+      quorum.kube.etcd_backup_info:
+      register: backup
+      failed_when: backup.problems != [] or backup.age_seconds is not defined
+      when: inventory_hostname in site.control_plane
+
+    - name: "H6: Git ignores the admin kubeconfig"
+      ansible.builtin.assert:
+        that: rules | intersect(['*', '/' ~ site.kubeconfig | basename]) | length > 0
+        quiet: true
+      run_once: true
+      vars:
+        rules: "{{ lookup('file', site.kubeconfig | dirname ~ '/.gitignore').splitlines() }}"

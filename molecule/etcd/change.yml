@@ -137,10 +137,10 @@
           ansible.builtin.set_fact:
             failure: "{{ ansible_failed_result.msg }}"
 
-    - name: "E24 E28: the run stops at the first member and shows its log"
+    - name: "E24 E28 F5: the run stops at the first member and shows the cause"
       ansible.builtin.assert:
         that:
-          - all | select('search', '(?s)the process exited.*election-timeout.*should be at least') | length == 1
+          - all | select('search', 'the process exited.*election-timeout.*should be at least') | length == 1
           - "all | select('search', 'not attempted: master-[123]: .*expected all other members healthy') | length == 2"
         fail_msg: "{{ all | join('; ') }}"
         quiet: true

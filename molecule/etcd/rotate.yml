@@ -68,7 +68,7 @@
         argv: [ls, -A, "{{ etcd_ca_dir }}"]
       register: left
       changed_when: false
-      failed_when: left.stdout_lines != ['ca.crt', 'cluster-id']
+      failed_when: left.stdout_lines | sort != ['.gitignore', 'ca.crt', 'cluster-id']
       delegate_to: localhost
       become: false
       run_once: true

@@ -16,6 +16,20 @@
     etcdctl: etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/health.crt --key=/etc/etcd/pki/health.key
     program: python3 /usr/local/lib/quorum.kube/etcd_backup.py
   tasks:
+    - name: "L7: etcd receives special characters in a flag unchanged"
+      ansible.builtin.shell:
+        cmd: tr '\0' '\n' < /proc/$(systemctl show -P MainPID etcd)/cmdline
+      register: flags
+      changed_when: false
+      failed_when: flags.stdout_lines[-1] != '--host-whitelist=' ~ etcd_extra_flags['host-whitelist']
+
+    - name: "H3 H4 M6: etcd has an OOM score below all pods, a backup timer and held packages"
+      ansible.builtin.shell:
+        cmd: apt-mark showhold; systemctl show -P OOMScoreAdjust etcd; systemctl is-active etcd-backup.timer
+      register: defaults
+      changed_when: false
+      failed_when: defaults.stdout_lines != ['etcd-client', 'etcd-server', '-998', 'active']
+
     - name: Write a hundred keys
       ansible.builtin.shell:
         cmd: for i in $(seq 100); do {{ etcdctl }} put /registry/$i $i >/dev/null || exit 1; done
@@ -65,6 +79,17 @@
       register: vain
       changed_when: false
       failed_when: vain.stdout is not search('no healthy member among .*0 respond') or '.part' in vain.stdout
+
+    - name: "H6: git add finds neither the CA nor the snapshots"
+      ansible.builtin.shell:
+        cmd: >-
+          set -e; mkdir -p project; cp -a etcd-ca etcd-backup project; cd project; git init -q; git add .; git ls-files
+        chdir: "{{ scratch }}"
+      delegate_to: localhost
+      become: false
+      register: added
+      changed_when: false
+      failed_when: added.rc != 0 or added.stdout != ''
 
     - name: Find the copy
       ansible.builtin.find:
@@ -176,3 +201,6 @@
       register: again
       changed_when: false
       failed_when: again.rc != 0 or again.stdout is search('changed=[1-9]')
+
+    - name: Test the backups of a damaged cluster
+      ansible.builtin.include_tasks: steps/faults.yml

@@ -54,7 +54,27 @@
         or replaced.members | map(attribute='peer_urls') | list != grown.members | map(attribute='peer_urls') | list
         or replaced.members | map(attribute='id') | difference(grown.members | map(attribute='id')) | length != 1
 
-    - name: "E24: change a flag on five members"
+    - name: "F5: stop a member"
+      ansible.builtin.systemd_service:
+        name: etcd
+        state: stopped
+      delegate_to: node-2
+
+    - name: "F5: remove it while it is down"
+      quorum.kube.etcd_member:
+        members: "{{ members }}"
+        member: node-2
+        state: absent
+
+    - name: "F5: a start with its old data fails with the cause"
+      quorum.kube.etcd_service:
+        members: "{{ members + [{'name': 'node-2', 'address': hostvars['node-2'].ansible_host}] }}"
+        member_name: node-2
+      delegate_to: node-2
+      register: started
+      failed_when: started.msg | default('') is not match('.*the member has been permanently removed')
+
+    - name: "E24 F5: change a flag on five members, and add the removed one again"
       ansible.builtin.command:
         argv: "{{ five + ['quorum.kube.etcd', '--extra-vars=etcd_snapshot_count=5000'] }}"
       delegate_to: localhost
@@ -63,6 +83,12 @@
 
     - name: No acknowledged write is lost, and downtime is at most one election
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
+
+    - name: "F5: the removed member votes again, with another ID"
+      quorum.kube.etcd_cluster_info:
+        members: "{{ members }}"
+      register: rejoined
+      failed_when: rejoined.quorum.healthy != 5 or rejoined.members[-1].id == grown.members[-1].id
 
     - name: Stop two members
       ansible.builtin.command:
@@ -94,10 +120,12 @@
 
     - name: "E9: the two that are down leave"
       ansible.builtin.command:
-        argv: "{{ five + ['quorum.kube.etcd_remove', '-e', 'kube_etcd_remove=node-1,node-2'] }}"
+        argv: "{{ five + ['quorum.kube.etcd_remove', '-e', 'kube_etcd_remove=node-1,' ~ peer_url] }}"
       delegate_to: localhost
       become: false
       changed_when: true
+      vars:
+        peer_url: https://{{ hostvars['node-2'].ansible_host }}:2380
 
     - name: There are three voting members, all healthy
       quorum.kube.etcd_cluster_info:
@@ -105,9 +133,9 @@
       register: shrunk
       failed_when: "not shrunk.healthy or shrunk.quorum != {'voters': 3, 'needed': 2, 'healthy': 3}"
 
-    - name: Their data is aside, and nothing of them runs
+    - name: "M7: their keys are gone, their data is aside, and nothing of them runs"
       ansible.builtin.shell:
-        cmd: "! systemctl is-active -q etcd && ls -d /var/lib/etcd.before-*"
+        cmd: "! systemctl is-active -q etcd etcd-backup.timer && test ! -e /etc/etcd/pki && ls -d /var/lib/etcd.before-*"
       delegate_to: "{{ item }}"
       loop: [node-1, node-2]
       changed_when: false

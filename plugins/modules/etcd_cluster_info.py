@@ -13,6 +13,7 @@ description:
   - Does not fail if the cluster is unreachable, but returns RV(reachable=false).
 options:
   data_dir: {type: path, default: /var/lib/etcd, description: Data directory of this host. Affects RV(member_state).}
+  wal_dir: {type: str, default: "", description: WAL directory if it is outside O(data_dir).}
   known_cluster_id: {type: str, default: "", description: Cluster ID from an earlier run. Affects RV(member_state).}
   wait: {type: float, default: 0.0, description: Seconds to wait until all members are healthy.}
   timeout: {type: float, default: 3.0, description: Seconds to wait for the response of a member.}
@@ -75,6 +76,7 @@ member_state:
   description:
     - State of this host. Empty unless O(member_name) is in O(members).
     - V(member) if it has data, and the cluster lists it or is unreachable. V(absent) if the cluster does not list it.
+    - V(removed) if the cluster has removed the member that wrote the data. V(foreign) if another cluster wrote it.
     - V(joining) if the cluster waits for its first start. V(lost) if it has started before and its data is gone.
     - V(new) if it has no data and no member responds. With O(known_cluster_id), V(unknown) instead.
   returned: always
@@ -82,13 +84,15 @@ member_state:
 """
 
 from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient
-from ..module_utils._etcd.member_state import member_state
+from ..module_utils._etcd.member_state import member_state, obsolete_data_state
+from ..module_utils._host.etcd_data import read_data_owner
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
+    "wal_dir": {"type": "str", "default": ""},
     "known_cluster_id": {"type": "str", "default": ""},
     "wait": {"type": "float", "default": 0.0},
     "timeout": {"type": "float", "default": 3.0},
@@ -101,6 +105,8 @@ def work(host: Host, params: Params) -> Result:
     url, has_data = client.peer_url, host.exists(f"{params['data_dir']}/member")
     local = cluster.find(url)
     state = member_state(cluster.member_list, url, has_data, params["known_cluster_id"]) if url else ""
+    if url and has_data:
+        state = obsolete_data_state(cluster, read_data_owner(host, params["data_dir"], params["wal_dir"])) or state
     return {**cluster.as_dict(), "member_state": state, "is_learner": bool(local and local.member.learner)}
 
 

@@ -10,7 +10,7 @@ module: etcd_host_info
 short_description: "Internal: get the problems that prevent a host from running etcd"
 description: Checks the settings and the host, and plans the installation and the flags. Contacts no other host.
 options:
-  version: {type: str, description: Desired version of etcd. Omit it to get only RV(present).}
+  version: {type: str, description: Desired version of etcd. Omit it to get only RV(present) and RV(held).}
   members: {type: list, elements: dict, default: [], description: Name and address of each member.}
   member_name: {type: str, default: "", description: Name of this host in O(members).}
   allow_even_members: {type: bool, default: false, description: Whether to accept an even number of members.}
@@ -36,7 +36,9 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-present: {type: dict, returned: always, description: "Whether C(member), C(unit), C(timer) and C(client) files exist."}
+present: {type: dict, returned: always, description: "Whether C(member), C(unit), C(backup) and C(client) files exist."}
+held: {type: list, elements: str, returned: always, description: Packages of etcd that apt holds.}
+unheld: {type: list, elements: str, returned: always, description: Installed packages of etcd that apt may upgrade.}
 problems: {type: list, elements: str, returned: with O(version), description: One message per problem.}
 binaries: {type: dict, returned: with O(version), description: Version of each binary in O(bin_dir).}
 installed: {type: bool, returned: with O(version), description: Whether all binaries have O(version).}
@@ -54,9 +56,9 @@ from ..module_utils._etcd.certificates import trusts_other_ca
 from ..module_utils._etcd.declared import member_problems, version_problems
 from ..module_utils._etcd.flags import build_flags
 from ..module_utils._etcd.host_problems import DesiredMember, EtcdHostState, host_problems
-from ..module_utils._etcd.install import BINARIES, Source, plan_install, source_problems
-from ..module_utils._etcd.paths import BACKUP_TIMER, CA_CERT, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
-from ..module_utils._etcd.wal import wal_owner
+from ..module_utils._etcd.install import BINARIES, Source, package_names, plan_install, source_problems
+from ..module_utils._etcd.paths import BACKUP_SCRIPTS, CA_CERT, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
+from ..module_utils._host.etcd_data import read_data_owner
 from ..module_utils._host.host import Host
 from ..module_utils._host.info import listening
 from ..module_utils._module import Params, Result, run
@@ -85,15 +87,6 @@ def read_version(host: Host, binary: str) -> str:
     return match[1] if match and not result.rc else ""
 
 
-def read_data_owner(host: Host, data_dir: str) -> str:
-    """Return the member and cluster that wrote the WAL, or "". Debian's package uses a subdirectory."""
-    for path in host.glob(f"{data_dir}/member/wal/*.wal") + host.glob(f"{data_dir}/*/member/wal/*.wal"):
-        with open(host.path(path), "rb") as file:
-            if owner := wal_owner(file.read(4096)):
-                return f"member {owner.member} of cluster {owner.cluster}"
-    return ""
-
-
 def read_state(host: Host, desired: DesiredMember, version: str, packaged: bool, ca_cert: str) -> EtcdHostState:
     """Return the state of a host on which `version` is installed."""
     properties = host.run(["systemctl", "show", "etcd", "--property=FragmentPath,MainPID"]).stdout
@@ -108,7 +101,7 @@ def read_state(host: Host, desired: DesiredMember, version: str, packaged: bool,
         unit_pid=int(unit.get("MainPID") or 0),
         # On a mount point, the role moves old data into hidden directories.
         data=sorted(name for name in entries if name != "lost+found" and not name.startswith(".")),
-        data_owner=read_data_owner(host, desired.data_dir),
+        data_owner=str(read_data_owner(host, desired.data_dir, desired.wal_dir) or ""),
         has_separate_wal=bool(desired.wal_dir and host.glob(f"{desired.wal_dir}/*.wal")),
         unit_wal_dir=wal_flag[1] if wal_flag else "",
         other_binaries={PACKAGED: read_version(host, PACKAGED)} if host.which(PACKAGED) and not packaged else {},
@@ -118,16 +111,27 @@ def read_state(host: Host, desired: DesiredMember, version: str, packaged: bool,
     )
 
 
+def read_holds(host: Host, source: Source) -> dict[str, list[str]]:
+    """Return the installed packages of etcd that apt holds, and the others."""
+    names = package_names(source, apt=True)
+    lines = host.run(["dpkg", "--get-selections", *names]).stdout.splitlines() if names else []
+    return {
+        key: [line.split()[0] for line in lines if line.split()[1] == selection]
+        for key, selection in (("held", "hold"), ("unheld", "install"))
+    }
+
+
 def work(host: Host, params: Params) -> Result:
     present = {
         "member": any(map(host.exists, (PKI_DIR, PACKAGE_RECORD, UNIT, INITIAL_ENV))),
         "unit": host.exists(UNIT),
-        "timer": host.exists(BACKUP_TIMER),
+        "backup": bool(host.glob(BACKUP_SCRIPTS)),
         "client": host.exists(f"{params['client_dir']}/client.crt"),
     }
     version, name, source = params["version"], params["member_name"], Source(**params["source"])
+    installation = {"present": present, **read_holds(host, source)}
     if version is None:
-        return {"present": present}
+        return installation
 
     desired = DesiredMember(version, params["data_dir"], params["wal_dir"], params["upgrade_allowed"])
     settings = {**params["settings"], "data_dir": desired.data_dir, "wal_dir": desired.wal_dir}
@@ -139,7 +143,7 @@ def work(host: Host, params: Params) -> Result:
     binaries = {binary: read_version(host, path) for binary, path in paths.items() if host.which(path)}
     state = read_state(host, desired, binaries.get("etcd", ""), paths["etcd"] == PACKAGED, params["ca_cert"])
     return {
-        "present": present,
+        **installation,
         "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
         "binaries": binaries,
         "installed": binaries == dict.fromkeys(BINARIES, version),

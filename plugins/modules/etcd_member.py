@@ -40,6 +40,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 steps: {type: list, elements: str, returned: always, description: Required steps., sample: [remove 91bc3c398fb3c146]}
+removed_peer_urls: {type: list, elements: str, returned: always, description: Peer URLs of the removed members.}
 new_leader: {type: str, returned: changed, description: Name of the new leader after a leadership transfer.}
 log: {type: list, elements: str, returned: failure to join, description: Last lines of the unit's journal.}
 """
@@ -150,6 +151,8 @@ def work(host: Host, params: Params) -> Result:
     else:
         steps = plan_removal(view, params["member"])
     result = {"changed": bool(steps), "steps": [" ".join(step) for step in steps], "new_leader": ""}
+    removed = [member for member in view.member_list.members if (REMOVE, member.id) in steps]
+    result["removed_peer_urls"] = [url for member in removed for url in member.peer_urls]
     try:
         for verb, target in [] if host.check_mode else steps:
             if verb == REMOVE:

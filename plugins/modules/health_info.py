@@ -36,7 +36,7 @@ controller_clock: {type: dict, returned: always, description: The same on the cl
 
 from ..module_utils._clients.endpoint import is_local
 from ..module_utils._cluster.health import HostHealth, as_data
-from ..module_utils._host import health, swap
+from ..module_utils._host import health, info, swap
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
 
@@ -52,6 +52,7 @@ def work(host: Host, params: Params) -> Result:
         holds_vip=is_local(params["address"]),
         units=tuple(health.units(host)),
         components=tuple(health.components(host)),
+        control_plane_stopped=info.control_plane_stopped(host),
         missing_files=tuple(health.missing_files(host)),
         file_systems=tuple(health.file_systems(host, params["directories"])),
         memory_used_percent=health.memory_used_percent(host),

@@ -169,6 +169,10 @@ sshd:
   returned: success
   type: dict
   sample: {permit_root_login: "no", pubkey_authentication: true, ports: [22], allow_users: [], deny_users: []}
+control_plane_stopped:
+  description: Whether C(/etc/kubernetes/quorum.kube.stopped) contains static pod manifests.
+  returned: success
+  type: bool
 manage_etc_hosts:
   description: Value of cloud-init's C(manage_etc_hosts), or null.
   returned: success
@@ -253,6 +257,7 @@ def work(host: Host, params: Params) -> Result:
         "interfaces": interfaces,
         "listening": info.listening(host),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
+        "control_plane_stopped": info.control_plane_stopped(host),
         "installed_roles": info.installed_roles(host),
         "sshd": info.sshd(host),
         "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_configs(host)),

@@ -96,11 +96,12 @@ def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:
     if topology.settings["kube_ha_mode"] == "keepalived":  # Otherwise the role external_lb maps the endpoint's name.
         address = str(topology.settings["kube_ha_address"])
         entries.append({"name": topology.settings["kube_ha_name"], "addresses": [address], "type": "endpoint"})
+    members = topology.control_plane if topology.etcd_mode == "stacked" else topology.etcd
     return {
         "hosts": list(hosts.values()),
         "api_servers": [target for target in targets if target["name"] in topology.control_plane],
         "load_balancer_hosts": [target for target in targets if target["name"] in topology.load_balancers],
-        "etcd_members": [_etcd_member(hosts[name]) for name in topology.etcd],
+        "etcd_members": [_etcd_member(hosts[name]) for name in members],
         "hosts_entries": entries,
         "ssh_trust_hosts": [_ssh_trust_host(host, name in topology.control_plane) for name, host in hosts.items()],
     }

@@ -97,9 +97,9 @@ class EtcdClient(NamedTuple):
         """Return the status of all members, including those that only the cluster knows."""
         responses = self._statuses([client_url(address) for address in self.addresses.values()])
         errors = [response.error for response in responses.values() if response.error]
-        leaders = {url: response.status.leader for url, response in responses.items() if response.status}
-        # A member without a leader may have an outdated member list, so it comes last.
-        for url in sorted(leaders, key=lambda url: not leaders[url]):
+        statuses = {url: response.status for url, response in responses.items() if response.status}
+        # The leader has the current member list. That of a member without a leader may be long outdated.
+        for url in sorted(statuses, key=lambda url: (not statuses[url].is_leader, not statuses[url].leader)):
             try:
                 member_list = self.list_members(url)
                 return EtcdCluster(member_list, self._member_statuses(member_list, responses), tuple(errors))

@@ -81,6 +81,7 @@ class HostHealth(NamedTuple):
     holds_vip: bool = False
     units: tuple[UnitHealth, ...] = ()
     components: tuple[Component, ...] = ()
+    control_plane_stopped: bool = False  # by a playbook that has moved the manifests aside
     missing_files: tuple[str, ...] = ()  # what the kubelet or a static pod needs at its next start
     file_systems: tuple[FileSystem, ...] = ()
     memory_used_percent: int = 0

@@ -59,7 +59,7 @@ def build_flags(member: Mapping[str, Any], settings: Mapping[str, Any], version:
         flags["watch-progress-notify-interval"] = f"{settings['watch_progress_seconds']}s"
         flags["feature-gates"] = "CompactHashCheck=true,InitialCorruptCheck=true"
     flags.update({str(name).lstrip("-"): value for name, value in extra.items()})
-    return [f"--{name}={_format(value)}" for name, value in flags.items() if value != ""]
+    return [f"--{name}={_format(value)}" for name, value in flags.items() if value not in ("", None)]
 
 
 def extra_flag_problems(extra: Mapping[str, Any], minor: MinorVersion) -> list[Problem]:
@@ -74,4 +74,8 @@ def extra_flag_problems(extra: Mapping[str, Any], minor: MinorVersion) -> list[P
 
 
 def _format(value: Any) -> str:
+    if isinstance(value, Mapping):
+        return ",".join(f"{key}={_format(item)}" for key, item in value.items())
+    if isinstance(value, list):
+        return ",".join(map(_format, value))
     return str(value).lower() if isinstance(value, bool) else str(value)

@@ -37,10 +37,17 @@ def source_problems(source: Source, version: str) -> list[Problem]:
     return [Problem("etcd_source_dir", "''", expected)] if source.kind == "local" and not source.directory else []
 
 
+def package_names(source: Source, apt: bool) -> Sequence[str]:
+    """Return the packages of etcd; none for another kind of source."""
+    if source.kind != "packages":
+        return []
+    return source.packages or (["etcd-server", "etcd-client"] if apt else ["etcd"])
+
+
 def plan_install(source: Source, version: str, architecture: str, apt: bool) -> dict[str, Any]:
     """Return the arguments of the installation tasks. `staging_dir` is present only if files must be fetched."""
     if source.kind == "packages":
-        names = source.packages or (["etcd-server", "etcd-client"] if apt else ["etcd"])
+        names = package_names(source, apt)
         return {"packages": [f"{name}={version}-*" if apt else f"{name}-{version}" for name in names], "apt": apt}
     if source.kind == "local" and source.remote:
         return {"path": f"{source.directory}/etcd-v{version}", "binaries": BINARIES}

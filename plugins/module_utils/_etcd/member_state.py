@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from typing import Optional
 
-from .members import MemberList, by_peer_url
+from .cluster import EtcdCluster
+from .members import MemberList, by_id, by_peer_url
+from .wal import Owner
 
 
 def member_state(member_list: Optional[MemberList], peer_url: str, has_data: bool, known_cluster_id: str) -> str:
@@ -23,3 +25,16 @@ def member_state(member_list: Optional[MemberList], peer_url: str, has_data: boo
     if has_data:
         return "member"
     return "lost" if member.client_urls else "joining"
+
+
+def obsolete_data_state(cluster: EtcdCluster, owner: Optional[Owner]) -> str:
+    """Return `removed` or `foreign` if the cluster never accepts the data of `owner`, otherwise "".
+
+    Only the member list of a leader is current, so nothing is obsolete unless one responds.
+    """
+    has_leader = any(entry.status and entry.status.is_leader for entry in cluster.statuses)
+    if owner is None or cluster.member_list is None or not has_leader:
+        return ""
+    if owner.cluster != cluster.member_list.cluster_id:
+        return "foreign"
+    return "" if by_id(cluster.member_list.members, owner.member) else "removed"

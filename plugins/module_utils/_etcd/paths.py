@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 UNIT = "/etc/systemd/system/etcd.service"
-BACKUP_TIMER = "/etc/systemd/system/etcd-backup.timer"
+BACKUP_SCRIPTS = "/usr/local/lib/quorum.kube/etcd_*.py"
+BACKUP_SETTINGS = "/etc/etcd/backup.json"
 INITIAL_ENV = "/etc/etcd/initial.env"
 PACKAGE_RECORD = "/var/lib/quorum.kube/etcd.installed"
 PKI_DIR = "/etc/etcd/pki"

@@ -31,6 +31,9 @@ class Owner(NamedTuple):
     member: str
     cluster: str
 
+    def __str__(self) -> str:
+        return f"member {self.member} of cluster {self.cluster}"
+
 
 def wal_owner(head: bytes) -> Optional[Owner]:
     """Return the owner from the first bytes of a WAL file, or None if they contain no metadata."""

@@ -11,6 +11,7 @@ from typing import Any, Optional
 
 from .._clients.etcd import EtcdClient, EtcdError
 from .._etcd.cluster import EtcdCluster, MemberStatus
+from .._etcd.log import failure_cause
 from .._etcd.members import decimal_id, health_error, lag
 from .._etcd.paths import CA_CERT, UNIT
 from .._etcd.urls import PEER_PORT, client_url
@@ -112,9 +113,9 @@ class LocalMember:
             raise RestartError(f"{error} (expected all members healthy)")
 
     def failure(self, message: str) -> dict[str, Any]:
-        """Return a failed module result with the end of the journal."""
-        log = self.service.journal(20)
-        return {"failed": True, "msg": "\n".join([message, *log]), "log": log}
+        """Return a failed module result with the cause that etcd has logged, or else the end of the journal."""
+        log, cause = self.service.journal(20), failure_cause(self.service.last_run())
+        return {"failed": True, "msg": f"{message}: {cause}" if cause else "\n".join([message, *log]), "log": log}
 
     def _sync_error(self) -> str:
         cluster = self.client.read_cluster()

@@ -37,6 +37,12 @@ class Service:
         argv = ["journalctl", "-q", "--no-pager", "-o", "cat", "-n", str(lines), "-u", self.name]
         return self._host.run(argv).stdout.splitlines()
 
+    def last_run(self) -> list[str]:
+        """Return the end of the output of the current or last process, without the messages of systemd."""
+        invocation = self._host.run(["systemctl", "show", self.name, "--value", "--property=InvocationID"]).stdout
+        match = f"_SYSTEMD_INVOCATION_ID={invocation.strip()}"
+        return self._host.run(["journalctl", "-q", "--no-pager", "-o", "cat", "-n", "1000", match]).stdout.splitlines()
+
     def loaded_fingerprint(self) -> str:
         """Return the fingerprint of the files that the service has loaded, or "" if it is unknown."""
         return self._host.read(self._record)

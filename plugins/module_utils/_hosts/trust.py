@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Container, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem
@@ -80,19 +80,27 @@ def parse_trust(
         ]
     if problems:
         raise InputError(problems)
-    allowed = {(str(pair["source"]), str(pair["target"])) for pair in pairs}
+    logs_in = login_rule(mesh, pairs, peers[0].name, control_plane)
+    others = [peer for peer in peers if peer.name != hostname]
+    sources = tuple(peer for peer in others if logs_in(peer.name, hostname))
+    targets = tuple(peer for peer in others if logs_in(hostname, peer.name))
+    return Trust(cluster, peers, hostname, sources, targets)
+
+
+def login_rule(
+    mesh: str, pairs: Sequence[Mapping[str, Any]], first: str, control_plane: Container[str]
+) -> Callable[[str, str], bool]:
+    """Return a function that takes the names of two hosts, and returns whether the former logs in to the latter."""
+    allowed = {(str(pair.get("source")), str(pair.get("target"))) for pair in pairs}
 
     def logs_in(source: str, target: str) -> bool:
         if mesh == "pairs":
             return (source, target) in allowed
         if mesh == "from_control_plane":
             return source in control_plane
-        return mesh == "full" or source == peers[0].name
+        return mesh == "full" or source == first
 
-    others = [peer for peer in peers if peer.name != hostname]
-    sources = tuple(peer for peer in others if logs_in(peer.name, hostname))
-    targets = tuple(peer for peer in others if logs_in(hostname, peer.name))
-    return Trust(cluster, peers, hostname, sources, targets)
+    return logs_in
 
 
 def _parse_peer(item: Mapping[str, Any], place: str, problems: list[Problem]) -> Peer:

@@ -185,6 +185,14 @@ argument_specs:
         description: Directory of the API server's client certificate.
         type: path
         default: /etc/kubernetes/etcd
+      etcd_stacked:
+        description: Whether kubeadm runs the members as static pods. Only the entry point C(backup) supports that.
+        type: bool
+        default: false
+      etcd_backup_now:
+        description: Whether the entry point C(backup) saves a snapshot even if none is due, and downloads it.
+        type: bool
+        default: true
       etcd_backup_dir:
         description: Directory of the snapshots on the members.
         type: str
@@ -250,7 +258,7 @@ argument_specs:
     options: *options
   backup:
     short_description: Back up etcd
-    description: Saves a snapshot, verifies it by a test restore, and installs a timer that does the same.
+    description: Installs the timer, saves and verifies a snapshot, and runs the backups that are due.
     options: *options
   maintenance:
     short_description: Defragment the members
@@ -259,6 +267,10 @@ argument_specs:
   remove:
     short_description: Remove members from the cluster
     description: Runs on a remaining member. Fails if the cluster would lose its quorum.
+    options: *options
+  restart_api_servers:
+    short_description: Restart the control plane
+    description: Stops and starts its static pods. They start again even if the run is interrupted.
     options: *options
   restore:
     short_description: Restore all members from a snapshot
@@ -270,7 +282,7 @@ argument_specs:
     options: *options
   decommission:
     short_description: Decommission a removed member
-    description: Stops etcd and moves its data aside.
+    description: Stops etcd and its backups, deletes its keys, and moves its data aside.
     options: *options
   start_api_servers:
     short_description: Start the control plane

@@ -1,25 +1,19 @@
 ---
-- name: Install the backup script
-  ansible.builtin.import_tasks: backup_script.yml
+- name: Set up the backup timer
+  ansible.builtin.import_tasks: backup_timer.yml
 
-- name: Write the backup timer
-  quorum.kube.config_files:
-    files:
-      - path: /etc/systemd/system/etcd-backup.service
-        content: "{{ lookup('ansible.builtin.template', 'etcd-backup.service.j2') }}"
-      - path: /etc/systemd/system/etcd-backup.timer
-        content: "{{ lookup('ansible.builtin.template', 'etcd-backup.timer.j2') }}"
-        validate: "systemd-analyze calendar {{ (etcd_backup_schedule or 'daily') | quote }}"
-  register: __etcd_result
+- name: Save a snapshot and copy it to the controller
+  ansible.builtin.include_tasks: snapshot.yml
+  when: etcd_backup_now | bool and not ansible_check_mode
 
-- name: Start or stop the backup timer
+- name: Get the state of the backups
+  quorum.kube.etcd_backup_info:
+  register: __etcd_backup
+
+# A failure must not stop the setup of the cluster. The playbook status reports it.
+- name: Run a backup that is missing, failed or overdue
   ansible.builtin.systemd_service:
-    name: etcd-backup.timer
-    enabled: "{{ etcd_backup_schedule | length > 0 }}"
-    state: "{{ 'stopped' if not etcd_backup_schedule else 'restarted' if __etcd_result is changed else 'started' }}"
-    daemon_reload: "{{ __etcd_result is changed }}"
-  when: not ansible_check_mode or __etcd_result is not changed
-
-- name: Save a snapshot
-  ansible.builtin.import_tasks: snapshot.yml
-  when: not ansible_check_mode
+    name: etcd-backup.service
+    state: restarted
+  when: __etcd_backup.due
+  failed_when: false

@@ -18,6 +18,9 @@
   delegate_to: "{{ etcd_ca_host }}"
   become: "{{ etcd_ca_host != 'localhost' }}"
 
+- name: Configure Git before the key exists
+  ansible.builtin.import_tasks: git_ignore.yml
+
 - name: Create the CA key and certificate
   when: not ansible_check_mode
   run_once: true

@@ -25,4 +25,6 @@
         validate: >-
           {{ omit if ansible_check_mode and not __etcd_host.installed
           else __etcd_bin_dir ~ '/etcd ' ~ __etcd_host.flags | map('quote') | join(' ') ~ ' --version' }}
-  loop: "{{ ['/etc/etcd'] if __etcd_host.has_data else ['/etc/etcd', '/etc/systemd/system'] }}"
+  loop: "{{ ['/etc/etcd'] if __etcd_keeps_data else ['/etc/etcd', '/etc/systemd/system'] }}"
+  vars:
+    __etcd_keeps_data: "{{ __etcd_host.has_data and __etcd_cluster.member_state != 'removed' }}"

@@ -1,19 +1,37 @@
 ---
-- name: Stop the backup timer and the member
-  ansible.builtin.systemd_service:
-    name: "{{ item }}"
-    state: stopped
-    enabled: false
-  loop: [etcd-backup.timer, etcd.service]
-  register: __etcd_result
-  failed_when: __etcd_result is failed and 'Could not find' not in __etcd_result.msg
+# etcd has no roles and checks no revocation list, so each of these keys could read and write everything.
+- name: Delete the member's keys and certificates
+  quorum.kube.remove_files:
+    files: [/etc/etcd/pki]
+  register: __etcd_keys
 
-- name: Move the data aside
-  ansible.builtin.import_tasks: move_data.yml
-  vars:
-    __etcd_suffix: before
+- name: Warn about a removed member that is down
+  ansible.builtin.debug:
+    msg: >-
+      {{ inventory_hostname }} is unreachable and still has keys for etcd. Repeat this run when it is back, or run
+      quorum.kube.etcd_rotate_ca if it is lost or stolen.
+  when: __etcd_keys is unreachable
 
-- name: Remove the initial cluster settings
-  ansible.builtin.file:
-    path: /etc/etcd/initial.env
-    state: absent
+- name: Stop the member and move its data aside
+  when: __etcd_keys is reachable
+  block:
+    - name: Stop the member
+      ansible.builtin.systemd_service:
+        name: etcd
+        state: stopped
+        enabled: false
+      register: __etcd_result
+      failed_when: __etcd_result is failed and 'Could not find' not in __etcd_result.msg
+
+    - name: Remove the backup timer and its script
+      ansible.builtin.import_tasks: remove_backup.yml
+
+    - name: Move the data aside
+      ansible.builtin.import_tasks: move_data.yml
+      vars:
+        __etcd_suffix: before
+
+    - name: Remove the initial cluster settings
+      ansible.builtin.file:
+        path: /etc/etcd/initial.env
+        state: absent

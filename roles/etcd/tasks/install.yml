@@ -48,6 +48,7 @@
   ansible.builtin.package:
     name: "{{ __etcd_host.install.packages }}"
     state: present
+    allow_change_held_packages: "{{ true if __etcd_host.install.apt else omit }}"
     policy_rc_d: "{{ 101 if __etcd_host.install.apt else omit }}"
   when: etcd_source == 'packages'
 

@@ -1,4 +1,20 @@
 ---
+# etcd never accepts the ID of a removed member again, so the host joins like a reinstalled one.
+- name: Reset a removed member
+  when: __etcd_cluster.member_state == 'removed'
+  block:
+    - name: Stop the removed member
+      ansible.builtin.systemd_service:
+        name: etcd
+        state: stopped
+        enabled: false
+      when: __etcd_host.present.unit
+
+    - name: Move the data of the removed member aside
+      ansible.builtin.import_tasks: move_data.yml
+      vars:
+        __etcd_suffix: before
+
 - name: Configure the new member
   ansible.builtin.import_tasks: configure.yml
 

@@ -11,6 +11,14 @@
   when: not __etcd_host.installed
   tags: [etcd, etcd_install]
 
+# A system update must not bypass the checks of an upgrade.
+- name: Configure a hold on the packages
+  ansible.builtin.dpkg_selections:
+    name: "{{ item }}"
+    selection: hold
+  loop: "{{ __etcd_host.unheld }}"
+  tags: [etcd, etcd_install]
+
 - name: Create the etcd CA
   ansible.builtin.include_tasks:
     file: ca.yml
@@ -19,6 +27,10 @@
   vars:
     __etcd_ca_name: ca
   when: __etcd_ca_cert is not exists
+  tags: [etcd, etcd_certificates]
+
+- name: Configure Git on the controller
+  ansible.builtin.import_tasks: git_ignore.yml
   tags: [etcd, etcd_certificates]
 
 - name: Issue the certificates
@@ -34,7 +46,7 @@
     file: join.yml
     apply:
       tags: [etcd, etcd_configure, etcd_run]
-  when: __etcd_cluster.member_state in ['absent', 'lost'] or __etcd_cluster.is_learner
+  when: __etcd_cluster.member_state in ['absent', 'lost', 'removed'] or __etcd_cluster.is_learner
   tags: [etcd, etcd_configure, etcd_run]
 
 - name: Configure the member
@@ -44,3 +56,7 @@
 - name: Run the member
   ansible.builtin.import_tasks: run.yml
   tags: [etcd, etcd_run]
+
+- name: Set up the backup timer
+  ansible.builtin.import_tasks: backup_timer.yml
+  tags: [etcd, etcd_backup]

@@ -4,14 +4,21 @@
     members: "{{ etcd_members }}"
     member_name: "{{ etcd_member_name }}"
     data_dir: "{{ etcd_data_dir }}"
+    wal_dir: "{{ __etcd_wal_dir }}"
     known_cluster_id: "{{ __etcd_known_id }}"
   register: __etcd_cluster
 
-- name: Fail if the host would start a second cluster
-  ansible.builtin.assert:
-    that: __etcd_cluster.member_state != 'unknown'
-    fail_msg: >-
-      {{ inventory_hostname }} has no data, and no member of the cluster {{ __etcd_known_id }} responds:
-      {{ __etcd_cluster.errors | join('; ') }}.
-      Start the members, restore a snapshot, or delete {{ __etcd_id_file }} if the cluster is permanently gone.
-    quiet: true
+- name: Fail if the host would run a second cluster
+  ansible.builtin.fail:
+    msg: "{{ __etcd_messages[__etcd_cluster.member_state] }}"
+  when: __etcd_cluster.member_state in ['unknown', 'foreign']
+  vars:
+    __etcd_messages:
+      unknown: >-
+        {{ inventory_hostname }} has no data, and no member of the cluster {{ __etcd_known_id }} responds:
+        {{ __etcd_cluster.errors | join('; ') }}.
+        Start the members, restore a snapshot, or delete {{ __etcd_id_file }} if the cluster is permanently gone.
+      foreign: >-
+        {{ inventory_hostname }} has the data of {{ __etcd_host.data_owner }}, but the running cluster is
+        {{ __etcd_cluster.cluster_id }}. If that is the right one, stop etcd on this host and move
+        {{ __etcd_data_dirs | join(' and ') }} aside.

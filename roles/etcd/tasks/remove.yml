@@ -6,3 +6,4 @@
     state: absent
   loop: "{{ etcd_remove }}"
   run_once: true
+  register: etcd_removal

@@ -6,17 +6,16 @@
     enabled: false
   when: __etcd_host.present.unit
 
-- name: Stop the backup timer
-  ansible.builtin.systemd_service:
-    name: etcd-backup.timer
-    state: stopped
-    enabled: false
-  when: __etcd_host.present.timer
-
 - name: Move the data aside
   ansible.builtin.import_tasks: move_data.yml
   vars:
     __etcd_suffix: removed
+
+- name: Remove the hold on the packages
+  ansible.builtin.dpkg_selections:
+    name: "{{ item }}"
+    selection: install
+  loop: "{{ __etcd_host.held }}"
 
 - name: Get the packages that the role installed
   quorum.kube.package_record:
@@ -28,6 +27,7 @@
   ansible.builtin.package:
     name: "{{ __etcd_result.packages }}"
     state: absent
+    allow_change_held_packages: "{{ true if __etcd_result.apt else omit }}"  # check mode leaves the hold
     purge: "{{ true if __etcd_result.apt else omit }}"
   when: __etcd_result.packages | length > 0
 
@@ -50,16 +50,12 @@
   quorum.kube.remove_files:
     files:
       - /etc/systemd/system/etcd.service
-      - /etc/systemd/system/etcd-backup.timer
-      - /etc/systemd/system/etcd-backup.service
-      - "{{ __etcd_backup_script }}"
       - /var/lib/quorum.kube/etcd.taken
       - /var/lib/quorum.kube/etcd.installed
-      - /etc/etcd/backup.json
       - /etc/etcd/etcd.service
       - /etc/etcd/pki
       - /etc/etcd/initial.env
-    directories: [/etc/etcd, "{{ etcd_data_dir }}", /var/lib/quorum.kube, "{{ __etcd_backup_script | dirname }}"]
+    directories: [/etc/etcd, "{{ etcd_data_dir }}", /var/lib/quorum.kube]
 
 - name: Reload systemd
   ansible.builtin.systemd_service:

@@ -2,7 +2,7 @@
 # The script selects a healthy member, so it can run on any host.
 - name: Save and verify a snapshot
   ansible.builtin.command:
-    argv: [/usr/bin/python3, "{{ __etcd_backup_script }}", save]
+    argv: [/usr/bin/python3, "{{ __etcd_backup_script }}", save, --drill]
   register: __etcd_snapshot
   changed_when: true
   run_once: true
@@ -26,6 +26,9 @@
       delegate_to: localhost
       become: false
 
+    - name: Configure Git to ignore the snapshots
+      ansible.builtin.import_tasks: git_ignore.yml
+
     - name: Download the snapshot and its metadata
       ansible.builtin.fetch:
         src: "{{ (__etcd_snapshot.stdout | from_json).path | splitext | first }}{{ item }}"
@@ -35,7 +38,12 @@
 
     - name: Delete old snapshots on the controller
       ansible.builtin.command:
-        argv: ["{{ ansible_playbook_python }}", "{{ role_path }}/files/etcd_backup.py", prune, --settings, /dev/stdin]
+        argv:
+          - "{{ ansible_playbook_python }}"
+          - -B
+          - "{{ role_path }}/files/etcd_backup.py"
+          - prune
+          - --settings=/dev/stdin
         stdin: >-
           {{ {'cluster': etcd_cluster_name, 'directory': etcd_backup_copy_dir, 'keep': etcd_backup_copy_keep | int}
           | to_json }}

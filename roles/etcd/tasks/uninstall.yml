@@ -2,7 +2,16 @@
 - name: Get the installed parts of etcd
   quorum.kube.etcd_host_info:
     client_dir: "{{ etcd_client_dir }}"
+    source: {kind: "{{ etcd_source }}", packages: "{{ etcd_packages }}"}
   register: __etcd_host
+  tags: [etcd, etcd_uninstall]
+
+- name: Remove the backup timer and its script
+  ansible.builtin.include_tasks:
+    file: remove_backup.yml
+    apply:
+      tags: [etcd, etcd_uninstall]
+  when: __etcd_host.present.backup
   tags: [etcd, etcd_uninstall]
 
 - name: Remove the member

@@ -3,9 +3,26 @@ __etcd_bin_dir: "{{ '/usr/bin' if etcd_source == 'packages' else etcd_bin_dir }}
 __etcd_data_dirs: "{{ [etcd_data_dir, etcd_wal_dir] | select }}"
 # etcd creates the WAL directory under another name and renames it, so it needs write access to the parent.
 __etcd_wal_dir: "{{ etcd_wal_dir ~ '/wal' if etcd_wal_dir else '' }}"
-__etcd_backup_script: /usr/local/lib/quorum.kube/etcd_backup.py
 __etcd_peer_urls: "{{ etcd_members | quorum.kube.etcd_urls('peer') }}"
 __etcd_first_start: "{{ __etcd_cluster.member_state in ['new', 'joining'] }}"
+
+__etcd_script_dir: /usr/local/lib/quorum.kube
+__etcd_backup_script: "{{ __etcd_script_dir }}/etcd_backup.py"
+__etcd_backup_files:
+  - path: "{{ __etcd_script_dir }}/etcd_snapshot.py"
+    content: "{{ lookup('ansible.builtin.file', 'etcd_snapshot.py', rstrip=false) }}"
+  - path: "{{ __etcd_script_dir }}/etcd_tools.py"
+    content: "{{ lookup('ansible.builtin.file', 'etcd_tools.py', rstrip=false) }}"
+  - path: "{{ __etcd_backup_script }}"
+    content: "{{ lookup('ansible.builtin.file', 'etcd_backup.py', rstrip=false) }}"
+  - path: /etc/etcd/backup.json
+    content: "{{ lookup('ansible.builtin.template', 'backup.json.j2') }}"
+__etcd_backup_units:
+  - path: /etc/systemd/system/etcd-backup.service
+    content: "{{ lookup('ansible.builtin.template', 'etcd-backup.service.j2') }}"
+  - path: /etc/systemd/system/etcd-backup.timer
+    content: "{{ lookup('ansible.builtin.template', 'etcd-backup.timer.j2') }}"
+    validate: systemd-analyze calendar {{ etcd_backup_schedule | quote }}
 
 # Files on the controller.
 __etcd_ca_cert: "{{ etcd_ca_dir }}/ca.crt"

@@ -33,3 +33,11 @@
         mode: "0600"
       diff: false
       no_log: true
+
+- name: Configure Git to ignore the admin kubeconfig
+  quorum.kube.git_ignore:
+    paths: ["{{ kubeadm_kubeconfig }}"]
+  delegate_to: localhost
+  become: false
+  run_once: true
+  tags: [kubeadm, kubeadm_kubeconfig]

@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 import hashlib
-import importlib.util
+import importlib
+import os
+import shutil
+import struct
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -12,10 +16,9 @@ PROGRAM = Path(__file__).resolve().parents[3] / "roles" / "etcd" / "files" / "et
 
 
 def load():
-    spec = importlib.util.spec_from_file_location("etcd_backup", PROGRAM)
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
+    with pytest.MonkeyPatch.context() as patch:
+        patch.syspath_prepend(PROGRAM.parent)
+        return importlib.import_module(PROGRAM.stem)
 
 
 backup = load()
@@ -35,7 +38,7 @@ def test_the_newest_are_kept_by_the_time_in_their_names_e10(tmp_path):
     for age, time in enumerate(times):
         path = tmp_path / snapshot(time).name
         path.touch()
-        backup.os.utime(path, (age, age))
+        os.utime(path, (age, age))
 
     found = backup.snapshots(tmp_path.iterdir(), "kube")
 
@@ -97,19 +100,33 @@ def test_detects_incomplete_files(tmp_path, content, expected):
     assert expected == backup.file_problem(path)
 
 
-def test_lists_each_embedded_member_once():
-    content = (
-        b'\0junk2e828e11dff3e635{"id":3351397280139961909,"peerURLs":["https://10.0.0.11:2380"],"name":"m10",'
-        b'"clientURLs":["https://10.0.0.11:2379"]}7625{"id":5,"peerURLs":["https://10.0.0.1:2380"],"isLearner":true}'
-        b'\0{"id":3351397280139961909,"peerURLs":["https://10.0.0.11:2380"],"name":"m10",'
-        b'"clientURLs":["https://10.0.0.11:2379"]}'
-    )
+@pytest.mark.parametrize(
+    ("pages", "reason"),
+    [(b"", "no bbolt header"), (struct.pack("=16xI4xI4xQ", 0xED0CDAED, 4096, 1), "page 1 has an invalid header")],
+)
+def test_a_valid_checksum_does_not_hide_a_corrupt_database(tmp_path, pages, reason):
+    path = tmp_path / "file"
+    path.write_bytes(complete(pages.ljust(8192, b"\0")))
 
-    expected = [
-        {"id": "5", "name": "", "peer_urls": ["https://10.0.0.1:2380"]},
-        {"id": "2e828e11dff3e635", "name": "m10", "peer_urls": ["https://10.0.0.11:2380"]},
-    ]
-    assert expected == backup.embedded_members(content)
+    with pytest.raises(backup.BackupError, match=f"^{path}: {reason}: its database is corrupt$"):
+        backup.check(path)
+
+
+def test_H4_the_timeout_grows_with_the_database():
+    assert [120, 4216] == [backup.timeout_for(size) for size in (0, 8 << 30)]
+
+
+def test_H4_a_stacked_etcd_is_the_process_with_the_database(tmp_path):
+    manifest, database = tmp_path / "etcd.yaml", tmp_path / "member/snap/db"
+    manifest.write_text(f"    - --data-dir={tmp_path}\n")
+    database.parent.mkdir(parents=True)
+    binary, tools = shutil.copy("/bin/sh", tmp_path / "etcd"), backup.Tools({"static_pod": str(manifest)})
+
+    with database.open("w") as file, subprocess.Popen([binary], stdin=subprocess.PIPE):
+        with pytest.raises(backup.BackupError, match=f"^no etcd process has {database} open"):
+            tools.version()
+        with subprocess.Popen([binary], stdin=subprocess.PIPE, stdout=file):
+            assert "found\n" == tools.run("etcd", "-c", "echo found")
 
 
 @pytest.mark.parametrize(

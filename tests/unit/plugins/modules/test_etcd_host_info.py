@@ -18,7 +18,7 @@ def test_an_incomplete_installation_is_present(host):
     assert not any(host.run_module(etcd_host_info)["present"].values())
     host.write("/etc/etcd/pki/ca.crt", "")
 
-    assert {"member": True, "unit": False, "timer": False, "client": False} == host.run_module(etcd_host_info)[
+    assert {"member": True, "unit": False, "backup": False, "client": False} == host.run_module(etcd_host_info)[
         "present"
     ]
 

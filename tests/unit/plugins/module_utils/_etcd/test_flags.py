@@ -123,3 +123,11 @@ def test_invalid_input_raises_all_problems(expected, version, extra):
         build_flags(MEMBER, {**SETTINGS, "extra_flags": extra}, version)
 
     assert expected == [str(problem) for problem in raised.value.problems]
+
+
+def test_L7_lists_and_mappings_have_the_syntax_of_etcd():
+    extra = {"feature-gates": {"A": True, "B": False}, "cipher-suites": ["a", "b"], "max-wals": None, "max-txn-ops": 0}
+
+    flags = build_flags(MEMBER, {**SETTINGS, "extra_flags": extra}, "3.6.14")
+
+    assert ["--feature-gates=A=true,B=false", "--cipher-suites=a,b", "--max-txn-ops=0"] == flags[-3:]

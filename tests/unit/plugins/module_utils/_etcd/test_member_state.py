@@ -6,8 +6,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.member_state import member_state
-from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.member_state import member_state, obsolete_data_state
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.wal import Owner
 
 URL = "https://10.77.0.1:2380"
 OTHER = Member("a", "m10", ("https://10.77.0.11:2380",), ("https://10.77.0.11:2379",), False)
@@ -35,3 +37,20 @@ def cluster(*members):
 )
 def test_an_unreachable_cluster_is_not_a_missing_cluster(expected, members, has_data, known_cluster_id):
     assert expected == member_state(members, URL, has_data, known_cluster_id)
+
+
+@pytest.mark.parametrize(
+    ("expected", "members", "owner", "leader"),
+    [
+        pytest.param("", cluster(OTHER, STARTED), Owner("b", "c"), 10, id="a member"),
+        pytest.param("removed", cluster(OTHER), Owner("b", "c"), 10, id="removed while it was down"),
+        pytest.param("removed", cluster(OTHER, EXPECTED), Owner("d", "c"), 10, id="added again with its old data"),
+        pytest.param("foreign", cluster(OTHER, STARTED), Owner("b", "e"), 10, id="data of another cluster"),
+        pytest.param("", cluster(OTHER), Owner("b", "c"), 15, id="only a follower responds"),
+        pytest.param("", cluster(OTHER), None, 10, id="an unreadable WAL"),
+    ],
+)
+def test_F5_data_is_obsolete_only_by_the_list_of_the_leader(expected, members, owner, leader):
+    status = MemberStatus(OTHER, parse_status({"header": {"member_id": 10}, "leader": leader}))
+
+    assert expected == obsolete_data_state(EtcdCluster(members, (status,), ()), owner)

@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read an etcd snapshot in constant memory. `etcdutl snapshot status` maps the whole file instead.
+
+A snapshot is a bbolt database: B+ trees of pages, in the host's byte order (bbolt v1.4, internal/common/page.go,
+meta.go and bucket.go). etcd v3.6 defines its buckets in server/storage/schema.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import struct
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
+
+MIB = 1 << 20
+CHECKSUM_BYTES = 32
+PAGE_BYTES = 512  # every page size is a multiple of this
+MAGIC = 0xED0CDAED
+BRANCH, LEAF = 1, 2
+META = struct.Struct("=16xI4xI4xQ")  # magic, page size, root page
+PAGE = struct.Struct("=QHHI")  # ID, type, elements, overflow pages
+BRANCH_ELEMENT = struct.Struct("=8xQ")  # child page
+LEAF_ELEMENT = struct.Struct("=4xIII")  # distance to the key, key size, value size
+BUCKET = struct.Struct("=Q8x")  # root page, or 0 if the page follows inline
+
+
+class Content(NamedTuple):
+    """The revision of a snapshot, and the `id`, `name` and `peer_urls` of its members, sorted by name."""
+
+    revision: int
+    members: list[dict[str, Any]]
+
+
+def file_problem(path: Path) -> str:
+    """Return why the file is not a complete snapshot, or "".
+
+    etcd appends the SHA-256 of the pages (etcdutl/snapshot/v3_snapshot.go), but `etcdutl snapshot status` ignores it.
+    """
+    size = path.stat().st_size
+    if size <= CHECKSUM_BYTES or size % PAGE_BYTES != CHECKSUM_BYTES:
+        return f"{size} bytes: it is truncated, or not an etcd snapshot"
+    digest = hashlib.sha256()
+    with path.open("rb") as file:
+        for remaining in range(size - CHECKSUM_BYTES, 0, -MIB):
+            digest.update(file.read(min(remaining, MIB)))
+        return "" if file.read() == digest.digest() else "SHA-256 mismatch: it is truncated or damaged"
+
+
+def read_content(path: Path) -> Content:
+    """Visit every key of a complete snapshot. Raise ValueError if its database is corrupt."""
+    try:
+        with path.open("rb") as file:
+            database = _Database(file.fileno())
+            # Each key starts with its revision. An empty store is at revision 1.
+            revision = max((int.from_bytes(key[:8], "big") for key, _value in database.bucket(b"key")), default=1)
+            entries = [json.loads(value) for _key, value in database.bucket(b"members")]
+        members = [
+            {"id": f"{entry['id']:x}", "name": entry.get("name", ""), "peer_urls": entry["peerURLs"]}
+            for entry in entries
+        ]
+    except (KeyError, OverflowError, RecursionError, struct.error) as error:
+        raise ValueError(f"unexpected content: {error}") from error
+    return Content(revision, sorted(members, key=lambda member: (member["name"], member["id"])))
+
+
+class _Database:
+    """Holds only the pages between the root and the current key."""
+
+    def __init__(self, descriptor: int) -> None:
+        self._descriptor = descriptor
+        magic, self._page_size, root = META.unpack(os.pread(descriptor, META.size, 0))
+        if magic != MAGIC:
+            raise ValueError("no bbolt header")
+        self._buckets = dict(self._items(self._page(root)))
+
+    def bucket(self, name: bytes) -> Iterator[tuple[bytes, bytes]]:
+        """Return the keys and values of a top-level bucket."""
+        (root,) = BUCKET.unpack_from(self._buckets[name])
+        return self._items(self._page(root) if root else self._buckets[name][BUCKET.size :])
+
+    def _page(self, number: int) -> bytes:
+        offset = number * self._page_size
+        page_id, kind, _count, overflow = PAGE.unpack(os.pread(self._descriptor, PAGE.size, offset))
+        size = (1 + overflow) * self._page_size
+        if page_id != number or kind not in (BRANCH, LEAF) or offset + size > os.fstat(self._descriptor).st_size:
+            raise ValueError(f"page {number} has an invalid header")
+        return os.pread(self._descriptor, size, offset)
+
+    def _items(self, page: bytes) -> Iterator[tuple[bytes, bytes]]:
+        _page_id, kind, count, _overflow = PAGE.unpack_from(page)
+        for index in range(count):
+            offset = PAGE.size + index * LEAF_ELEMENT.size  # both types of elements have this size
+            if kind == BRANCH:
+                yield from self._items(self._page(*BRANCH_ELEMENT.unpack_from(page, offset)))
+            else:
+                distance, key_size, value_size = LEAF_ELEMENT.unpack_from(page, offset)
+                value = offset + distance + key_size
+                yield page[offset + distance : value], page[value : value + value_size]

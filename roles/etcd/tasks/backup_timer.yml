@@ -1,0 +1,18 @@
+---
+- name: Install the backup script and start its timer
+  quorum.kube.service_config:
+    name: etcd-backup.timer
+    config: "{{ __etcd_backup_files + __etcd_backup_units }}"
+    files: [/etc/systemd/system/etcd-backup.timer]
+    apply: restart
+  when: etcd_backup_schedule is truthy
+
+- name: Install the backup script without a timer
+  ansible.builtin.include_tasks:
+    file: "{{ __etcd_file }}"
+    apply:
+      tags: [etcd, etcd_backup]
+  loop: [remove_timer.yml, backup_script.yml]
+  loop_control:
+    loop_var: __etcd_file
+  when: etcd_backup_schedule is falsy

@@ -1,0 +1,13 @@
+---
+- name: Remove the timer
+  ansible.builtin.import_tasks: remove_timer.yml
+
+- name: Remove the backup script and its settings
+  quorum.kube.remove_files:
+    files:
+      - /etc/etcd/backup.json
+      - "{{ __etcd_script_dir }}/__pycache__"
+      - "{{ __etcd_script_dir }}/etcd_snapshot.py"
+      - "{{ __etcd_script_dir }}/etcd_tools.py"
+      - "{{ __etcd_backup_script }}"
+    directories: [/etc/etcd, /var/lib/quorum.kube, "{{ __etcd_script_dir }}"]
