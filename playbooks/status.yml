@@ -48,14 +48,40 @@
         cluster: "{{ __topology.cluster_name }}"
         hostname: "{{ inventory_hostname }}"
         hosts: "{{ __topology.ssh_trust_hosts }}"
+        mesh: "{{ ssh_trust_mesh | default(omit) }}"
+        pairs: "{{ ssh_trust_pairs | default(omit) }}"
+        user: "{{ ssh_trust_user | default(omit) }}"
       register: __status_logins
       when: __reachable and ssh_trust_logins is not defined
       failed_when: false
+
+    - name: Check etcd
+      when:
+        - __reachable and __topology.etcd_mode != 'none'
+        - inventory_hostname in __topology.etcd_members | map(attribute='name')
+      vars:
+        __stacked: "{{ __topology.etcd_mode == 'stacked' }}"
+      block:
+        - name: Get the etcd members
+          quorum.kube.etcd_cluster_info:
+            members: "{{ __topology.etcd_members }}"
+            ca_cert: "{{ '/etc/kubernetes/pki/etcd/ca.crt' if __stacked else omit }}"
+            client_cert: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.crt' if __stacked else omit }}"
+            client_key: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.key' if __stacked else omit }}"
+          register: __status_etcd
+          failed_when: false
+
+        - name: Get the state of the etcd backups
+          quorum.kube.etcd_backup_info:
+          register: __status_backup
+          failed_when: false
 
     - name: Show the status
       quorum.kube.status:
         host: [__status_host]
         haproxy: [haproxy_state, __status_haproxy]
         endpoint: [__status_endpoint]
+        etcd: [__status_etcd]
+        backup: [__status_backup]
         logins: [ssh_trust_logins, __status_logins]
       run_once: true

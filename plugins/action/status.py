@@ -15,7 +15,7 @@ from ..plugin_utils.status.cluster import problems, render
 from ..plugin_utils.status.context import StatusContext, host_status
 from ..plugin_utils.topology_fact import topology
 
-OPTIONS = ("host", "haproxy", "endpoint", "logins")
+OPTIONS = ("host", "haproxy", "endpoint", "logins", "etcd", "backup")
 
 
 class ActionModule(ActionBase):

@@ -34,6 +34,16 @@ options:
     type: list
     elements: str
     default: []
+  etcd:
+    description: Results of M(quorum.kube.etcd_cluster_info).
+    type: list
+    elements: str
+    default: []
+  backup:
+    description: Results of M(quorum.kube.etcd_backup_info).
+    type: list
+    elements: str
+    default: []
   logins:
     description: Results of M(quorum.kube.ssh_trust_logins_info).
     type: list

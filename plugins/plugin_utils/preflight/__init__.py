@@ -61,6 +61,7 @@ HOST_CHECKS = (
     connection.root_login,
     system.swap,
     system.cgroups,
+    etcd.stopped_control_plane,
 )
 
 

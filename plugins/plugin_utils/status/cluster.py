@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ...module_utils._cluster.expiry import describe
 from ...module_utils._cluster.health import Node
 from ..table import table
-from .checks import endpoint, hosts, kubernetes
+from .checks import endpoint, etcd, hosts, kubernetes
 from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
@@ -21,6 +21,9 @@ CHECKS = (
     hosts.clock_skew,
     hosts.certificates,
     hosts.units,
+    etcd.members,
+    etcd.backups,
+    etcd.stopped_control_plane,
     kubernetes.files,
     kubernetes.control_plane,
     endpoint.vip,
@@ -64,6 +67,7 @@ def _header(context: StatusContext) -> Iterator[str]:
         active = [host.name for host in context.inspected_hosts(topology["load_balancers"]) if host.health.holds_vip]
         yield f"{title}, keepalived"
         yield f"VIP held by {' and '.join(active) or 'no checked host'}"
+    yield from etcd.summary(context)
     if context.kubeadm_nodes and topology["network"] == "routed":
         yield "pod network: routed, which does not enforce NetworkPolicy"
     if certificates := [(entry, host.name) for host in context.hosts for entry in host.health.certificates]:

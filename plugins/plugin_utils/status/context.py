@@ -28,6 +28,9 @@ class HostStatus(NamedTuple):
     backends: Mapping[str, Mapping[str, Any]]
     endpoint: Mapping[str, Any]
     logins: Mapping[str, str]
+    unexpected_logins: Sequence[str]  # the hosts that can log in to this one, although the mesh excludes them
+    etcd: Mapping[str, Any]
+    backup: Mapping[str, Any]
 
     def unit(self, name: str) -> UnitHealth | None:
         """Return a systemd unit, or None if the host does not have it."""
@@ -58,7 +61,7 @@ class StatusContext(NamedTuple):
 
 
 def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = False) -> HostStatus:
-    """Combine the module results `host`, `haproxy`, `endpoint` and `logins`, each of which may be missing."""
+    """Combine the module results, by the options of the action `status`. Each may be missing."""
     host = results.get("host", {})
     servers = results.get("haproxy", {}).get("servers", [])
     return HostStatus(
@@ -69,6 +72,9 @@ def host_status(name: str, results: Mapping[str, Any], failed_earlier: bool = Fa
         backends={server["name"]: server for server in servers if server["backend"] == API_BACKEND},
         endpoint=results.get("endpoint", {}),
         logins=results.get("logins", {}).get("logins", {}),
+        unexpected_logins=results.get("logins", {}).get("unexpected_sources", ()),
+        etcd=results.get("etcd", {}),
+        backup=results.get("backup", {}),
     )
 
 

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ....module_utils._hosts.trust import DEFAULT_MESH, login_rule
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
+from ...inventory.topology import ClusterHost
 from ..context import Findings, HostInfo, PreflightContext
 
 MAX_REASON_LENGTH = 160
@@ -46,14 +48,23 @@ def _reason(info: HostInfo) -> str:
 
 
 def root_login(context: PreflightContext) -> Findings:
-    """Report an sshd that rejects root if the SSH trust is for root."""
+    """Report an sshd that rejects root on a host to which another one logs in as root."""
     for host, info in context.inspected_hosts():
         sshd = info["sshd"]
-        if sshd is None or (host.variable("ssh_trust_user") or "root") != "root":
+        if sshd is None or (host.variable("ssh_trust_user") or "root") != "root" or not _is_target(context, host):
             continue
         denied = "root" in sshd["deny_users"] or (sshd["allow_users"] and "root" not in sshd["allow_users"])
         if denied or sshd["permit_root_login"] in ("no", "forced-commands-only"):
             found = "AllowUsers or DenyUsers blocks root" if denied else f"PermitRootLogin {sshd['permit_root_login']}"
             expected = "a user who may log in with a key"
-            fix = "change ssh_trust_user, or set PermitRootLogin prohibit-password"
+            fix = "change ssh_trust_user or ssh_trust_mesh, or set PermitRootLogin prohibit-password"
             yield PreflightFinding("root-login", host.name, "ssh_trust_user", found, expected, fix)
+
+
+def _is_target(context: PreflightContext, host: ClusterHost) -> bool:
+    """Return whether any host logs in to this one. Another check reports malformed pairs."""
+    pairs, topology = host.variable("ssh_trust_pairs"), context.topology
+    valid = [pair for pair in (pairs if isinstance(pairs, list) else [pairs]) if isinstance(pair, Mapping)]
+    mesh = host.variable("ssh_trust_mesh") or DEFAULT_MESH
+    logs_in = login_rule(mesh, valid, topology.hosts[0].name, topology.control_plane)
+    return any(logs_in(other.name, host.name) for other in topology.hosts if other.name != host.name)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The checks of the role etcd that need only the inventory and files on the controller."""
+"""The checks of the role etcd on the inventory and the controller's files, and of its interrupted playbooks."""
 
 from __future__ import annotations
 
@@ -11,12 +11,13 @@ from typing import Any
 
 from jinja2 import Template
 
+from ....module_utils._cluster.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from ....module_utils._etcd.declared import ca_host_problems, version_problems
 from ....module_utils._kube.api.errors import Problem
 from ...ca import key_problems
-from ...inventory.findings import INVENTORY, invalid_value, merge_duplicates
+from ...inventory.findings import INVENTORY, PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.topology import ClusterHost, Topology
-from ..context import Findings
+from ..context import Findings, PreflightContext
 from ..role_options import role_options
 
 VERSION_VARIABLES = {"etcd_version": (str, int, float), "etcd_extra_flags": Mapping}
@@ -42,6 +43,14 @@ def ca_key(topology: Topology) -> Findings:
     if values := _role_values(topology, members[0], CA_VARIABLES):
         for problem in _ca_host_problems(topology, values["etcd_ca_host"]) or _local_key_problems(values):
             yield invalid_value(INVENTORY, problem.place, problem.found, problem.expected)
+
+
+def stopped_control_plane(context: PreflightContext) -> Findings:
+    """Report manifests that are still aside. `site` must not start API servers on an incompletely restored etcd."""
+    for host, info in context.inspected_hosts():
+        if info.get("control_plane_stopped"):
+            found, expected = f"manifests in {STOPPED_MANIFESTS}", "a running control plane"
+            yield PreflightFinding("stopped", host.name, "/etc/kubernetes", found, expected, STOPPED_FIX)
 
 
 def _ca_host_problems(topology: Topology, ca_host: str) -> list[Problem]:

@@ -586,6 +586,16 @@ CASES = {
         with_all(n1=logging_in("n1", permit_root_login="no")),
         [f"error root-login n1 ssh_trust_user: PermitRootLogin no {ROOT}"],
     ),
+    "C2 no login is wanted": (
+        inventory(ssh_trust_mesh="pairs"),
+        with_all(n1=logging_in("n1", permit_root_login="no")),
+        [],
+    ),
+    "C2 only the target of a login must accept root": (
+        inventory(ssh_trust_mesh="pairs", ssh_trust_pairs=[{"source": "m1", "target": "n1"}]),
+        with_all(m1=logging_in("m1", permit_root_login="no"), n1=logging_in("n1", permit_root_login="no")),
+        [f"error root-login n1 ssh_trust_user: PermitRootLogin no {ROOT}"],
+    ),
     "S9 root is on no list": (
         inventory(),
         with_all(n1=logging_in("n1", allow_users=["deploy"])),

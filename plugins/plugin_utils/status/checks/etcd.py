@@ -1,0 +1,85 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of the etcd members and their backups."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ....module_utils._cluster.stopped import STOPPED_FIX, STOPPED_MANIFESTS
+from ....module_utils._etcd.urls import peer_url
+from ..context import StatusContext, group_by_error
+
+ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_replace.md"}
+"""By the last field of an alarm in a member's status, such as `memberID:5 alarm:NOSPACE`."""
+
+
+def summary(context: StatusContext) -> Iterator[str]:
+    """Yield the header lines about the members and the newest backup, if the run includes a member."""
+    if (view := _best_view(context)) and view["reachable"]:
+        quorum = view["quorum"]
+        yield f"etcd: {quorum['healthy']} of {quorum['voters']} members healthy, leader {view['leader'] or 'none'}"
+    if ages := [(host.backup["age_seconds"], host.name) for host in context.hosts if "age_seconds" in host.backup]:
+        seconds, name = min(ages)
+        yield f"last good etcd backup: {_age(seconds)} ago on {name}"
+
+
+def members(context: StatusContext) -> Iterator[str]:
+    """Report a lost quorum, unhealthy members, alarms, and differences from the inventory."""
+    view = _best_view(context)
+    if view is None:
+        return
+    if not view["reachable"]:
+        yield f"no etcd member responds: {'; '.join(dict.fromkeys(view['errors']))}; see docs/etcd_lost_quorum.md"
+        return
+    listed = {member["name"] or member["peer_urls"][0]: member for member in view["members"]}
+    responding = sum(bool(member["status"]) and not member["learner"] for member in listed.values())
+    if not view["leader"] or responding < view["quorum"]["needed"]:
+        counts = f"{responding} of {view['quorum']['voters']} members respond"
+        yield f"etcd has lost its quorum: {counts}; see docs/etcd_lost_quorum.md"
+    errors = ((member["health_error"].strip(), name) for name, member in listed.items() if not member["healthy"])
+    for error, names in group_by_error(errors):
+        fix = ALARM_FIXES.get(error.rpartition(" ")[2])
+        yield f"etcd on {names} is unhealthy: {error}" + (f"; {fix}" if fix else "")
+    yield from _membership(context, listed)
+
+
+def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+    declared = {peer_url(member["address"]): member["name"] for member in context.topology["etcd_members"]}
+    voting = {url for member in listed.values() if not member["learner"] for url in member["peer_urls"]}
+    for url, name in declared.items():
+        if url not in voting:
+            yield f"{name} is not a voting member of etcd; see docs/etcd_replace.md"
+    for name, member in listed.items():
+        if declared.keys().isdisjoint(member["peer_urls"]):
+            yield f"the etcd member {name} is not in the inventory; see docs/etcd_replace.md"
+
+
+def backups(context: StatusContext) -> Iterator[str]:
+    """Report backups that are missing, fail or are overdue."""
+    errors = []
+    for host in context.hosts:
+        age = f" (last good one: {_age(host.backup['age_seconds'])} ago)" if "age_seconds" in host.backup else ""
+        not_checked = [f"not checked: {host.backup.get('msg')}"] if host.backup else []
+        errors += [(problem + age, host.name) for problem in host.backup.get("problems", not_checked)]
+    for error, names in group_by_error(errors):
+        yield f"etcd backup on {names}: {error}; run quorum.kube.etcd_backup"
+
+
+def stopped_control_plane(context: StatusContext) -> Iterator[str]:
+    """Report a control plane that an interrupted playbook has left stopped."""
+    if names := ", ".join(host.name for host in context.hosts if host.health.control_plane_stopped):
+        yield f"the control plane on {names} is stopped, with its manifests in {STOPPED_MANIFESTS}; {STOPPED_FIX}"
+
+
+def _best_view(context: StatusContext) -> Mapping[str, Any] | None:
+    """Return the result of etcd_cluster_info from the larger side of a network partition."""
+    views = (host.etcd for host in context.hosts if "quorum" in host.etcd)
+    return max(views, key=lambda view: (view["quorum"]["healthy"], view["leader"], view["reachable"]), default=None)
+
+
+def _age(seconds: int) -> str:
+    minutes, hours = seconds // 60, seconds // 3600
+    return f"{hours // 24} days" if hours >= 48 else f"{hours} h" if hours >= 2 else f"{minutes} min"
