@@ -38,6 +38,16 @@ options:
     type: list
     elements: raw
     default: []
+  kustomize:
+    description:
+      - Whether to build the kustomizations in O(src) with C(kustomize) or C(kubectl), which download remote bases.
+      - Required to apply or delete a kustomization. Without it, the gate checks only the manifests beside it.
+    type: bool
+    default: false
+  pod_network:
+    description: The cluster's C(kube_network). With V(routed), each NetworkPolicy gets a warning that it has no effect.
+    type: str
+    choices: [none, routed]
   node_memory:
     description: Memory of a node, as a quantity. Required to compute C(oom_score_adj).
     type: str

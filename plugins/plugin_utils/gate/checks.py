@@ -24,6 +24,7 @@ from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import PolicyTest
 from .findings import scheduling_findings, unreadable_finding
 from .kinds import is_fully_validated, served_by_extension
+from .kustomize import unbuilt_findings
 from .request import Request, read_request
 from .workloads import with_workloads
 
@@ -52,7 +53,18 @@ def _builtin_checks(request: Request) -> GateResult:
     decoded = [each.document for each in objects if each.decoded]
     rollouts = result.rollouts if request.options.schedule.rollout else None
     lint = run_rules(
-        CheckContext(loaded.documents, snapshot, gates, paths, namespace, schemas, decoded, rollouts, result.survival)
+        CheckContext(
+            loaded.documents,
+            snapshot,
+            gates,
+            paths,
+            namespace,
+            schemas,
+            decoded,
+            rollouts,
+            result.survival,
+            request.options.pod_network,
+        )
     )
     findings = [
         *map(unreadable_finding, result.unreadable),
@@ -60,6 +72,7 @@ def _builtin_checks(request: Request) -> GateResult:
         *scheduling_findings(result.workloads),
         *lint.findings,
     ]
+    findings = list(unbuilt_findings(findings, request.unbuilt))
     return result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
 
 

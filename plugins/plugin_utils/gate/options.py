@@ -34,9 +34,11 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     **ARGUMENT_SPEC,
     **SCHEDULE_ARGUMENT_SPEC,
     **_K8S_ARGUMENT_SPEC,
+    "kustomize": {"type": "bool", "default": False},
     "mode": {"type": "str", "choices": ["each", "sequence"], "default": "sequence"},
     "node_memory": {"type": "str"},
     "node_swap": {"type": "str"},
+    "pod_network": {"type": "str", "choices": ["none", "routed"]},
     "policy": {"type": "raw"},
     "policy_test": {"type": "bool", "default": False},
     "report": {"type": "list", "elements": "raw", "default": []},
@@ -52,8 +54,10 @@ class GateOptions(NamedTuple):
     cluster: ClusterOptions
     schedule: ScheduleOptions
     k8s_arguments: Mapping[str, Any]
+    kustomize: bool
     node_memory: str | None
     node_swap: str | None
+    pod_network: str | None
     policy: Any
     policy_test: bool
     report: Sequence[Any]

@@ -17,19 +17,18 @@ from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_clust
 from ...module_utils._kube.api.documents import Documents
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
-from ...module_utils._kube.api.workloads import api_group
 from ...module_utils._kube.kubelet.cgroups import NodeMemory
-from ...module_utils._kube.results.gate import ABSENT
+from ...module_utils._kube.results.gate import ABSENT, GATED
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ..policy.model import Policy
 from ..policy.parser import read_policy
+from .kustomize import HOW_TO_BUILD, Kustomization, approximate, build, find_kustomizations
 from .options import GateOptions
 from .owners import without_replaced_pods
 from .report_files import ReportFile, parse_reports
 
-_NO_MANIFESTS = ManifestInput(Documents([], [], {}), default_feature_gates(), {}, "")
-_HELM, _KUSTOMIZE = ("Helm chart", "helm template"), ("kustomization", "kustomize build")
-_RENDERERS = {"Chart.yaml": _HELM, "kustomization.yaml": _KUSTOMIZE, "kustomization.yml": _KUSTOMIZE}
+_Manifests = tuple[ManifestInput, Sequence[Kustomization]]
+_NO_MANIFESTS: _Manifests = ManifestInput(Documents([], [], {}), default_feature_gates(), {}, ""), ()
 
 
 class Request(NamedTuple):
@@ -41,6 +40,7 @@ class Request(NamedTuple):
     node: NodeMemory
     policy: Policy
     reports: Sequence[ReportFile]
+    unbuilt: Sequence[Kustomization]
 
     @property
     def snapshot(self) -> Snapshot:
@@ -57,7 +57,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     if policy and options.policy_test and not policy.test_cases:
         collector.problems.append(Problem("policy_test", "the policy has no case", "test cases in the policy"))
     cluster = None if options.state == ABSENT else _read_cluster(options, collector)
-    manifests = collector.collect(lambda: _read_manifests(options, cluster), _NO_MANIFESTS)
+    manifests, unbuilt = collector.collect(lambda: _read_manifests(options, cluster), _NO_MANIFESTS)
     reports = parse_reports(options.report, _input_files(options, manifests.documents), collector)
     collector.raise_if_any()
 
@@ -67,7 +67,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         manifests = manifests._replace(gates=parse_feature_gates(version, options.manifests.feature_gates))
         objects = (document.value for document in manifests.documents.documents)
         cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
-    return Request(options, manifests, cluster, NodeMemory(memory, swap), policy or Policy(), reports)
+    return Request(options, manifests, cluster, NodeMemory(memory, swap), policy or Policy(), reports, unbuilt)
 
 
 def _read_cluster(options: GateOptions, collector: ProblemCollector) -> ClusterInput | None:
@@ -88,21 +88,29 @@ def _read_cluster(options: GateOptions, collector: ProblemCollector) -> ClusterI
     return None
 
 
-def _read_manifests(options: GateOptions, cluster: ClusterInput | None) -> ManifestInput:
+def _read_manifests(options: GateOptions, cluster: ClusterInput | None) -> _Manifests:
+    """Return the manifests, and the kustomizations among them that were not built."""
     source = options.manifests
     if cluster and not source.kubernetes_version:
         source = source._replace(kubernetes_version=_known_version(cluster))
         if cluster.live:  # Its version is still unknown, so only report the feature gates that no version accepts.
             source = source._replace(feature_gates=dict(filter(_is_never_valid, (source.feature_gates or {}).items())))
     manifests = source.read(lambda _value: True)
-    problems = list(_unrendered(source.src, manifests.documents))
+    if found := find_kustomizations(manifests.documents):
+        manifests = manifests._replace(
+            documents=(build if options.kustomize else approximate)(manifests.documents, found)
+        )
+    unbuilt = [] if options.kustomize else found
+    problems = list(_unrendered_charts(source.src, manifests.documents))
+    if unbuilt and (options.state != GATED or not manifests.documents.documents):  # Never apply an approximation.
+        problems += (Problem(str(each.file), "the kustomization is not built", HOW_TO_BUILD) for each in unbuilt)
     # An empty input usually means that an earlier step of the pipeline has failed.
-    if not (manifests.documents.documents or manifests.documents.unreadable or options.policy_test):
+    elif not (manifests.documents.documents or manifests.documents.unreadable or options.policy_test):
         option = "src" if source.definition is None else "definition"
         problems.append(Problem(option, "no object", "at least one manifest"))
     if problems:
         raise InputError(problems)
-    return manifests
+    return manifests, unbuilt
 
 
 def _known_version(cluster: ClusterInput) -> str | None:
@@ -119,18 +127,15 @@ def _is_never_valid(feature_gate: tuple[str, Any]) -> bool:
     return True
 
 
-def _unrendered(src: Sequence[str], loaded: Documents) -> Iterator[Problem]:
-    """Yield a problem for each top-level Helm chart or kustomization among the files."""
-    files = {str(entry["file"]) for entry in loaded.unreadable}
-    files |= {each.file for each in loaded.documents if api_group(each.value) == "kustomize.config.k8s.io"}
+def _unrendered_charts(src: Sequence[str], loaded: Documents) -> Iterator[Problem]:
+    """Yield a problem for each top-level Helm chart among the files."""
     reported: list[Path] = []
-    for file in map(Path, sorted(files)):
-        if file.name in _RENDERERS and not any(map(file.is_relative_to, reported)):
+    for file in map(Path, sorted({str(entry["file"]) for entry in loaded.unreadable})):
+        if file.name == "Chart.yaml" and not any(map(file.is_relative_to, reported)):
             reported.append(file.parent)
-            kind, command = _RENDERERS[file.name]
             places = (f"src[{index}]" for index, path in enumerate(src) if file.is_relative_to(expanduser(path)))
-            found = f"{file.parent} is an unrendered {kind} ({file.name})"
-            yield Problem(next(places, "src"), found, f"a file with the output of `{command} {file.parent}`")
+            found = f"{file.parent} is an unrendered Helm chart ({file.name})"
+            yield Problem(next(places, "src"), found, f"a file with the output of `helm template {file.parent}`")
 
 
 def _input_files(options: GateOptions, loaded: Documents) -> Iterator[str]:

@@ -209,6 +209,7 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_failover_test_seconds": Variable(_integer(8, 3600), 12),
     "kube_gate_context": Variable(_string),
     "kube_gate_kubeconfig": Variable(_raw),
+    "kube_gate_kustomize": Variable(_boolean, False),
     "kube_gate_namespace": Variable(_name, "default"),
     "kube_gate_policy": Variable(_raw),
     "kube_gate_policy_test": Variable(_boolean, False),

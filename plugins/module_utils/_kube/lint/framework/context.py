@@ -41,6 +41,7 @@ class CheckContext:
 
     `decoded` are the documents that kube-apiserver can decode: it serves their version, and all field types are right.
     `rollouts` and `survival` are the results of the simulations, if they ran.
+    `pod_network` is the value of `kube_network`, if it is known.
     """
 
     def __init__(
@@ -54,12 +55,14 @@ class CheckContext:
         decoded: Iterable[Document] = (),
         rollouts: Optional[Sequence[RolloutResult]] = None,
         survival: Sequence[Survival] = (),
+        pod_network: Optional[str] = None,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
         self.schemas = schemas or SchemaCache()
         self.rollouts = rollouts
         self.survival = survival
+        self.pod_network = pod_network
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
         self.decoded_objects: list[InputObject] = []
@@ -132,6 +135,10 @@ class CheckContext:
         value = self.existing(obj.kind).get((obj.namespace, obj.name))
         return value if value and ("apiVersion" not in value or api_group(value) == obj.group) else None
 
+    def kept(self, kind: str, group: str = "") -> ByName:
+        """Return the objects of a kind in the cluster that the manifests do not replace."""
+        return {key: value for key, value in self.existing(kind).items() if (group, kind, *key) not in self.by_identity}
+
     def after_apply(self, kind: str, group: str = "") -> ByName:
         """Return the objects of a kind in the manifests and the cluster."""
         return {**self.existing(kind), **{(obj.namespace, obj.name): obj.value for obj in self.of_kind(kind, group)}}
@@ -170,7 +177,7 @@ class CheckContext:
         """The pods of the cluster that have not terminated and that the manifests do not replace."""
         replaced = {(obj.namespace, obj.name) for obj in self.of_kind("Pod")}
         return LabelIndex(
-            ExistingPod(namespace, _labels(pod))
+            ExistingPod(namespace, _labels(pod), pod)
             for (namespace, name), pod in self.existing("Pod").items()
             if (namespace, name) not in replaced and not is_terminal(pod)
         )

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from typing import Generic, NamedTuple, Optional, TypeVar
 
 from ...api.selectors import Selector, selects
-from .objects import Workload
+from .objects import Object, Workload
 
 
 class ExistingPod(NamedTuple):
@@ -17,6 +17,7 @@ class ExistingPod(NamedTuple):
 
     namespace: str
     labels: Mapping[str, str]
+    value: Object
 
 
 Pod = TypeVar("Pod", Workload, ExistingPod)

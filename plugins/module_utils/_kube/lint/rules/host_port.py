@@ -1,23 +1,34 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A host port of a pod that does not use the host network."""
+"""A host port outside the host network, in a workload that needs several pods at once."""
 
 from __future__ import annotations
 
 from ...api.findings import FRAGILE
+from ...scheduling.simulation.rollout_limits import deployment_limits
 from ..framework.context import CheckContext
-from ..framework.objects import indexed
+from ..framework.objects import Workload, indexed
 from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
 
 
 def check(context: CheckContext) -> Diagnostics:
+    if context.cluster:  # Scheduling and the rollout rules show whether there are enough nodes.
+        return
     for workload in context.decoded_workloads:
-        for container_path, container in workload.containers:
-            for path, port in indexed(container, "ports", container_path):
-                if port.get("hostPort") and not workload.spec.get("hostNetwork"):
-                    message = "only one pod per node can use this port, so each replica and surge pod needs a node"
-                    yield Diagnostic(workload, FRAGILE, f"{path}.hostPort", message, value=port["hostPort"])
+        ports = (each for path, container in workload.containers for each in indexed(container, "ports", path))
+        used = [(path, port["hostPort"]) for path, port in ports if port.get("hostPort")]
+        if used and not workload.spec.get("hostNetwork") and _needs_several_pods(workload):
+            path, number = used[0]
+            message = "only one pod per node can use this port, so each replica and surge pod needs a node"
+            fix = "remove hostPort and use a Service, or run the pods as a DaemonSet"
+            yield Diagnostic(workload, FRAGILE, f"{path}.hostPort", message, fix, value=number)
+
+
+def _needs_several_pods(workload: Workload) -> bool:
+    if workload.kind == "Deployment" and workload.replicas == 1:
+        return not deployment_limits(workload.ref).unavailable
+    return (workload.replicas or 0) > 1
 
 
 RULE = Rule("host-port", scope=OBJECT, check=check, group=TRAP)

@@ -12,7 +12,8 @@ from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
 
 def check(context: CheckContext) -> Diagnostics:
     for workload in context.decoded_workloads:
-        if name := workload.spec.get("nodeName"):
+        is_node_agent = workload.ref.is_pod and workload.spec.get("hostNetwork")  # such as a static pod
+        if (name := workload.spec.get("nodeName")) and not is_node_agent:
             message = "nodeName bypasses the scheduler and its checks of resources, affinity, taints and volumes"
             yield Diagnostic(workload, FRAGILE, workload.field("nodeName"), message, value=name)
 

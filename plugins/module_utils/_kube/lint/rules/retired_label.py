@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ...api.findings import FRAGILE
-from ...api.objects import mapping, text
+from ...api.findings import FRAGILE, STYLE
+from ...api.objects import mapping, mappings, text
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Workload, indexed
+from ..framework.objects import InputObject, Object, Term, Workload, indexed
 from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
 from ..support.deprecated_labels import DEPRECATED_LABELS
 
@@ -36,11 +36,24 @@ def _check_workload(workload: Workload) -> Diagnostics:
         yield from _check_key(obj, workload.field(f"nodeSelector[{key}]"), key, "{deprecation}")
     for term in workload.node_terms():
         for path, expression in indexed(term.value, "matchExpressions", term.field):
-            yield from _check_key(obj, f"{path}.key", expression.get("key"), "{key} is {deprecation}")
+            for each in _check_key(obj, f"{path}.key", expression.get("key"), "{key} is {deprecation}"):
+                fix = _fallback_fix(workload, term, expression)
+                yield each._replace(certainty=STYLE, fix=fix) if fix else each
     for term in workload.pod_terms():
         yield from _check_key(obj, f"{term.field}.topologyKey", term.value.get("topologyKey"))
     for path, constraint in workload.indexed("topologySpreadConstraints"):
         yield from _check_key(obj, f"{path}.topologyKey", constraint.get("topologyKey"), "{key} is {deprecation}")
+
+
+def _fallback_fix(workload: Workload, term: Term, expression: Object) -> str:
+    """Return the fix if the same expression also exists with the current label, which makes this one harmless."""
+    current = {**expression, "key": DEPRECATED_LABELS[expression["key"]].replacement.strip('"')}
+    terms = [each for each in workload.node_terms() if current in mappings(each.value.get("matchExpressions"))]
+    if term in terms:  # All expressions of a term must match, and nodes may lack the old label.
+        is_negative = expression.get("operator") in ("DoesNotExist", "NotIn")
+        return "remove this expression: another one has the current label" if is_negative else ""
+    is_alternative = any(each.required == term.required for each in terms)
+    return "remove this term: another one has the current label" if is_alternative else ""
 
 
 def _check_key(obj: InputObject, field: str, key: object, warning_format: str = "") -> Diagnostics:

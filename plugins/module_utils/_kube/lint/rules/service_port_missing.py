@@ -1,42 +1,74 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A named targetPort that the pods lack. A number needs no containerPort (Kubernetes pkg/api/pod FindPort)."""
+"""A targetPort that none of the selected pods has."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+import re
 
 from ...api.findings import DEAD
-from ...api.objects import mappings, text
-from ...resources.resource_lists import containers, init_containers, is_sidecar
+from ...api.selectors import Selector
 from ..framework.context import CheckContext
-from ..framework.objects import Workload, indexed
+from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import first_and_more
+from ..support.ports import Port, declared_ports, target_ports
 from ..support.selectors import service_selectors
+
+FIX = "set targetPort to the name or number of a container port"
 
 
 def check(context: CheckContext) -> Diagnostics:
+    known: dict[tuple[str, Selector], set[Port]] = {}
     for service, selector in service_selectors(context):
-        workloads = context.select(service.namespace, selector)
-        if not workloads or context.existing_pods.select(service.namespace, selector):
+        query = service.namespace, selector
+        workloads = context.select(*query)
+        if workloads and not context.existing_pods.select(*query):
+            if query not in known:
+                known[query] = {port for each in workloads for port in declared_ports(each.spec)}
+            yield from _names(context, service, workloads, known[query])
+            yield from _numbers(service, workloads, known[query])
+
+
+def _names(context: CheckContext, service: InputObject, workloads: list[Workload], declared: set[Port]) -> Diagnostics:
+    with_sidecars = context.gates.has("services find named ports of sidecars")
+    for field, port in target_ports(service.spec):
+        if not isinstance(port.key, str) or port.key.isdigit():
             continue
-        for path, port in indexed(service.spec, "ports", "spec"):
-            target, protocol = port.get("targetPort"), text(port.get("protocol")) or "TCP"
-            if isinstance(target, str) and not target.isdigit() and (target, protocol) not in _named_ports(workloads):
-                names = ", ".join(sorted({"/".join(each) for each in _named_ports(workloads)})) or "none"
-                message = f"no container of {first_and_more(workloads)} has a {protocol} port named {target}"
-                fix = "set targetPort to the name or number of a container port"
-                yield Diagnostic(service, DEAD, f"{path}.targetPort", f"{message} (named ports: {names})", fix)
+        if port not in declared:
+            message = f"no container of {first_and_more(workloads)} has a {port.protocol} port named {port.key}"
+            yield Diagnostic(service, DEAD, field, f"{message} (named ports: {_listed(declared, str)})", FIX)
+        elif not any(port in declared_ports(each.spec, with_sidecars) for each in workloads):
+            message = f"the port {port.key} belongs to a sidecar, whose port names Services ignore before 1.33"
+            yield Diagnostic(service, DEAD, field, message, "set targetPort to the number of the port")
 
 
-def _named_ports(workloads: Iterable[Workload]) -> Iterator[tuple[str, str]]:
-    for workload in workloads:
-        for container in [*containers(workload.spec), *filter(is_sidecar, init_containers(workload.spec))]:
-            for port in mappings(container.get("ports")):
-                if port.get("name"):
-                    yield text(port["name"]), text(port.get("protocol")) or "TCP"
+def _numbers(service: InputObject, workloads: list[Workload], declared: set[Port]) -> Diagnostics:
+    """A process may listen on an undeclared port, so report only a Service that misses all declared ones."""
+    targets = dict(target_ports(service.spec))
+    if not declared or not declared.isdisjoint(targets.values()) or service.spec.get("clusterIP") == "None":
+        return
+    for field, port in targets.items():
+        if isinstance(port.key, int):
+            message = f"the Service forwards to {port}, but the ports of {first_and_more(workloads)} are "
+            if any(each.key == port.key for each in declared):
+                yield Diagnostic(
+                    service, DEAD, field, message + _listed(declared, int), "use the same protocol in both"
+                )
+            elif not any(_mentions(each, port.key) for each in workloads):
+                yield Diagnostic(service, DEAD, field, message + _listed(declared, int), FIX)
+
+
+def _mentions(workload: Workload, number: int) -> bool:
+    """Return whether the settings of a container suggest that it listens on the port."""
+    fields = ("args", "command", "env", "livenessProbe", "readinessProbe", "startupProbe")
+    settings = [container.get(name) for _path, container in workload.containers for name in fields]
+    return bool(re.search(rf"\b{number}\b", str(settings)))
+
+
+def _listed(ports: set[Port], key_type: type) -> str:
+    return ", ".join(sorted(str(port) for port in ports if isinstance(port.key, key_type))) or "none"
 
 
 RULE = Rule("service-port-missing", scope=RELEASE, check=check)

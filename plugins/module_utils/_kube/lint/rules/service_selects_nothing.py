@@ -6,10 +6,13 @@
 from __future__ import annotations
 
 from ...api.findings import DEAD
+from ...api.objects import mapping, string_map
+from ...api.selectors import selector_text, selects
 from ..framework.context import CheckContext
+from ..framework.objects import name_of
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import no_pod_matches
-from ..support.selectors import service_selectors
+from ..support.selectors import kept_service_selectors, service_selectors
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -19,6 +22,23 @@ def check(context: CheckContext) -> Diagnostics:
             fix = "set spec.selector to labels of the pod template"
             note = context.may_match_later(service.namespace, selector)
             yield Diagnostic(service, DEAD, "spec.selector", message, fix, note)
+    yield from _abandoned_services(context)
+
+
+def _abandoned_services(context: CheckContext) -> Diagnostics:
+    """Report the workloads whose new labels leave a Service of the cluster without pods."""
+    relabeled = []
+    for workload in context.workloads:
+        template = mapping(mapping(mapping(context.stored(workload.owner)).get("spec")).get("template"))
+        labels = string_map(mapping(template.get("metadata")).get("labels"))
+        if labels.items() - workload.labels.items():
+            relabeled.append((workload, labels))
+    for namespace, service, selector in kept_service_selectors(context) if relabeled else ():
+        for workload, labels in () if context.matches_any_pod(namespace, selector) else relabeled:
+            if workload.namespace == namespace and selects(selector, labels):
+                message = f"Service {name_of(service)} loses its endpoints: the new pods lack {selector_text(selector)}"
+                fix = "keep the labels, or update the Service in the same release"
+                yield Diagnostic(workload, DEAD, "spec.template.metadata.labels", message, fix)
 
 
 RULE = Rule("service-selects-nothing", scope=RELEASE, check=check)

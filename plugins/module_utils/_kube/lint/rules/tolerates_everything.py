@@ -5,17 +5,22 @@
 
 from __future__ import annotations
 
-from ...api.findings import FRAGILE
+from ...api.findings import FRAGILE, STYLE
 from ..framework.context import CheckContext
 from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
+
+CRITICAL = ("system-cluster-critical", "system-node-critical")  # Such pods often start before any node is ready.
 
 
 def check(context: CheckContext) -> Diagnostics:
     for workload in context.decoded_with("tolerations"):
+        if workload.kind == "DaemonSet":  # The pod belongs to its node.
+            continue
+        certainty = STYLE if workload.spec.get("priorityClassName") in CRITICAL else FRAGILE
         for path, toleration in workload.indexed("tolerations"):
             if toleration.get("operator") == "Exists" and not toleration.get("key") and not toleration.get("effect"):
                 message = "the pod tolerates every taint, so it can land and stay on cordoned or unhealthy nodes"
-                yield Diagnostic(workload, FRAGILE, path, message, value=dict(toleration))
+                yield Diagnostic(workload, certainty, path, message, "tolerate specific taints", value=dict(toleration))
 
 
 RULE = Rule("tolerates-everything", scope=OBJECT, check=check, group=TRAP)

@@ -6,14 +6,22 @@
 from __future__ import annotations
 
 from ...api.findings import FRAGILE
+from ...api.objects import text
 from ..framework.context import CheckContext
 from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
 
+# Kubernetes and kubeadm set these taints without a value.
+VALUELESS = ("node-role.kubernetes.io/", "node.kubernetes.io/")
+
 
 def check(context: CheckContext) -> Diagnostics:
+    taints = [taint for node in context.cluster.nodes for taint in node.taints] if context.cluster else []
+    known, with_value = {taint.key for taint in taints}, {taint.key for taint in taints if taint.value}
     for workload in context.decoded_with("tolerations"):
         for path, toleration in workload.indexed("tolerations"):
-            if not toleration.get("operator") and not toleration.get("value"):
+            key = text(toleration.get("key"))
+            works = key not in with_value if key in known else key.startswith(VALUELESS)
+            if not (works or toleration.get("operator") or toleration.get("value")):
                 message = 'this matches only taints with an empty value; set the operator "Exists" to match any value'
                 yield Diagnostic(workload, FRAGILE, path, message, value=dict(toleration))
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Optional
 
-from ...api.objects import items, mappings, string_map
+from ...api.objects import items, mapping, mappings, string_map
 from ...api.selectors import Selector, selector_from_labels, selects
 from ..framework.context import CheckContext
 from ..framework.objects import REVISION_KEYS, InputObject, Object, Term, Workload
@@ -42,9 +42,20 @@ def mismatched_spread_selectors(context: CheckContext) -> Iterator[tuple[Workloa
 def service_selectors(context: CheckContext) -> Iterator[tuple[InputObject, Selector]]:
     """Yield each Service that selects pods, with its selector."""
     for service in context.of_kind("Service", ""):
-        labels = string_map(service.spec.get("selector"))
-        if labels and service.spec.get("type") != "ExternalName":
-            yield service, selector_from_labels(labels)
+        if selector := _service_selector(service.spec):
+            yield service, selector
+
+
+def kept_service_selectors(context: CheckContext) -> Iterator[tuple[str, Object, Selector]]:
+    """Yield the namespace, value and selector of each Service of the cluster that the manifests do not replace."""
+    for (namespace, _name), service in context.kept("Service").items():
+        if selector := _service_selector(mapping(service.get("spec"))):
+            yield namespace, service, selector
+
+
+def _service_selector(spec: Object) -> Selector:
+    labels = string_map(spec.get("selector"))
+    return selector_from_labels(labels) if labels and spec.get("type") != "ExternalName" else None
 
 
 def is_empty(selector: Optional[Object]) -> bool:

@@ -115,24 +115,17 @@ def test_feature_gates_follow_the_version_of_the_live_cluster(monkeypatch, expec
         assert server_version == str(read_request(options(**given)).manifests.gates.version)
 
 
-def test_charts_and_kustomizations_must_be_rendered(tmp_path):
-    chart, base, overlay = (tmp_path / name for name in ("shop", "base", "base/prod"))
-    for directory in (chart / "templates", chart / "charts" / "db", overlay):
+def test_charts_must_be_rendered(tmp_path):
+    chart = tmp_path / "shop"
+    for directory in (chart / "templates", chart / "charts" / "db"):
         directory.mkdir(parents=True)
     (chart / "Chart.yaml").write_text("apiVersion: v2\nname: shop\n")
     (chart / "charts" / "db" / "Chart.yaml").write_text("apiVersion: v2\nname: db\n")
     (chart / "templates" / "web.yaml").write_text("kind: {{ .Values.kind }}\n")
-    (base / "kustomization.yaml").write_text("resources: [web.yaml]\n")
-    (base / "web.yaml").write_text("kind: Service\n")
-    (overlay / "kustomization.yml").write_text("apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n")
 
-    printed = "a file with the output of `{}`"
-    kustomization = f"{base} is an unrendered kustomization (kustomization.yaml)"
-    of_helm = f"{chart} is an unrendered Helm chart (Chart.yaml)"
-    assert [
-        Problem("src[1]", kustomization, printed.format(f"kustomize build {base}")),
-        Problem("src[0]", of_helm, printed.format(f"helm template {chart}")),
-    ] == problems_of(src=[str(chart), str(base)])
+    found = f"{chart} is an unrendered Helm chart (Chart.yaml)"
+    expected = f"a file with the output of `helm template {chart}`"
+    assert [Problem("src[0]", found, expected)] == problems_of(src=[str(chart)])
 
 
 def test_a_kustomization_that_the_cluster_knows_is_an_object_like_others(tmp_path):

@@ -149,9 +149,9 @@ ROWS = [
     ),
     ("a node by name", pod(nodeName="n"), [("node-name", FRAGILE, "spec.nodeName")]),
     (
-        "a port of the host",
+        "gh2-29: the host port of a single pod",
         pod(containers=[{"name": "a", "image": "b", "ports": [{"containerPort": 1, "hostPort": 2}]}]),
-        [("host-port", FRAGILE, "spec.containers[0].ports[0].hostPort")],
+        [],
     ),
     (
         "half a byte, also as the request",

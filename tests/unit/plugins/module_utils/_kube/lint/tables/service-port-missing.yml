@@ -43,3 +43,42 @@
       metadata: {name: db}
       spec: {selector: {app: db}, ports: [{port: 80, targetPort: sql}]}
   expected: []
+- case: a number beside all declared ports
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 8080}]}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Service default/web
+      field: spec.ports[0].targetPort
+      message: the Service forwards to 8080/TCP, but the ports of Pod web are 80/TCP
+      fix: set targetPort to the name or number of a container port
+- case: a number with another protocol
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 80, protocol: UDP}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Service default/web
+      field: spec.ports[0].targetPort
+      message: the Service forwards to 80/UDP, but the ports of Pod web are 80/TCP
+      fix: use the same protocol in both
+- case: a number in the arguments
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 8080}]}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}], args: ['--listen=:8080']}]}
+  expected: []

@@ -149,3 +149,22 @@
   cluster:
     - {kind: PodList, apiVersion: v1, items: []}
   expected: []
+- case: an update drops the label that a Service of the cluster selects
+  input:
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {metadata: {labels: {app: shop}}, spec: {containers: [{name: c, image: c}]}}}
+  cluster:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: c}]}}}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Deployment default/web
+      field: spec.template.metadata.labels
+      message: 'Service web loses its endpoints: the new pods lack app=web'
+      fix: keep the labels, or update the Service in the same release

@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The ConfigMaps and Secrets without which a pod does not start."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from ...api.objects import mapping, text
+from ..framework.objects import Object, Workload, indexed
+
+# The fields that refer to an object: its kind, and the subfield with its name.
+IN_VOLUME = (("configMap", "ConfigMap", "name"), ("secret", "Secret", "secretName"))
+IN_PROJECTION = (("configMap", "ConfigMap", "name"), ("secret", "Secret", "name"))
+IN_ENV_FROM = (("configMapRef", "ConfigMap", "name"), ("secretRef", "Secret", "name"))
+IN_ENV = (("configMapKeyRef", "ConfigMap", "name"), ("secretKeyRef", "Secret", "name"))
+
+
+class Reference(NamedTuple):
+    """A reference that is not optional. `value` is the mapping at `path`, and has the name in `name_field`."""
+
+    kind: str
+    name: str
+    path: str
+    name_field: str
+    value: Object
+    volume: str = ""
+
+
+def required_references(workload: Workload) -> Iterator[Reference]:
+    """Yield the references of the volumes, then those of the environments."""
+    for volume_path, volume in workload.indexed("volumes"):
+        name = text(volume.get("name"))
+        yield from _references(volume, volume_path, IN_VOLUME, name)
+        for path, source in indexed(volume.get("projected"), "sources", f"{volume_path}.projected"):
+            yield from _references(source, path, IN_PROJECTION, name)
+    for container_path, container in workload.containers:
+        for path, source in indexed(container, "envFrom", container_path):
+            yield from _references(source, path, IN_ENV_FROM)
+        for path, variable in indexed(container, "env", container_path):
+            if "valueFrom" in variable:
+                yield from _references(mapping(variable["valueFrom"]), f"{path}.valueFrom", IN_ENV)
+
+
+def _references(
+    source: Object, path: str, fields: Iterable[tuple[str, str, str]], volume: str = ""
+) -> Iterator[Reference]:
+    for field, kind, name_field in fields:
+        value = mapping(source.get(field))
+        if (name := text(value.get(name_field))) and value.get("optional") is not True:
+            yield Reference(kind, name, f"{path}.{field}", name_field, value, volume)

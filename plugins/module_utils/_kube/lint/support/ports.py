@@ -1,0 +1,45 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The ports of Services and of their pods (k8s.io/endpointslice FindPort, 1.28 - 1.37)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple, Union
+
+from ...api.objects import int_or_default, mappings, text
+from ...resources.resource_lists import is_sidecar
+from ..framework.objects import Object, indexed
+
+
+class Port(NamedTuple):
+    """A port of a pod. `key` is its number or its name."""
+
+    key: Union[int, str]
+    protocol: str
+
+    def __str__(self) -> str:
+        return f"{self.key}/{self.protocol}"
+
+
+def target_ports(service_spec: Object) -> Iterator[tuple[str, Port]]:
+    """Yield the field and the value of each targetPort, which defaults to the Service's port."""
+    for path, port in indexed(service_spec, "ports", "spec"):
+        target = port.get("targetPort") or port.get("port")
+        if key := text(target) or int_or_default(target):
+            yield f"{path}.targetPort", Port(key, text(port.get("protocol")) or "TCP")
+
+
+def declared_ports(spec: Object, with_sidecars: bool = True) -> set[Port]:
+    """Return the ports of a pod spec, each by its number and by its name."""
+    sidecars = filter(is_sidecar, mappings(spec.get("initContainers"))) if with_sidecars else ()
+    declared = set()
+    for container in (*mappings(spec.get("containers")), *sidecars):
+        for port in mappings(container.get("ports")):
+            protocol = text(port.get("protocol")) or "TCP"
+            declared |= {
+                Port(int_or_default(port.get("containerPort")), protocol),
+                Port(text(port.get("name")), protocol),
+            }
+    return {port for port in declared if port.key}

@@ -1,0 +1,191 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read directories with a kustomization: build them, or approximate the build from the manifests beside it."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from ...module_utils._input.manifests import load
+from ...module_utils._input.yaml_text import parse_yaml
+from ...module_utils._kube.api.documents import Document, Documents
+from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
+from ...module_utils._kube.api.objects import Object, items, mapping, mappings, string_map, text
+from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
+from ...module_utils._kube.api.workloads import api_group
+from ..policy.model import UNBUILT
+
+HOW_TO_BUILD = "kube_gate_kustomize=true (in a task, kustomize: true), which needs kustomize or kubectl"
+BUILD_SECONDS = 120
+_FILES = ("kustomization.yaml", "kustomization.yml")
+_BUILDERS = (("kustomize", "build"), ("kubectl", "kustomize"))
+_PATCHES = ("patches", "patchesJson6902", "patchesStrategicMerge")
+_POD_LABELS = "spec.template.metadata.labels"
+# Where kustomize 5 adds common labels (api/internal/konfig/builtinpluginconsts).
+_LABEL_FIELDS = {
+    **dict.fromkeys(
+        ("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"), ("spec.selector.matchLabels", _POD_LABELS)
+    ),
+    "CronJob": (f"spec.jobTemplate.{_POD_LABELS}",),
+    "Job": (_POD_LABELS,),
+    "Pod": ("metadata.labels",),
+    "ReplicationController": ("spec.selector", _POD_LABELS),
+    "Service": ("spec.selector",),
+}
+
+
+class Kustomization(NamedTuple):
+    """A kustomization file and its content."""
+
+    file: Path
+    value: Object
+
+    def contains(self, file: str | Path) -> bool:
+        """Return whether a file is in its directory or below."""
+        return _absolute(file).is_relative_to(_absolute(self.file.parent))
+
+    def resources(self) -> set[Path]:
+        """Return the absolute paths of its manifests and bases."""
+        names = (text(name) for key in ("bases", "components", "resources") for name in items(self.value.get(key)))
+        return {_absolute(self.file.parent / name) for name in names}
+
+
+def find_kustomizations(loaded: Documents) -> list[Kustomization]:
+    """Return the readable kustomizations among the loaded files, inner ones first. They need no `kind`."""
+    files = {str(entry["file"]) for entry in loaded.unreadable}
+    files |= {each.file for each in loaded.documents if api_group(each.value) == "kustomize.config.k8s.io"}
+    paths = sorted(map(Path, files), key=lambda path: (-len(path.parts), path))
+    return [Kustomization(path, value) for path in paths if path.name in _FILES for value in _read(path)[:1]]
+
+
+def build(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documents:
+    """Replace the files of the kustomizations by their output. Raise `InputError` if a build fails.
+
+    As with `kubectl apply -k`, a kustomization decides about its whole directory, and a base is not built on its own.
+    """
+    files, included = _files(loaded), {path for each in kustomizations for path in each.resources()}
+    inside = {file for each in kustomizations for file in files if each.contains(file)}
+    result = _without(loaded, inside | {file for file in files if _absolute(file) in included})
+    for each in kustomizations:
+        outer = (other for other in kustomizations if not each.contains(other.file))
+        is_part = any(other.contains(each.file) or _absolute(each.file.parent) in other.resources() for other in outer)
+        if not is_part and each.value.get("kind") != "Component":
+            built, file = load(definition=_run_builder(each.file.parent)), str(each.file)
+            result.documents.extend(document._replace(file=file, line=None) for document in built.documents)
+            result.unreadable.extend({**entry, "file": file, "line": None} for entry in built.unreadable)
+    return result
+
+
+def approximate(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documents:
+    """Return the manifests with their namespace and common labels, without patches and other input of kustomize."""
+    included = {path for each in kustomizations for path in each.resources()}
+    inputs = {
+        _absolute(each.file.parent / name) for each in kustomizations for name in (each.file.name, *_words(each.value))
+    }
+    inputs -= included
+    result = _without(loaded, {file for file in _files(loaded) if _absolute(file) in inputs})
+    documents = result.documents
+    for each in kustomizations:
+        own = set(filter(each.contains, _files(result)))
+        documents = [_transformed(document, each.value) if document.file in own else document for document in documents]
+    return result._replace(documents=documents)
+
+
+def unbuilt_findings(findings: Iterable[Finding], kustomizations: Sequence[Kustomization]) -> Iterator[Finding]:
+    """Add a warning for each kustomization, and turn the errors of objects that a patch may fix into warnings."""
+    targets = {target for each in kustomizations for target in _patch_targets(each)}
+    for finding in findings:
+        kind, name = finding.object.kind, finding.object.name
+        if kind and finding.severity == ERROR and targets & {(kind, name), (kind, ""), ("", name), ("", "")}:
+            yield finding._replace(severity=WARNING, message=f"{finding.message} (unless a patch changes this)")
+        else:
+            yield finding
+    for each in kustomizations:
+        subject = Subject("Kustomization", "", "", _absolute(each.file).parent.name, str(each.file))
+        message = "the manifests beside it were checked without its bases, patches and generators"
+        yield Finding(UNBUILT, WARNING, subject, message, f"build it with {HOW_TO_BUILD}")
+
+
+def _run_builder(directory: Path) -> bytes:
+    command = next((each for each in _BUILDERS if shutil.which(each[0])), None)
+    if command is None:
+        raise InputError([Problem("kustomize", f"no program to build {directory}", "kustomize or kubectl in PATH")])
+    try:
+        return subprocess.run(  # noqa: S603
+            [*command, _absolute(directory)], capture_output=True, check=True, timeout=BUILD_SECONDS
+        ).stdout
+    except subprocess.CalledProcessError as error:
+        reason = " ".join(error.stderr.decode(errors="replace").split())
+    except (OSError, subprocess.TimeoutExpired) as error:
+        reason = str(error)
+    raise InputError([Problem(str(directory), reason, f"a kustomization that `{' '.join(command)}` accepts")])
+
+
+def _transformed(document: Document, kustomization: Object) -> Document:
+    value = document.value
+    if (namespace := text(kustomization.get("namespace"))) and value["kind"] not in CLUSTER_SCOPED:
+        value = _merged(value, ["metadata"], {"namespace": namespace})
+    common = {"pairs": kustomization.get("commonLabels"), "includeSelectors": True}
+    for entry in (*mappings(kustomization.get("labels")), common):
+        labels = string_map(entry.get("pairs"))
+        for field in _LABEL_FIELDS.get(value["kind"], ()) if labels and "." not in api_group(value) else ():
+            if entry.get("includeSelectors") or (entry.get("includeTemplates") and field.endswith(_POD_LABELS)):
+                value = _merged(value, field.split("."), labels)
+    return document._replace(value=value)
+
+
+def _merged(value: object, path: Sequence[str], entries: Object) -> Object:
+    fields = mapping(value)
+    return {**fields, **({path[0]: _merged(fields.get(path[0]), path[1:], entries)} if path else entries)}
+
+
+def _patch_targets(kustomization: Kustomization) -> Iterator[tuple[str, str]]:
+    """Yield the kind and name of each patched object. An empty string stands for any."""
+    for entry in (entry for key in _PATCHES for entry in items(kustomization.value.get(key))):
+        fields = mapping(entry)
+        source = text(entry) or text(fields.get("path")) or text(fields.get("patch"))
+        if target := mapping(fields.get("target")):
+            name = text(target.get("name"))  # a regular expression
+            yield text(target.get("kind")), name if name.replace("-", "").isalnum() else ""
+        else:
+            for patch in _read(kustomization.file.parent / source) or _parse(source):
+                yield text(patch.get("kind")), text(mapping(patch.get("metadata")).get("name"))
+
+
+def _words(value: object, depth: int = 4) -> Iterator[str]:
+    """Yield the strings that may be paths. The deepest are the `files` of a generator, such as `key=path`."""
+    if isinstance(value, str):
+        yield value.rpartition("=")[2]
+    for child in (*items(value), *mapping(value).values()) if depth else ():
+        yield from _words(child, depth - 1)
+
+
+def _read(path: Path) -> list[Object]:
+    try:
+        return _parse(path.read_text(encoding="utf-8")) if path.is_file() else []
+    except (OSError, ValueError):
+        return []
+
+
+def _parse(source: str) -> list[Object]:
+    return list(mappings([each.value for each in parse_yaml(source.encode(errors="replace")) if not each.message]))
+
+
+def _files(loaded: Documents) -> set[str]:
+    return {*(each.file for each in loaded.documents), *(entry["file"] for entry in loaded.unreadable)} - {"definition"}
+
+
+def _without(loaded: Documents, files: set[str]) -> Documents:
+    documents = [each for each in loaded.documents if each.file not in files]
+    return Documents(documents, [entry for entry in loaded.unreadable if entry["file"] not in files], loaded.skipped)
+
+
+def _absolute(path: str | Path) -> Path:
+    return Path(os.path.abspath(path))

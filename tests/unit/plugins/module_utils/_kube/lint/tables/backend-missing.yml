@@ -1,0 +1,58 @@
+---
+- case: the port of the pods
+  input:
+    - apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: shop}
+      spec: {defaultBackend: {service: {name: web, port: {number: 8080}}}}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Ingress default/shop
+      field: spec.defaultBackend.service.port
+      message: 'Service web has no port 8080, so requests fail (its ports: 80)'
+      fix: use a port of the Service, not of its pods
+- case: a misspelled Service
+  input:
+    - apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: shop}
+      spec: {defaultBackend: {service: {name: wbe, port: {number: 80}}}}
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+  expected:
+    - severity: note
+      certainty: dead
+      object: Ingress default/shop
+      field: spec.defaultBackend.service.name
+      message: Service default/wbe is not in the manifests (did you mean "web"?); without it, requests fail
+      fix: add the Service, or correct the name
+- case: the default port of a webhook
+  input:
+    - apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingWebhookConfiguration
+      metadata: {name: check}
+      webhooks: [{clientConfig: {service: {namespace: default, name: web}}}]
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ValidatingWebhookConfiguration /check
+      field: webhooks[0].clientConfig.service.port
+      message: 'Service web has no port 443, so requests fail (its ports: 80)'
+      fix: use a port of the Service, not of its pods
+- case: a named port in the cluster
+  input:
+    - apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: shop}
+      spec: {defaultBackend: {service: {name: web, port: {name: http}}}}
+  cluster:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 80, name: http}]}
+  expected: []

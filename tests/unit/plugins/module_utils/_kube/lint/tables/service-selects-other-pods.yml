@@ -1,0 +1,117 @@
+---
+- case: a pod without the port
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: worker, labels: {app: web}}
+      spec: {containers: [{name: c, image: c}]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Service default/web
+      field: spec.selector
+      message: >-
+        Service web selects Pod web with port 80/TCP, but also Pod worker, where connections are refused unless the
+        pods listen on that port
+      fix: give the serving pods a label of their own and add it to the Service's selector, or use a named targetPort
+- case: a Job that declares the port
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+    - apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec:
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Service default/web
+      field: spec.selector
+      message: >-
+        Service web selects Pod web with port 80/TCP, but also Job migrate, where connections are refused unless the
+        pods listen on that port
+      fix: give the serving pods a label of their own and add it to the Service's selector, or use a named targetPort
+- case: a pod of the cluster
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+  cluster:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: worker, labels: {app: web}}
+      spec: {containers: [{name: c, image: c}]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Service default/web
+      field: spec.selector
+      message: >-
+        Service web selects Pod web with port 80/TCP, but also Pod worker, where connections are refused unless the
+        pods listen on that port
+      fix: give the serving pods a label of their own and add it to the Service's selector, or use a named targetPort
+- case: a Service of the cluster
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: worker, labels: {app: web}}
+      spec: {containers: [{name: c, image: c}]}
+  cluster:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Pod default/worker
+      field: ''
+      message: >-
+        Service web selects Pod web with port 80/TCP, but also Pod worker, where connections are refused unless the
+        pods listen on that port
+      fix: give the serving pods a label of their own and add it to the Service's selector, or use a named targetPort
+- case: a named port and a headless Service
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 80, targetPort: http}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: all}
+      spec: {selector: {app: web}, ports: [{port: 80}], clusterIP: None}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: worker, labels: {app: web}}
+      spec: {containers: [{name: c, image: c}]}
+  expected: []
+- case: a canary
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: canary, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
+  expected: []
