@@ -14,8 +14,8 @@
         quiet: true
       vars:
         __gate_known: [kube_gate_context, kube_gate_kubeconfig, kube_gate_kustomize, kube_gate_namespace,
-                       kube_gate_policy, kube_gate_policy_test,
-                       kube_gate_report, kube_gate_snapshot, kube_gate_src, kube_gate_state, kube_gate_survive]
+                       kube_gate_policy, kube_gate_policy_test, kube_gate_report, kube_gate_rollout,
+                       kube_gate_snapshot, kube_gate_src, kube_gate_state, kube_gate_survive]
         __gate_unknown: "{{ query('ansible.builtin.varnames', '^kube.gate.') | difference(__gate_known) }}"
         __gate_problems: >-
           {{ ([] if kube_gate_src is defined else ['kube_gate_src: not set (expected files, directories or globs: -e kube_gate_src=manifests)'])
@@ -34,6 +34,7 @@
         namespace: "{{ kube_gate_namespace | default(omit) }}"
         kubernetes_version: "{{ kube_version | default(omit) }}"
         pod_network: "{{ kube_network | default(omit) }}"
+        rollout: "{{ kube_gate_rollout | default(omit) }}"
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"
       register: __gate

@@ -20,6 +20,7 @@ scenario:
     - converge
     - idempotence
     - verify
+    - verify kubelet_admission.yml
     - verify control_groups.yml
     - side_effect master_dies.yml
     - side_effect faults.yml

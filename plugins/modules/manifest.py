@@ -71,7 +71,9 @@ options:
     type: str
     default: kubernetes.io/hostname
   rollout:
-    description: Whether to simulate the next rollout of each workload. A stuck rollout is an error.
+    description:
+      - Whether to simulate the next rollout of workloads that do not run yet. A stuck rollout is an error.
+      - The rollouts of running workloads are always simulated.
     type: bool
     default: false
   wait:
@@ -217,7 +219,7 @@ objects:
   type: list
   elements: dict
 pods:
-  description: As in M(quorum.kube.pod_qos_info).
+  description: As in M(quorum.kube.pod_qos_info). With a cluster, C(running) of C(wanted) pods are predicted to run.
   returned: if the options are valid
   type: list
   elements: dict

@@ -190,6 +190,12 @@ results:
       type: list
       elements: str
       sample: []
+    victims:
+      description: Pods that the scheduler evicts for this pod.
+      returned: when the pod fits only after preemption
+      type: list
+      elements: str
+      sample: [default/batch-1]
     node:
       description: Node on which the pod was placed, or empty.
       returned: when O(mode=sequence)

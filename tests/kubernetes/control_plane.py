@@ -106,7 +106,7 @@ class ControlPlane:
         """Stop the processes and remove their directory."""
         if hasattr(self, "client"):
             self.client.close()
-        for name in ("kube-scheduler", "kube-apiserver", "etcd"):
+        for name in ("kube-controller-manager", "kube-scheduler", "kube-apiserver", "etcd"):
             self._terminate(name)
         shutil.rmtree(self._directory, ignore_errors=True)
 
@@ -134,6 +134,14 @@ class ControlPlane:
             self._wait("kube-scheduler", lambda: probe.request("GET", "/healthz").status == 200)
         finally:
             probe.close()
+
+    def start_controllers(self, *controllers: str) -> None:
+        """Start kube-controller-manager, from the directory of kube-apiserver, without waiting for it."""
+        arguments = [f"--kubeconfig={self.write_kubeconfig()}", f"--controllers={','.join(controllers)}"]
+        arguments += ["--leader-elect=false", "--secure-port=0", "--kube-api-qps=1000", "--kube-api-burst=1000"]
+        arguments += ["--pvclaimbinder-sync-period=1s"]
+        name = "kube-controller-manager"
+        self._start(name, self.binaries.kube_apiserver.with_name(name), arguments)
 
     def _start_etcd_and_apiserver(self) -> None:
         etcd_port, peer_port, self._port = _free_port(), _free_port(), _free_port()

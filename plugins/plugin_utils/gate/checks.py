@@ -22,7 +22,8 @@ from ...module_utils._kube.validation.objects.any_object import has_spec_validat
 from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import PolicyTest
-from .findings import scheduling_findings, unreadable_finding
+from .causes import with_causes
+from .findings import unreadable_finding
 from .kinds import is_fully_validated, served_by_extension
 from .kustomize import unbuilt_findings
 from .request import Request, read_request
@@ -51,7 +52,6 @@ def _builtin_checks(request: Request) -> GateResult:
 
     snapshot = request.cluster.snapshot if request.cluster else None
     decoded = [each.document for each in objects if each.decoded]
-    rollouts = result.rollouts if request.options.schedule.rollout else None
     lint = run_rules(
         CheckContext(
             loaded.documents,
@@ -61,7 +61,7 @@ def _builtin_checks(request: Request) -> GateResult:
             namespace,
             schemas,
             decoded,
-            rollouts,
+            result.rollouts,
             result.survival,
             request.options.pod_network,
         )
@@ -69,11 +69,10 @@ def _builtin_checks(request: Request) -> GateResult:
     findings = [
         *map(unreadable_finding, result.unreadable),
         *(finding for each in objects for finding in each.error_findings()),
-        *scheduling_findings(result.workloads),
-        *lint.findings,
     ]
-    findings = list(unbuilt_findings(findings, request.unbuilt))
-    return result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
+    result = result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
+    result = with_causes(result, lint.findings)
+    return result._replace(findings=list(unbuilt_findings(result.findings, request.unbuilt)))
 
 
 def _validate(request: Request, schemas: SchemaCache) -> tuple[list[ValidityResult], list[Document]]:

@@ -5,15 +5,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._kube.api.findings import BLOCKED, ERROR, FRAGILE, IMPOSSIBLE, NOTE, Finding, Subject
-from ...module_utils._kube.results.schedule import UNKNOWN, YES, Placement
+from ...module_utils._kube.api.workloads import JOB_KINDS
+from ...module_utils._kube.results.schedule import NO, UNKNOWN, YES, Placement
 from ...module_utils._kube.results.workload import WorkloadReport
+from ...module_utils._kube.scheduling.cluster.pod import Pod
+from ...module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 
 # What these plugins reject does not depend on the other pods in the cluster.
 _NODE_SELECTION_PLUGINS = {"NodeAffinity", "NodeName"}
+MAX_NAMED_PODS = 5
 
 
 def unreadable_finding(entry: Mapping[str, Any]) -> Finding:
@@ -21,31 +25,58 @@ def unreadable_finding(entry: Mapping[str, Any]) -> Finding:
     return Finding("unreadable", ERROR, Subject.from_object({}, entry), entry["message"], "Fix the document.")
 
 
-def scheduling_findings(workloads: Iterable[WorkloadReport]) -> Iterator[Finding]:
+def scheduling_findings(workloads: Iterable[WorkloadReport], rollouts: Iterable[RolloutResult]) -> Iterator[Finding]:
     """Yield one finding for all pods of a workload that have the same problem."""
+    surge_victims = {rollout.template.key: rollout.victims for rollout in rollouts}
     groups: dict[object, tuple[WorkloadReport, list[Placement]]] = {}
     for workload in workloads:
+        victims = [pod for each in workload.placements if each.preemption for pod in each.preemption.victims]
+        if victims or surge_victims.get(workload.template.key):
+            yield _preemption_finding(workload, victims or surge_victims[workload.template.key])
         for placement in workload.placements:
-            if placement.outcome != YES:
+            if placement.outcome != YES and not (placement.preemption or placement.follows_pending):
                 # Duplicate manifests are one object for the API server, so they share the finding.
                 api_object = workload.subject._replace(file="", document=1, line=None)
                 key = api_object, workload.template.path, placement.outcome, placement.waiting
                 groups.setdefault(key, (workload, []))[1].append(placement)
     for workload, (first, *others) in groups.values():
-        finding = _finding(workload.subject, first)
-        more = f" (and {len(others)} more of its pods)" if others else ""
-        yield finding._replace(message=finding.message + more, field=workload.template.path)
+        finding = _finding(workload, first)
+        if first.outcome == NO and workload.running:
+            message = f"{workload.running} of {len(workload.placements)} pods run; {first.pod}: {finding.message}"
+        else:
+            more = len(others) + sum(each.follows_pending for each in workload.placements)
+            message = finding.message + (f" (and {more} more of its pods)" if more else "")
+        yield finding._replace(message=message, field=workload.template.path)
 
 
-def _finding(subject: Subject, placement: Placement) -> Finding:
+def _finding(workload: WorkloadReport, placement: Placement) -> Finding:
+    subject = workload.subject
     if placement.waiting:
         return Finding("waiting", NOTE, subject, placement.waiting)
     if placement.outcome == UNKNOWN:
         message = f"not known without {', '.join(placement.missing)}"
         return Finding("unknown", NOTE, subject, message, "Add it to the snapshot, or use the live cluster.")
-    fix = "; or ".join(suggestion.text for suggestion in placement.suggestions)
-    if placement.preemption:
-        return Finding.from_certainty("preempts", FRAGILE, subject, placement.message, fix)
     plugins = {detail.plugin for detail in placement.details.values()}
     certainty = IMPOSSIBLE if plugins and plugins <= _NODE_SELECTION_PLUGINS else BLOCKED
-    return Finding.from_certainty("unschedulable", certainty, subject, placement.message, fix)
+    takes_turns = subject.kind in JOB_KINDS and workload.running
+    if takes_turns or placement.template.replicas == 0:
+        certainty = FRAGILE
+    resize = f" A pending resize of {_names(placement.resizing)} occupies room." if placement.resizing else ""
+    fix = _fix(placement) or ("remove other pods, or add capacity" if "NodeResourcesFit" in plugins else "")
+    return Finding.from_certainty("unschedulable", certainty, subject, placement.message + resize, fix)
+
+
+def _preemption_finding(workload: WorkloadReport, victims: Sequence[Pod]) -> Finding:
+    first = next((each for each in workload.placements if each.preemption), None)
+    message = f"{'it runs' if first else 'its rollout finishes'} only after the scheduler evicts {_names(victims)}"
+    fix = (_fix(first) if first else "") or "add capacity"
+    return Finding.from_certainty("preempts", FRAGILE, workload.subject, message, fix, workload.template.path)
+
+
+def _fix(placement: Placement) -> str:
+    return "; or ".join(suggestion.text for suggestion in placement.suggestions)
+
+
+def _names(pods: Sequence[Pod]) -> str:
+    more = f" and {len(pods) - MAX_NAMED_PODS} more" if len(pods) > MAX_NAMED_PODS else ""
+    return ", ".join(map(str, pods[:MAX_NAMED_PODS])) + more

@@ -19,12 +19,12 @@ from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollect
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
 from ...module_utils._kube.kubelet.cgroups import NodeMemory
 from ...module_utils._kube.results.gate import ABSENT, GATED
+from ...module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ..policy.model import Policy
 from ..policy.parser import read_policy
 from .kustomize import HOW_TO_BUILD, Kustomization, approximate, build, find_kustomizations
 from .options import GateOptions
-from .owners import without_replaced_pods
 from .report_files import ReportFile, parse_reports
 
 _Manifests = tuple[ManifestInput, Sequence[Kustomization]]

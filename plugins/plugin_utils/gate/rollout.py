@@ -19,7 +19,7 @@ from ...module_utils._kube.api.objects import Object, mapping, mappings, text
 from ...module_utils._kube.results.apply import ObjectResult, RolloutFailure, RolloutStatus, UnreadyPod
 from ...module_utils._kube.results.gate import PRESENT
 from ...module_utils._kube.results.schedule import Placement, ScheduleOptions, schedule_report
-from .owners import owners_of
+from ...module_utils._kube.scheduling.cluster.owners import owners_of
 from .request import Request
 from .rollout_status import STATUS_VIEWERS, rollout_status
 

@@ -15,7 +15,7 @@ from ...module_utils._kube.api.objects import HOSTNAME, Object, int_or_default, 
 from ...module_utils._kube.api.workloads import pod_templates
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.qos import decoding_errors, limit_ranges_by_namespace, pod_qos
-from ...module_utils._kube.results.schedule import ScheduleOptions, ScheduleReport, schedule_report
+from ...module_utils._kube.results.schedule import ScheduleOptions, ScheduleReport, release_report
 from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ...module_utils._kube.scheduling.results.admission import Admission
@@ -65,10 +65,10 @@ def _schedule(request: Request, documents: list[Document]) -> ScheduleReport:
     if request.cluster is None:
         return ScheduleReport([], [], [], {}, [])
     manifests, options = request.manifests._replace(documents=Documents(documents, [], {})), request.options.schedule
-    report = schedule_report(schedule_request(manifests, request.cluster, options))
+    report = release_report(schedule_request(manifests, request.cluster, options))
     for count in sorted(request.policy.node_losses):
         if count < len(request.snapshot.of("Node")) and (count, HOSTNAME) != (options.survive, options.survive_key):
-            extra = schedule_report(schedule_request(manifests, request.cluster, ScheduleOptions(survive=count)))
+            extra = release_report(schedule_request(manifests, request.cluster, ScheduleOptions(survive=count)))
             report.survival.extend(extra.survival)
     return report
 

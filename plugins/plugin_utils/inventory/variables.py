@@ -214,6 +214,7 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_gate_policy": Variable(_raw),
     "kube_gate_policy_test": Variable(_boolean, False),
     "kube_gate_report": Variable(_raw),
+    "kube_gate_rollout": Variable(_boolean, False),
     "kube_gate_snapshot": Variable(_string_list),
     "kube_gate_src": Variable(_string_list),
     "kube_gate_state": Variable(_one_of("gated", "present", "absent"), "gated"),

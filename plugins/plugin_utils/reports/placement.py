@@ -61,6 +61,8 @@ def _cells(placement: Placement) -> dict[str, Cell]:
     for node, reasons in placement.reasons.items():
         plugin, lacks = placement.details.get(node, ("", ()))
         cells[node] = plugin or "refused", "\n".join("; ".join(line) for line in (reasons, lacks) if line)
+    if placement.preemption and placement.node:
+        cells[placement.node] = FITS
     return cells
 
 

@@ -163,9 +163,16 @@ def _runs_on(workload: WorkloadReport, nodes: int) -> Cell:
     placements = workload.placements
     if not placements:
         return "-", "dim"
+    if 0 < workload.running < len(placements):
+        unit = "nodes" if workload.subject.kind == "DaemonSet" else "pods run"
+        return f"{workload.running} of {len(placements)} {unit}", "error"
     for outcome, cell in _PROBLEM_CELLS.items():
-        if any(each.outcome == outcome for each in placements):
+        if any(each.outcome == outcome and not each.follows_pending for each in placements):
             return cell
+    if not workload.can_start:
+        return "no pod starts", "error"
+    if any(each.preemption for each in placements):
+        return "after preemption", "warning"
     count = len(placements) if workload.subject.kind == "DaemonSet" else min(each.feasible_count for each in placements)
     return f"{count} of {nodes} nodes", "good"
 

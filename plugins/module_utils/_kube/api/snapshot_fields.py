@@ -46,7 +46,7 @@ _DROPPED_VOLUME_SOURCES = frozenset(["configMap", "downwardAPI", "emptyDir", "pr
 _CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _KEPT_ANNOTATION_DOMAINS = ("kubernetes.io", "k8s.io", "quorum.kube")
-_KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "images")
+_KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
 _KEPT_CONTAINER_STATUS = ("allocatedResources", "allocatedResourcesStatus", "name", "ready", "resources")
 _TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet")
@@ -138,7 +138,7 @@ def _metadata(metadata: Object) -> dict[str, Any]:
 
 
 def _is_kept(annotation: str) -> bool:
-    domain, slash, _name = annotation.partition("/")
+    domain, slash, _name = text(annotation).partition("/")
     known = any(domain == each or domain.endswith(f".{each}") for each in _KEPT_ANNOTATION_DOMAINS)
     return bool(slash) and known and annotation != _LAST_APPLIED
 

@@ -16,6 +16,10 @@ from .objects import Object, int_or_default, mapping
 from .template_paths import Path, PathMatch, find_values
 
 TemplatePaths = Mapping[str, tuple[Path, ...]]
+WorkloadKey = tuple[str, str, str]  # kind, namespace, name
+
+JOB_KINDS = ("CronJob", "Job")
+SCALABLE_KINDS = frozenset(["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"])
 
 _CORE, _APPS, _BATCH = ("",), ("apps", "extensions"), ("batch",)
 _NO_PATHS: TemplatePaths = MappingProxyType({})
@@ -57,6 +61,10 @@ class PodTemplateRef(NamedTuple):
     replicas: Optional[int]
     """How many pods run at once; None if that depends on the nodes (DaemonSet)."""
     owner: Object
+
+    @property
+    def key(self) -> WorkloadKey:
+        return self.kind, self.namespace, self.name
 
     @property
     def is_pod(self) -> bool:

@@ -103,7 +103,11 @@ class GateResult(NamedTuple):
             "summary": {**self.summary()._asdict(), **policy_test},
             "findings": [{**each.as_dict(), "lines": lines.get(each)} for each in self.findings],
             "objects": [each.as_dict() for each in self.objects],
-            "pods": [{**each.qos.as_dict(), "priority": each.priority} for each in self.workloads if each.qos],
+            "pods": [
+                {**each.qos.as_dict(), **_pod_counts(each), "priority": each.priority}
+                for each in self.workloads
+                if each.qos
+            ],
             "results": [each.as_dict() for workload in self.workloads for each in workload.placements],
             "survival": [each.as_dict() for each in self.survival],
             "rollouts": [each.as_dict() for each in self.rollouts],
@@ -115,6 +119,12 @@ class GateResult(NamedTuple):
             "hanging": [each.as_dict() for each in self.rollout_failures],
             "applied": None if self.applied is None else [each.as_dict() for each in self.applied],
         }
+
+
+def _pod_counts(workload: WorkloadReport) -> dict[str, int]:
+    if workload.placements and workload.placements[0].template.replicas == 0:
+        return {"running": 0, "wanted": 0}
+    return {"running": workload.running, "wanted": len(workload.placements)} if workload.placements else {}
 
 
 def _node_eviction(node: str, pods: Iterable[tuple[str, EvictionEntry]]) -> dict[str, Any]:

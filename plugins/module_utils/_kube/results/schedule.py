@@ -15,14 +15,16 @@ from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, TemplatePaths, is_workload, pod_templates
 from ..scheduling.cluster.node_set import node_count, node_names, node_numbers
-from ..scheduling.cluster.pod import PodInfo
-from ..scheduling.cluster.snapshot import Snapshot
+from ..scheduling.cluster.pod import Pod, PodInfo
+from ..scheduling.cluster.snapshot import Snapshot, in_namespace
+from ..scheduling.cluster.updates import Updates
 from ..scheduling.framework import Profile
-from ..scheduling.results.details import NodeDetails, details_by_node
+from ..scheduling.results.details import NodeDetails, details_by_node, resizing_pods
 from ..scheduling.results.explain import Failure, Nomination, reasons_by_node
 from ..scheduling.results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from ..scheduling.results.suggestions import Suggestion, suggestions_for
 from ..scheduling.scoring import NodeScores, scores_by_node
+from ..scheduling.simulation.release import Release
 from ..scheduling.simulation.rollouts import RolloutResult, simulate_rollouts
 from ..scheduling.simulation.sequence import Simulation
 from ..scheduling.simulation.survival import Survival, simulate_losses
@@ -33,6 +35,8 @@ STORAGE_KINDS = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
 OTHER_KINDS = ("LimitRange", "Namespace", "PodDisruptionBudget", "PriorityClass", "RuntimeClass", "Service")
 MAX_DETAILS = 1_000_000  # nodes times pods; above it, the nodes of a pod that fits are only counted
 MAX_PODS = 300_000  # twice what Kubernetes supports in a cluster, so more must be a typo
+_INTERNAL_FIELDS = ("document", "follows_pending", "preemption", "resizing")
+
 Workload = tuple[Document, PodTemplateRef]
 
 
@@ -77,22 +81,27 @@ class Placement(NamedTuple):
     suggestions: Sequence[Suggestion] = ()
     node: Optional[str] = None  # None unless requested, like `scores`
     scores: Optional[NodeScores] = None
+    resizing: Sequence[Pod] = ()  # their pending resize occupies room on the nodes that are too full
+    follows_pending: bool = False  # It is not created, because an earlier pod of its StatefulSet is not ready.
 
     @property
     def outcome(self) -> str:
-        """`schedulable`, or WAITING if the scheduler does not try the pod yet."""
+        """`schedulable`, but WAITING if the scheduler does not try the pod yet, and YES after a preemption."""
+        if self.preemption and self.node:
+            return YES
         return WAITING if self.waiting else self.schedulable
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `results`."""
         template = self.template
-        fields = {name: value for name, value in self._asdict().items() if name not in ("document", "preemption")}
+        fields = {name: value for name, value in self._asdict().items() if name not in _INTERNAL_FIELDS}
         return {
             "kind": template.kind,
             "api_version": template.api_version,
             "namespace": template.namespace,
             "name": template.name,
             **{name: value for name, value in fields.items() if value is not None},
+            **({"victims": list(map(str, self.preemption.victims))} if self.preemption else {}),
             "template": template.path,
             "details": {node: {"plugin": plugin, "lacks": lacks} for node, (plugin, lacks) in self.details.items()},
             "suggestions": [suggestion.as_dict(template.spec_path) for suggestion in self.suggestions],
@@ -139,12 +148,47 @@ def schedule_report(request: ScheduleRequest) -> ScheduleReport:
     templates = [template for _document, template in workloads]
     if sequence or rollout or survive is not None:
         _check_pod_count(workloads)
-    objects = [document.value for document in request.manifests.documents if affects_scheduling(document.value)]
-    scheduler = Scheduler(request.snapshot, objects, request.gates, request.profiles)
+    scheduler = _scheduler(request)
     survival = [] if survive is None else simulate_losses(scheduler, templates, survive, survive_key)
     rollouts = list(simulate_rollouts(scheduler, templates)) if rollout else []
-    placements = list((_predict_sequence if sequence else predict_each)(scheduler, workloads, with_scores))
+    if sequence:
+        simulation = Simulation(scheduler, with_scores)
+        results = ((index, each) for index, ref in enumerate(templates) for each in simulation.schedule_workload(ref))
+        placements = _explain_sequence(scheduler, workloads, results, with_scores)
+    else:
+        placements = list(predict_each(scheduler, workloads, with_scores))
     return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)
+
+
+def release_report(request: ScheduleRequest) -> ScheduleReport:
+    """Like `schedule_report`, but the manifests update the workloads whose pods are in `Snapshot.replaced`.
+
+    The rollouts of these workloads are always simulated; the option `rollout` adds those of the new ones.
+    """
+    sequence, with_scores, survive, survive_key, rollout = request.options
+    updates = Updates(request.snapshot, (each.value for each in request.manifests.documents), request.namespace)
+    workloads, unreadable = _workloads(request)
+    workloads = [(document, updates.scaled(template)) for document, template in workloads]
+    templates = [template for _document, template in workloads]
+    simulates = sequence or rollout or request.snapshot.replaced
+    if simulates or survive is not None:
+        _check_pod_count(workloads)
+    scheduler, rollouts = _scheduler(request), []
+    survival = [] if survive is None else simulate_losses(scheduler, templates, survive, survive_key)
+    placements = [] if sequence else list(predict_each(scheduler, workloads, with_scores))
+    if simulates:
+        release = Release(scheduler, templates, updates)
+        settled = _explain_sequence(scheduler, workloads, release.schedule(with_scores), with_scores)
+        if sequence:
+            placements = [each._replace(node=each.preemption.node) if each.preemption else each for each in settled]
+        rollouts = list(release.rollouts(of_new_workloads=rollout))
+    return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)
+
+
+def _scheduler(request: ScheduleRequest) -> Scheduler:
+    values = filter(affects_scheduling, (document.value for document in request.manifests.documents))
+    objects = [in_namespace(value, request.namespace) for value in values]
+    return Scheduler(request.snapshot, objects, request.gates, request.profiles)
 
 
 def predict_each(scheduler: Scheduler, workloads: list[Workload], with_scores: bool = False) -> Iterator[Placement]:
@@ -153,27 +197,33 @@ def predict_each(scheduler: Scheduler, workloads: list[Workload], with_scores: b
         for result in scheduler.predict(template):
             placement = _placement(scheduler, (document, template), result, detailed=True)
             yield placement._replace(
-                suggestions=suggestions_for(result.cycle) if placement.message else (),
+                suggestions=suggestions_for(result.cycle, result.replica.daemon_node) if placement.message else (),
                 scores=scores_by_node(result.cycle, list(node_numbers(result.fit.feasible))) if with_scores else None,
             )
 
 
-def _predict_sequence(scheduler: Scheduler, workloads: list[Workload], with_scores: bool) -> Iterator[Placement]:
-    simulation, names = Simulation(scheduler, with_scores), scheduler.cluster.names
+def _explain_sequence(
+    scheduler: Scheduler, workloads: list[Workload], results: Iterator[tuple[int, SchedulingResult]], with_scores: bool
+) -> list[Placement]:
+    """Explain each result, given with the index of its workload, before the next pod changes the cluster."""
+    names = scheduler.cluster.names
     pod_count = sum(len(names) if ref.replicas is None else max(ref.replicas, 1) for _document, ref in workloads)
     suggestions: dict[PodInfo, list[Suggestion]] = {}
-    for document, template in workloads:
-        for result in simulation.schedule_workload(template):
-            detailed = pod_count * len(names) <= MAX_DETAILS or not result.fit.feasible
-            placement, pod_info = _placement(scheduler, (document, template), result, detailed), result.cycle.pod_info
-            if placement.message and pod_info not in suggestions:
-                suggestions[pod_info] = suggestions_for(result.cycle)
-            placement = placement._replace(
-                suggestions=suggestions[pod_info] if placement.message else (),
-                node="" if result.number is None else names[result.number],
-                scores=(result.scores or {}) if with_scores else None,
-            )
-            yield placement._replace(message="", waiting=result.blocked) if result.blocked else placement
+    by_workload: list[list[Placement]] = [[] for _workload in workloads]
+    for index, result in results:
+        detailed = pod_count * len(names) <= MAX_DETAILS or not result.fit.feasible
+        placement, pod_info = _placement(scheduler, workloads[index], result, detailed), result.cycle.pod_info
+        if placement.message and pod_info not in suggestions:
+            suggestions[pod_info] = suggestions_for(result.cycle, result.replica.daemon_node)
+        placement = placement._replace(
+            suggestions=suggestions[pod_info] if placement.message else (),
+            node="" if result.number is None else names[result.number],
+            scores=(result.scores or {}) if with_scores else None,
+        )
+        if result.blocked:
+            placement = placement._replace(message="", waiting=result.blocked, follows_pending=True)
+        by_workload[index].append(placement)
+    return [placement for placements in by_workload for placement in placements]
 
 
 def _placement(scheduler: Scheduler, workload: Workload, result: SchedulingResult, detailed: bool) -> Placement:
@@ -202,6 +252,7 @@ def _placement(scheduler: Scheduler, workload: Workload, result: SchedulingResul
         preemption=failure.preemption,
         waiting=waiting,
         missing=missing,
+        resizing=resizing_pods(cycle, fit) if failure.message else (),
     )
 
 

@@ -18,7 +18,7 @@ from ..resources.resource_names import MEMORY
 from ..scheduling.simulation.survival import Survival
 from ..validation.field import FieldError
 from .qos import QosResult
-from .schedule import Placement
+from .schedule import YES, Placement
 
 _UNLIMITED_USAGE = 2**70  # More bytes than any limit.
 
@@ -34,6 +34,12 @@ class WorkloadReport(NamedTuple):
     placements: Sequence[Placement]
     simulated_losses: Mapping[int, int]  # Number of lost nodes to number of simulations.
     failed_losses: Sequence[Survival]  # Their `unplaced` has only the pods of this workload.
+    can_start: bool = True  # False if admission or every kubelet rejects the pods.
+
+    @property
+    def running(self) -> int:
+        """How many of the `placements` are known to run."""
+        return sum(each.outcome == YES for each in self.placements) if self.can_start and not self.errors else 0
 
 
 class EvictionEntry(NamedTuple):

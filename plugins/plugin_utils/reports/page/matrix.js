@@ -18,6 +18,7 @@ const GLYPHS = {
   TaintToleration: ["T", "kept", "taints"],
   NodeAffinity: ["A", "kept", "node affinity"],
   NodeName: ["N", "kept", "node name"],
+  Kubelet: ["K", "kept", "kubelet"],
   NodeUnschedulable: ["C", "kept", "cordoned"],
 };
 const glyph = (kind) => GLYPHS[kind] ?? ["×", "full", kind];
@@ -71,7 +72,7 @@ const podDetail = (pod) => `${pod.namespace} · ${pod.kind}${pod.count > 1 ? ` �
 function line(view, pod, number) {
   const stop = (column) => ({ tabindex: view.row === number && view.column === column ? "0" : "-1", "data-column": column });
   const name = make("th", { scope: "row", ...stop(0) }, make("i", { class: `dot ${pod.qos}`, "aria-hidden": "true" }), make("span", { class: "name" }, make("b", {}, ...truncatable(pod.name)), make("small", {}, podDetail(pod))));
-  const fitCell = make("td", { class: `fit ${pod.outcome}` }, pod.outcome === "yes" ? `${pod.feasible}/${nodeCount}` : pod.outcome || "–");
+  const fitCell = make("td", { class: `fit ${pod.outcome}` }, pod.outcome === "yes" || (pod.outcome === "no" && pod.feasible) ? `${pod.feasible}/${nodeCount}` : pod.outcome || "–");
   const row = make("tr", { "data-row": number, "aria-rowindex": number + 2 }, withTip(name, () => podTip(pod)), fitCell);
   cellsOf(pod).forEach((cell, index) => {
     const [sign, kind, label] = glyph(cells[cell].kind);

@@ -21,8 +21,11 @@ from ...scheduling.cluster.cache import Cluster
 from ...scheduling.cluster.node import parse_node
 from ...scheduling.cluster.node_set import NodeSet
 from ...scheduling.cluster.pod import is_terminal
-from ...scheduling.cluster.snapshot import Snapshot, namespaced_name
+from ...scheduling.cluster.snapshot import Snapshot, in_namespace, namespaced_name
+from ...scheduling.cluster.storage import Storage
 from ...scheduling.cluster.terms import pod_selector
+from ...scheduling.cluster.updates import Updates
+from ...scheduling.cluster.volume_controller import CLAIM, CLASS, VOLUME, apply_storage
 from ...scheduling.results.admission import Admission
 from ...scheduling.simulation.rollouts import RolloutResult
 from ...scheduling.simulation.survival import Survival
@@ -53,14 +56,14 @@ class CheckContext:
         namespace: str = "default",
         schemas: Optional[SchemaCache] = None,
         decoded: Iterable[Document] = (),
-        rollouts: Optional[Sequence[RolloutResult]] = None,
+        rollouts: Sequence[RolloutResult] = (),
         survival: Sequence[Survival] = (),
         pod_network: Optional[str] = None,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
         self.schemas = schemas or SchemaCache()
-        self.rollouts = rollouts
+        self.rollouts = {rollout.template.key: rollout for rollout in rollouts if not rollout.is_unknown}
         self.survival = survival
         self.pod_network = pod_network
         self.objects: list[InputObject] = []
@@ -73,6 +76,8 @@ class CheckContext:
         self._existing: dict[str, ByName] = {}
         self._admitted: dict[Workload, Object] = {}
         self._domain_counts: dict[tuple[str, NodeSet], int] = {}
+        documents = list(documents)
+        self.updates = Updates(snapshot or Snapshot(()), (document.value for document in documents), namespace)
         decoded_ids = {id(document) for document in decoded}
         for document in documents:
             self._add(InputObject(document, namespace), template_paths or {}, id(document) in decoded_ids)
@@ -82,7 +87,7 @@ class CheckContext:
 
     def _add(self, obj: InputObject, paths: TemplatePaths, decoded: bool) -> None:
         refs = pod_templates(obj.value, paths, obj.namespace) if is_workload(obj.value, paths) else ()
-        workloads = [Workload(obj, ref, self.gates) for ref in refs]
+        workloads = [Workload(obj, self.updates.scaled(ref), self.gates) for ref in refs]
         if decoded:
             self.decoded_objects.append(obj)
             self.decoded_workloads += workloads
@@ -92,9 +97,10 @@ class CheckContext:
         self._by_kind.setdefault(obj.kind, []).append(obj)
         for workload in workloads:
             value, schema = (obj.value, obj.kind) if obj.kind in WORKLOADS else (workload.spec, "PodSpec")
-            (self.workloads if self._has_valid_types(value, schema) else self._malformed).append(workload)
+            (self.workloads if self.has_valid_types(value, schema) else self._malformed).append(workload)
 
-    def _has_valid_types(self, value: Object, schema: str) -> bool:
+    def has_valid_types(self, value: Object, schema: str) -> bool:
+        """Return whether all fields of a value have the types of a schema, such as `PodSpec`."""
         return not self.schemas.of(value, schema)[0]
 
     def of_kind(self, kind: str, group: Optional[str] = None) -> list[InputObject]:
@@ -207,7 +213,7 @@ class CheckContext:
         if workload.ref.is_pod:
             return (workload.namespace, workload.name) in self.existing("Pod")
         selector = pod_selector(workload.owner.spec.get("selector")) or EVERYTHING
-        return bool(self.existing_pods.select(workload.namespace, selector))
+        return bool(self.updates.old_pods(workload.ref) or self.existing_pods.select(workload.namespace, selector))
 
     def term_namespaces(self, term: PodTerm) -> frozenset[str]:
         """Return the namespaces in which a pod affinity term looks for pods."""
@@ -235,6 +241,16 @@ class CheckContext:
         except InputError:
             return None
 
+    @cached_property
+    def storage(self) -> Storage:
+        """The claims and volumes after the manifests are applied, before any pod is scheduled."""
+        storage = Storage(self.snapshot.copy() if self.snapshot else Snapshot(()))
+        for obj in self.of_kind(CLASS) + self.of_kind("CSIDriver"):
+            storage.snapshot.add(obj.value)
+        objects = (obj for kind in (CLASS, VOLUME, CLAIM) for obj in self.of_kind(kind))
+        apply_storage(storage, [in_namespace(obj.value, obj.namespace) for obj in objects])
+        return storage
+
     def domain_count(self, key: str, nodes: NodeSet) -> int:
         """Return the number of distinct values of a label among the nodes."""
         if (key, nodes) not in self._domain_counts:
@@ -247,7 +263,7 @@ class CheckContext:
         """The well-formed LimitRanges by namespace."""
         ranges: dict[str, list[LimitRange]] = {}
         for (namespace, _name), value in self.after_apply("LimitRange").items():
-            if self._has_valid_types(value, "LimitRange"):
+            if self.has_valid_types(value, "LimitRange"):
                 ranges.setdefault(namespace, []).append(parse_limit_range(value))
         return ranges
 
@@ -259,7 +275,7 @@ class CheckContext:
 
     @cached_property
     def _admission(self) -> Admission:
-        ranges = [each for each in self.after_apply("LimitRange").values() if self._has_valid_types(each, "LimitRange")]
+        ranges = [each for each in self.after_apply("LimitRange").values() if self.has_valid_types(each, "LimitRange")]
         priorities = self.after_apply("PriorityClass", "scheduling.k8s.io").values()
         runtimes = self.after_apply("RuntimeClass", "node.k8s.io").values()
         try:

@@ -14,14 +14,13 @@ from ...api.findings import Subject
 from ...api.objects import int_or_default, items, mapping, string_map, text
 from ...api.scopes import CLUSTER_SCOPED
 from ...api.versions import FeatureGates
-from ...api.workloads import PodTemplateRef, api_group
+from ...api.workloads import JOB_KINDS, PodTemplateRef, api_group
 from ...scheduling.cluster.pod import PodInfo
 from ...scheduling.cluster.terms import PREFERRED, REQUIRED
 from ...scheduling.results.replicas import NEW_REVISION, REVISION_LABELS
 
 Object = Mapping[str, Any]
 Identity = tuple[str, str, str, str]  # API group, kind, namespace, name
-WorkloadKey = tuple[str, str, str]  # kind, namespace, name
 
 PATCH = "$patch"  # Marks a kustomize patch, which is not an object of its own.
 
@@ -78,11 +77,11 @@ class Workload:
         self.owner = owner
         self.document = owner.document
         self.ref = ref
-        self.key: WorkloadKey = (ref.kind, ref.namespace, ref.name)
+        self.key = ref.key
         self.kind, self.namespace, self.name = self.key
         self.spec = ref.spec
         self.replicas = ref.replicas
-        self.is_job = ref.kind in ("CronJob", "Job")
+        self.is_job = ref.kind in JOB_KINDS
         self._gates = gates
 
     def __str__(self) -> str:

@@ -14,7 +14,7 @@ from ..support.autoscalers import autoscalers_by_target
 def check(context: CheckContext) -> Diagnostics:
     for target, autoscaler in autoscalers_by_target(context).items():
         workload = context.by_key.get(target)
-        if workload and (replicas := workload.owner.spec.get("replicas")) is not None:
+        if workload and (replicas := workload.owner.spec.get("replicas")):  # For zero, see autoscaler-disabled.
             message = f"{autoscaler.obj} manages the replicas, but every apply resets them to {replicas}"
             yield Diagnostic(workload, STYLE, "spec.replicas", message, "remove spec.replicas from the manifest")
 

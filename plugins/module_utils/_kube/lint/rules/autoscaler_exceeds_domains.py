@@ -17,7 +17,10 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads:
         if autoscaler := autoscalers.get(workload.key):
             for constraint in one_per_domain(context, workload):
-                if constraint.domains is not None and constraint.domains < autoscaler.maximum:
+                if (
+                    constraint.domains is not None
+                    and (workload.replicas or 0) <= constraint.domains < autoscaler.maximum
+                ):
                     message = f"{workload} cannot scale to {autoscaler.maximum}: {constraint}"
                     fix = "lower maxReplicas, add nodes, or relax the constraint"
                     yield Diagnostic(autoscaler.obj, FRAGILE, "spec.maxReplicas", message, fix)

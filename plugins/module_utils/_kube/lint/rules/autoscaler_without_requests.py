@@ -12,10 +12,11 @@ from collections.abc import Iterator
 
 from ...api.findings import DEAD
 from ...api.objects import mapping, text
-from ...resources.requests import pod_level_resources
+from ...api.workloads import WorkloadKey
+from ...resources.requests import pod_level_resources, pod_requests
 from ...resources.resource_lists import REQUESTS, containers, init_containers, is_sidecar, resources_of
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Workload, WorkloadKey, indexed
+from ..framework.objects import InputObject, Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.autoscalers import autoscalers
 
@@ -39,6 +40,11 @@ def check(context: CheckContext) -> Diagnostics:
                 message = f"the autoscaler cannot compute the utilization: {cause}"
                 fix = "set the request in every container, or target an averageValue"
                 yield Diagnostic(obj, DEAD, field, message, fix, note=not context.knows_limit_ranges(obj.namespace))
+            elif not any(
+                pod_requests(context.admitted_spec(each), context.gates).get(resource) for each in copies[target]
+            ):
+                message = f"the autoscaler cannot compute the utilization: {workload} requests 0 {resource}"
+                yield Diagnostic(obj, DEAD, field, message, "raise the request, or target an averageValue")
 
 
 def _utilization_metrics(autoscaler: InputObject) -> Iterator[tuple[str, str, str]]:

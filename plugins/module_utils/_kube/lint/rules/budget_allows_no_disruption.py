@@ -6,31 +6,39 @@
 from __future__ import annotations
 
 from ...api.findings import FRAGILE
+from ...api.objects import mapping
+from ...api.workloads import SCALABLE_KINDS
 from ...scheduling.cluster.terms import pod_selector
 from ...scheduling.simulation.rollout_limits import scaled_value
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.autoscalers import SCALABLE_KINDS, autoscalers_by_target, custom_scale_targets, replica_range
+from ..support.autoscalers import autoscalers_by_target, custom_scale_targets, replica_range
 from ..support.messages import plural
 
 
 def check(context: CheckContext) -> Diagnostics:
     autoscalers, custom_scaled = autoscalers_by_target(context), custom_scale_targets(context)
-    for budget in context.of_kind("PodDisruptionBudget", "policy"):
-        field = "minAvailable" if budget.spec.get("maxUnavailable") is None else "maxUnavailable"
-        workloads = context.select(budget.namespace, pod_selector(budget.spec.get("selector")))
-        if field not in budget.spec or not workloads or any(each.kind not in SCALABLE_KINDS for each in workloads):
+    for (namespace, name), budget in context.after_apply("PodDisruptionBudget", "policy").items():
+        spec = mapping(budget.get("spec"))
+        field = "minAvailable" if spec.get("maxUnavailable") is None else "maxUnavailable"
+        selector = pod_selector(spec.get("selector"))
+        workloads = context.select(namespace, selector)
+        if field not in spec or not workloads or any(each.kind not in SCALABLE_KINDS for each in workloads):
             continue
-        value = budget.spec[field]
+        value, others = spec[field], len(context.existing_pods.select(namespace, selector))
         minimum, maximum = map(sum, zip(*(replica_range(each, autoscalers.get(each.key)) for each in workloads)))
-        if maximum and not _allows_eviction(field, value, minimum or maximum):
+        if maximum and not _allows_eviction(field, value, (minimum or maximum) + others):
             unknown_maximum = any((each.namespace, each.name) in custom_scaled for each in workloads)
-            temporary = unknown_maximum or _allows_eviction(field, value, maximum)
+            temporary = unknown_maximum or _allows_eviction(field, value, maximum + others)
             pods = f"{plural(minimum if temporary else maximum, 'pod')} of {' and '.join(map(str, workloads))}"
             until = " until the workload scales up" if temporary else ""
             message = f"{field} {value} allows no eviction with {pods}, so node drains hang{until}"
             fix = "use maxUnavailable: 1, or add a replica"
-            yield Diagnostic(budget, FRAGILE, f"spec.{field}", message, fix, note=temporary)
+            if obj := context.by_identity.get(("policy", "PodDisruptionBudget", namespace, name)):
+                yield Diagnostic(obj, FRAGILE, f"spec.{field}", message, fix, note=temporary)
+            else:
+                message = f"PodDisruptionBudget {name} of the cluster: {message}"
+                yield Diagnostic(workloads[0], FRAGILE, "spec.replicas", message, fix, note=temporary)
 
 
 def _allows_eviction(field: str, value: object, pods: int) -> bool:

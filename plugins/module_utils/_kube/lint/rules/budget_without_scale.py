@@ -24,7 +24,9 @@ def check(context: CheckContext) -> Diagnostics:
         unscalable = [each for each in workloads if each.is_job or each.kind == "DaemonSet"]
         if workloads and (unscalable or all(each.ref.is_pod for each in workloads)):
             cause = f"{(unscalable or workloads)[0]} has no scale subresource"
-            message = f"{field} {budget.spec[field]} allows no eviction because {cause}, so node drains hang"
+            ends = all(each.spec.get("restartPolicy") in ("Never", "OnFailure") for each in unscalable or workloads)
+            effect = "wait until the pods finish" if ends else "hang"
+            message = f"{field} {budget.spec[field]} allows no eviction because {cause}, so node drains {effect}"
             fix = "use minAvailable with an integer, or remove the budget"
             yield Diagnostic(budget, FRAGILE, f"spec.{field}", message, fix)
 

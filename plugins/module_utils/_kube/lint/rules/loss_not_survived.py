@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 from ...api.findings import FRAGILE
+from ...api.workloads import WorkloadKey
 from ..framework.context import CheckContext
-from ..framework.objects import WorkloadKey
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import plural
 

@@ -21,7 +21,8 @@ def check(context: CheckContext) -> Diagnostics:
     pods, all_quotas = PodEvaluator(context), list(quotas(context))
     objects = object_usages(context, pods, (quota.namespace for quota in all_quotas))
     for quota in all_quotas:
-        yield from _check_pods(quota, list(pods.usages(quota)), pods.used_by_others(quota))
+        running_first = sorted(pods.usages(quota), key=lambda usage: not context.updates.old_pods(usage.workload.ref))
+        yield from _check_pods(quota, running_first, pods.used_by_others(quota))
         if not quota.scopes:
             yield from _check_objects(quota, objects[quota.namespace])
 
@@ -63,10 +64,12 @@ def _check_objects(quota: Quota, usages: list[ObjectUsage]) -> Diagnostics:
         counted = [usage for usage in usages if resource in usage.amounts and resource != "count/pods"]
         total = used = ZERO
         # status.used counts only if it is known which objects it already includes.
-        if all(usage.is_new is not None for usage in counted):
+        if all(usage.added is not None for usage in counted):
             total = used = quota.used.get(resource, ZERO)
-            counted = [usage for usage in counted if usage.is_new]
-        for obj, amounts, _is_new in counted:
+            counted = [
+                usage._replace(amounts=usage.added) for usage in counted if usage.added and usage.added[resource]
+            ]
+        for obj, amounts, _added in counted:
             total += amounts[resource]
             if total > hard:
                 message = _message(quota, resource, str(obj), amounts[resource], total, used)

@@ -1,16 +1,19 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A rollout whose first surge pod exceeds a ResourceQuota (Kubernetes pkg/controller/deployment/rolling.go)."""
+"""A rollout whose old and new pods exceed a ResourceQuota (Kubernetes pkg/controller/deployment/rolling.go)."""
 
 from __future__ import annotations
 
-from ...api.findings import BLOCKED
-from ...api.quantity import ZERO
-from ...scheduling.simulation.rollout_limits import deployment_limits
+from collections.abc import Mapping
+
+from ...api.quantity import ZERO, Quantity
+from ...scheduling.simulation.rollout_limits import daemon_set_limits, deployment_limits
+from ...scheduling.simulation.rollouts import rolls_out
 from ..framework.context import CheckContext
-from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.quotas import PodEvaluator, multiply, quotas
+from ..framework.rule import RELEASE, Diagnostics, Rule
+from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
+from ..support.rollouts import hanging_rollout
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -20,17 +23,37 @@ def check(context: CheckContext) -> Diagnostics:
         for usage in usages:
             for resource, amount in () if usage.workload.is_job else usage.per_pod.items():
                 totals[resource] = totals.get(resource, ZERO) + multiply(amount, usage.min_pods)
-        for workload, per_pod, min_pods, _max_pods, _autoscaler in usages:
-            if workload.kind != "Deployment" or not min_pods or deployment_limits(workload.ref).unavailable:
-                continue
-            for resource, amount in per_pod.items():
-                # quota-exceeded reports totals that are too high even without a rollout.
-                if totals[resource] <= quota.hard[resource] < (peak := totals[resource] + amount):
-                    cause = f"{quota.describe(resource)}, but a surge pod brings the total to {peak}"
-                    message = f"a rollout with maxUnavailable 0 hangs: {cause}"
-                    fix = "raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1"
-                    yield Diagnostic(workload, BLOCKED, "spec.strategy", message, fix)
-                    break
+        # quota-exceeded reports totals that are too high even without a rollout.
+        for usage in usages:
+            if all(totals.get(resource, ZERO) <= quota.hard[resource] for resource in usage.per_pod):
+                yield from _check_rollout(context, pods, quota, usage, totals)
+
+
+def _check_rollout(
+    context: CheckContext, pods: PodEvaluator, quota: Quota, usage: WorkloadUsage, totals: Mapping[str, Quantity]
+) -> Diagnostics:
+    workload, per_pod, desired, _max_pods, _autoscaler = usage
+    if not desired or not rolls_out(workload.ref) or workload.kind == "StatefulSet":
+        return
+    if workload.kind == "Deployment":
+        unavailable = deployment_limits(workload.ref).unavailable
+        setting = f"spec.strategy.rollingUpdate.maxUnavailable to {unavailable + 1}"
+    else:
+        unavailable = 0 if daemon_set_limits(workload.ref, desired).surge else desired
+        setting = "spec.updateStrategy.rollingUpdate.maxSurge to 0"
+    running = context.updates.old_pods(workload.ref)
+    old = list(pods.usage_of_pods(quota, running)) if running else [per_pod]
+    available = desired - unavailable
+    kept = min(len(running) or desired, available)
+    for resource, amount in per_pod.items() if old and kept > 0 else ():
+        old_amount = min(each.get(resource, ZERO) for each in old)
+        # One more pod than must be available has to fit. The sum is largest with the most or the fewest old pods.
+        own = max(multiply(old_amount, count) + multiply(amount, available + 1 - count) for count in (1, kept))
+        if (peak := totals[resource] - multiply(amount, desired) + own) > quota.hard[resource]:
+            cause = f"{quota.describe(resource)}, but a surge pod brings the total to {peak}"
+            message = f"a rollout with maxUnavailable {unavailable} hangs: {cause}"
+            yield hanging_rollout(context, workload, message, f"raise the quota by one pod, or set {setting}")
+            return
 
 
 RULE = Rule("rollout-exceeds-quota", scope=RELEASE, check=check)

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ...api.findings import BLOCKED
 from ...scheduling.simulation.rollouts import BEFORE
 from ..framework.context import CheckContext
-from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..framework.rule import RELEASE, Diagnostics, Rule
+from ..support.rollouts import hanging_rollout
 
 FIXES = {
     "DaemonSet": "free capacity on the node, or set spec.updateStrategy.rollingUpdate.maxSurge to 0",
@@ -18,16 +18,16 @@ FIXES = {
 
 
 def check(context: CheckContext) -> Diagnostics:
-    for rollout in context.rollouts or ():
-        workload = context.by_key.get((rollout.template.kind, rollout.template.namespace, rollout.template.name))
+    for key, rollout in context.rollouts.items():
+        workload = context.by_key.get(key)
         if workload and rollout.stuck:
             if rollout.stuck == BEFORE:
                 problem = f"the workload (replicas: {rollout.desired}) does not fit even before the rollout"
             else:
                 limits = f"maxSurge {rollout.limits.surge}, maxUnavailable {rollout.limits.unavailable}"
                 problem = f"the rollout hangs after {rollout.updated} of {rollout.desired} pods ({limits})"
-            field = "spec.strategy" if workload.kind == "Deployment" else "spec.updateStrategy"
-            yield Diagnostic(workload, BLOCKED, field, f"{problem}: {rollout.message}", FIXES[workload.kind])
+            fix = "set spec.strategy.type to Recreate" if rollout.attached_claim else FIXES[workload.kind]
+            yield hanging_rollout(context, workload, f"{problem}: {rollout.message}", fix)
 
 
 RULE = Rule("rollout-stuck", scope=RELEASE, check=check)

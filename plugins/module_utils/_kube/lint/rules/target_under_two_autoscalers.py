@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 from ...api.findings import DEAD
+from ...api.workloads import WorkloadKey
+from ...scheduling.cluster.terms import pod_selector
+from ...scheduling.cluster.updates import scale_target
 from ..framework.context import CheckContext
-from ..framework.objects import WorkloadKey
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.autoscalers import autoscalers, scale_target
+from ..support.autoscalers import autoscalers
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -21,6 +23,12 @@ def check(context: CheckContext) -> Diagnostics:
             message = f"{kind} {name} is also the target of {' and '.join(others)}, so no autoscaler scales it"
             fix = "merge the metrics into one HorizontalPodAutoscaler"
             yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, fix)
+        elif workload := context.by_key.get((kind, namespace, name)):
+            selected = context.select(namespace, pod_selector(workload.owner.spec.get("selector")) or None)
+            if other := next((each for each in selected if each.key != workload.key and each.key in names), None):
+                cause = f"the selector of {workload} also matches the pods of {other}, which has its own autoscaler"
+                message = f"{cause}, so neither scales (AmbiguousSelector)"
+                yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, "give the workloads distinct selectors")
 
 
 RULE = Rule("target-under-two-autoscalers", scope=RELEASE, check=check)

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple, Optional
 
-from ...api.objects import int_or_default, mapping, text
+from ...api.objects import int_or_default
+from ...api.workloads import WorkloadKey
+from ...scheduling.cluster.updates import scale_target
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Object, Workload, WorkloadKey
-
-SCALABLE_KINDS = frozenset(["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"])
+from ..framework.objects import InputObject, Workload
 
 
 class Autoscaler(NamedTuple):
@@ -34,12 +34,6 @@ def autoscalers(context: CheckContext) -> Iterator[Autoscaler]:
 def autoscalers_by_target(context: CheckContext) -> dict[WorkloadKey, Autoscaler]:
     """Return the last autoscaler of each workload."""
     return {autoscaler.target: autoscaler for autoscaler in autoscalers(context)}
-
-
-def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
-    """Return the workload that `spec.scaleTargetRef` refers to."""
-    target = mapping(mapping(autoscaler.get("spec")).get("scaleTargetRef"))
-    return text(target.get("kind")), namespace, text(target.get("name"))
 
 
 def custom_scale_targets(context: CheckContext) -> set[tuple[str, str]]:

@@ -14,7 +14,7 @@ from ...scheduling.cluster.cache import Cluster
 from ...scheduling.cluster.node_set import NodeSet
 from ...scheduling.cluster.terms import REQUIRED
 from ...scheduling.framework import CycleState, Profile
-from ...scheduling.results.replicas import OLD_REVISION, POD_TEMPLATE_HASH
+from ...scheduling.results.replicas import OLD_REVISION, REVISION_LABELS
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from .messages import plural
@@ -37,16 +37,13 @@ class OnePerDomain(NamedTuple):
 
 def one_per_domain(context: CheckContext, workload: Workload) -> Iterator[OnePerDomain]:
     """Yield the constraints that keep the pods of a workload apart."""
-    if workload.kind == "DaemonSet":
-        return
     labels = workload.labels
     for index, term in enumerate(workload.pod_info.anti_affinity):
         if selects(term.selector, labels) and workload.namespace in context.term_namespaces(term):
             field = workload.field(f"affinity.podAntiAffinity.{REQUIRED}[{index}]")
             domains = eligible_domains(context, workload, term.topology_key)
-            matches_old = POD_TEMPLATE_HASH not in labels or selects(
-                term.selector, {**labels, POD_TEMPLATE_HASH: OLD_REVISION}
-            )
+            old_revision = dict.fromkeys(REVISION_LABELS.get(workload.kind, ()), OLD_REVISION)
+            matches_old = selects(term.selector, {**labels, **old_revision})
             yield OnePerDomain(field, "required anti-affinity", term.topology_key, domains, matches_old)
     if workload.has_ports and (ports := workload.pod_info.ports):
         domains = eligible_domains(context, workload, HOSTNAME)

@@ -11,8 +11,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ...api.objects import mapping, mappings, string_map, text
-from ...api.quantity import Quantity
+from ...api.objects import mapping, mappings, text
+from ...api.quantity import ZERO, Quantity
+from ...scheduling.cluster.storage import parse_claim
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Workload, name_of
 from .claims import CLAIM
@@ -28,11 +29,11 @@ _CHILD_COUNTS = {"CronJob": "count/jobs.batch", "Deployment": "count/replicasets
 
 
 class ObjectUsage(NamedTuple):
-    """What an object uses. `is_new` is None if it is unknown whether the cluster already has it."""
+    """What an object uses. `added` is the part that is not in use yet, or None if that is unknown."""
 
     obj: InputObject
     amounts: Mapping[str, Quantity]
-    is_new: Optional[bool]
+    added: Optional[Mapping[str, Quantity]]
 
 
 def object_usages(context: CheckContext, pods: PodEvaluator, namespaces: Iterable[str]) -> dict[str, list[ObjectUsage]]:
@@ -40,18 +41,28 @@ def object_usages(context: CheckContext, pods: PodEvaluator, namespaces: Iterabl
     usages: dict[str, list[ObjectUsage]] = {namespace: [] for namespace in namespaces}
     for obj in context.by_identity.values():
         if obj.namespace in usages:
-            exists = (obj.namespace, obj.name) in context.existing(obj.kind)
-            is_new = not exists if context.is_complete(obj.kind) else None
-            usages[obj.namespace].append(ObjectUsage(obj, dict(_object_usage(obj)), is_new))
+            amounts = dict(_object_usage(context, obj, obj.value))
+            added = _added(context, obj, amounts) if context.is_complete(obj.kind) else None
+            usages[obj.namespace].append(ObjectUsage(obj, amounts, added))
     for workload in (each for each in context.workloads if each.namespace in usages):
         for claim, names in _generated_claims(workload, min(pods.pod_range(workload)[0], _MAX_CLAIMS)):
             count = sum(not context.exists(CLAIM, workload.namespace, name) for name in names)
-            amounts = {name: multiply(amount, count) for name, amount in _claim_usage(claim)}
-            usages[workload.namespace].append(ObjectUsage(workload.owner, amounts, context.is_complete(CLAIM) or None))
+            amounts = {name: multiply(amount, count) for name, amount in _claim_usage(context, claim)}
+            added = amounts if context.is_complete(CLAIM) else None
+            usages[workload.namespace].append(ObjectUsage(workload.owner, amounts, added))
     return usages
 
 
-def _object_usage(obj: InputObject) -> Iterator[tuple[str, Quantity]]:
+def _added(context: CheckContext, obj: InputObject, amounts: Mapping[str, Quantity]) -> Mapping[str, Quantity]:
+    """An update is charged for what it adds, and a rollout creates one more ReplicaSet."""
+    stored, workload = context.stored(obj), context.by_key.get((obj.kind, obj.namespace, obj.name))
+    before = dict(_object_usage(context, obj, stored)) if stored else {}
+    if workload and obj.kind == "Deployment" and context.updates.changes_pods(workload.ref):
+        before.pop(_CHILD_COUNTS[obj.kind], None)
+    return {name: max(amount - before.get(name, ZERO), ZERO) for name, amount in amounts.items()}
+
+
+def _object_usage(context: CheckContext, obj: InputObject, value: Object) -> Iterator[tuple[str, Quantity]]:
     resource = _resource_name(obj.kind.lower()) + (f".{obj.group}" if obj.group else "")
     yield f"count/{resource}", ONE
     if obj.kind in _CHILD_COUNTS:
@@ -59,9 +70,9 @@ def _object_usage(obj: InputObject) -> Iterator[tuple[str, Quantity]]:
     if resource in _LEGACY_COUNTS:
         yield resource, ONE
     if resource == "services":
-        yield from _service_usage(obj.spec)
+        yield from _service_usage(mapping(value.get("spec")))
     elif resource == "persistentvolumeclaims":
-        yield from _claim_usage(obj.value)
+        yield from _claim_usage(context, value, context.stored(obj))
 
 
 def _service_usage(spec: Object) -> Iterator[tuple[str, Quantity]]:
@@ -74,12 +85,13 @@ def _service_usage(spec: Object) -> Iterator[tuple[str, Quantity]]:
         yield "services.nodeports", multiply(ONE, len(ports))
 
 
-def _claim_usage(claim: Object) -> Iterator[tuple[str, Quantity]]:
+def _claim_usage(
+    context: CheckContext, claim: Object, stored: Optional[Object] = None
+) -> Iterator[tuple[str, Quantity]]:
     spec = mapping(claim.get("spec"))
     requests = resource_list(mapping(spec.get("resources")).get("requests"))
-    annotations = string_map(mapping(claim.get("metadata")).get("annotations"))
-    # The default StorageClass, which admission fills in, is unknown.
-    storage_class = annotations.get("volume.beta.kubernetes.io/storage-class") or text(spec.get("storageClassName"))
+    parsed = parse_claim(stored or claim)
+    storage_class = parsed.storage_class if parsed.names_class else context.storage.default_class
     yield "count/persistentvolumeclaims", ONE
     for prefix in ["", f"{storage_class}.storageclass.storage.k8s.io/"] if storage_class else [""]:
         yield f"{prefix}persistentvolumeclaims", ONE

@@ -5,17 +5,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import NamedTuple, Optional
 
-from ...api.objects import HOSTNAME, items, mapping, mappings, text
-from ...api.quantity import ZERO, Quantity, QuantityError, parse_quantity
-from ...api.selectors import EVERYTHING
+from ...api.documents import Document
+from ...api.objects import HOSTNAME, items, mapping, mappings, string_map, text
+from ...api.quantity import ZERO, Quantity, QuantityError, parse_quantity, total
+from ...api.selectors import EVERYTHING, selects
+from ...api.workloads import pod_templates
+from ...resources.defaulting import default_pod_spec
 from ...resources.qos import BEST_EFFORT, qos_class
 from ...resources.requests import pod_limits, pod_requests
 from ...resources.resource_lists import quantities
+from ...scheduling.cluster.pod import is_terminal
+from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
-from ..framework.objects import Object, Workload
+from ..framework.objects import InputObject, Object, Workload
 from .autoscalers import Autoscaler, autoscalers_by_target, custom_scale_targets, replica_range
 from .domains import eligible_domains
 
@@ -35,7 +41,7 @@ class Quota(NamedTuple):
 
     def applies_to(self, context: CheckContext, workload: Workload) -> bool:
         """Return whether the pods match all scopes."""
-        return all(_matches_scope(context, workload, scope) for scope in self.scopes)
+        return all(_matches_scope(context, workload, context.admitted_spec(workload), scope) for scope in self.scopes)
 
     def describe(self, resource: str) -> str:
         """Return the limit of a resource as a phrase."""
@@ -66,29 +72,65 @@ class PodEvaluator:
         for workload in context.pods.select(quota.namespace, EVERYTHING):
             is_last = not workload.owner.name or context.by_identity[workload.owner.identity] is workload.owner
             if is_last and workload.kind != "PodTemplate" and quota.applies_to(context, workload):
-                per_pod = {name: amount for name, amount in _pod_usage(context, workload) if name in quota.hard}
+                amounts = _pod_usage(context, context.admitted_spec(workload))
+                per_pod = {name: amount for name, amount in amounts if amount and name in quota.hard}
                 yield WorkloadUsage(workload, per_pod, *self.pod_range(workload), self._autoscalers.get(workload.key))
 
     def pod_range(self, workload: Workload) -> tuple[int, int]:
-        """Return the minimum and maximum number of pods, or zeros if they are unknown."""
+        """Return how many pods must fit, and the maximum. An autoscaler keeps the pods that run."""
+        running = len(self._context.updates.old_pods(workload.ref))
         if (workload.namespace, workload.name) in self._custom_scaled:
-            return 0, 0
+            return running, running
         if workload.replicas is None:
             nodes = eligible_domains(self._context, workload, HOSTNAME) if self._context.cluster else 0
             return nodes or 0, nodes or 0
-        return replica_range(workload, self._autoscalers.get(workload.key))
+        minimum, maximum = replica_range(workload, self._autoscalers.get(workload.key))
+        return max(minimum, min(running, workload.replicas)), maximum
 
     def used_by_others(self, quota: Quota) -> Mapping[str, Quantity]:
-        """Return `status.used`, or nothing if it may include pods of the manifests."""
-        workloads = self._context.pods.select(quota.namespace, EVERYTHING)
-        all_new = self._context.is_complete("Pod") and not any(map(self._context.may_be_running, workloads))
-        return quota.used if all_new else {}
+        """Return the usage of the pods that the manifests do not replace, or nothing if these are unknown."""
+        context = self._context
+        workloads = {each.key: each for each in context.pods.select(quota.namespace, EVERYTHING)}
+        if not (workloads and context.snapshot and context.is_complete("Pod")):
+            return {}
+        others = dict(self._pods_by_namespace.get(quota.namespace, {}))
+        own = [pod for key in workloads for pod in context.snapshot.replaced.get(key, ())]
+        selectors = [pod_selector(each.owner.spec.get("selector")) for each in workloads.values()]
+        for name, pod in list(others.items()):
+            metadata = mapping(pod.get("metadata"))
+            matches = (selects(each, string_map(metadata.get("labels"))) for each in selectors if each)
+            if ("Pod", quota.namespace, name) in workloads or (not metadata.get("ownerReferences") and any(matches)):
+                own.append(others.pop(name))
+        replaced = list(self.usage_of_pods(quota, own))
+        used = {name: max(amount - _sum(replaced, name), ZERO) for name, amount in quota.used.items()}
+        if untracked := quota.hard.keys() - used.keys():  # The quota or the limit is new.
+            remaining = list(self.usage_of_pods(quota, others.values()))
+            used.update({name: _sum(remaining, name) for name in untracked})
+        return used
+
+    def usage_of_pods(self, quota: Quota, pods: Iterable[Object]) -> Iterator[Mapping[str, Quantity]]:
+        """Yield the usage of each well-formed pod of the cluster that the quota applies to (PodUsageFunc)."""
+        context = self._context
+        for pod in pods:
+            for ref in pod_templates(pod) if context.has_valid_types(mapping(pod.get("spec")), "PodSpec") else ():
+                workload = Workload(InputObject(Document(pod, "", 1, None), quota.namespace), ref, context.gates)
+                spec = default_pod_spec(ref.spec, context.gates)
+                if all(_matches_scope(context, workload, spec, scope) for scope in quota.scopes):
+                    yield {"count/pods": ONE} if is_terminal(pod) else dict(_pod_usage(context, spec))
+
+    @cached_property
+    def _pods_by_namespace(self) -> dict[str, dict[str, Object]]:
+        pods: dict[str, dict[str, Object]] = {}
+        for (namespace, name), pod in self._context.existing("Pod").items():
+            pods.setdefault(namespace, {})[name] = pod
+        return pods
 
 
 def quotas(context: CheckContext) -> Iterator[Quota]:
     """Yield the quotas of the manifests and the cluster."""
     for (namespace, name), value in context.after_apply("ResourceQuota").items():
-        spec, status = mapping(value.get("spec")), mapping(value.get("status"))
+        stored = context.existing("ResourceQuota").get((namespace, name), value)
+        spec, status = mapping(value.get("spec")), mapping(stored.get("status"))
         scopes: list[Object] = [{"scopeName": scope, "operator": "Exists"} for scope in items(spec.get("scopes"))]
         scopes += mappings(mapping(spec.get("scopeSelector")).get("matchExpressions"))
         yield Quota(name, namespace, resource_list(spec.get("hard")), scopes, resource_list(status.get("used")))
@@ -112,8 +154,11 @@ def multiply(amount: Quantity, count: int) -> Quantity:
     return product
 
 
-def _pod_usage(context: CheckContext, workload: Workload) -> Iterator[tuple[str, Quantity]]:
-    spec = context.admitted_spec(workload)
+def _sum(usages: Iterable[Mapping[str, Quantity]], resource: str) -> Quantity:
+    return total(usage[resource] for usage in usages if resource in usage)
+
+
+def _pod_usage(context: CheckContext, spec: Object) -> Iterator[tuple[str, Quantity]]:
     yield "pods", ONE
     yield "count/pods", ONE
     for name, amount in pod_requests(spec, context.gates).items():
@@ -124,8 +169,8 @@ def _pod_usage(context: CheckContext, workload: Workload) -> Iterator[tuple[str,
         yield f"limits.{name}", amount
 
 
-def _matches_scope(context: CheckContext, workload: Workload, scope: Object) -> bool:
-    spec, name, operator = context.admitted_spec(workload), text(scope.get("scopeName")), scope.get("operator")
+def _matches_scope(context: CheckContext, workload: Workload, spec: Object, scope: Object) -> bool:
+    name, operator = text(scope.get("scopeName")), scope.get("operator")
     if name in ("Terminating", "NotTerminating"):
         return (spec.get("activeDeadlineSeconds") is not None) == (name == "Terminating")
     if name in ("BestEffort", "NotBestEffort"):

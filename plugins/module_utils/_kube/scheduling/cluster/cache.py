@@ -14,6 +14,7 @@ from typing import Optional, cast
 from ...api.objects import HostPort, PodTerm, mapping, text
 from ...api.selectors import NOTHING, Selector
 from ...api.versions import FeatureGates
+from ...api.workloads import WorkloadKey
 from .affinity_index import AffinityTermIndex, Namespaces
 from .columns import Column
 from .domain_counts import DomainCounts, PodMatcher, SpreadCounts
@@ -43,6 +44,7 @@ class Cluster(NodeIndex):
         self.anti_affinity_terms = AffinityTermIndex(self, self.namespaces)  # required anti-affinity
         self.scored_terms = AffinityTermIndex(self, self.namespaces)  # required affinity, and all preferences
         self.lost: NodeSet = 0
+        self.replaced: dict[WorkloadKey, list[tuple[Pod, int]]] = {}  # `Snapshot.replaced` with nodes; not placed
         self._free: dict[str, Column] = {}
         self._non_zero_requested: dict[str, list[int]] = {}
         self._node_groups: dict[tuple[str, ...], list[int]] = {}
@@ -63,6 +65,12 @@ class Cluster(NodeIndex):
         """Remove a pod from its node."""
         self.pods.remove(pod, number)
         self._update(pod, number, -1)
+
+    def discard(self, pod: Pod) -> None:
+        """Remove a pod if it is placed."""
+        number = self.pods.node_of(pod)
+        if number is not None:
+            self.remove(pod, number)
 
     def remove_existing(self, pod: Pod) -> None:
         """Remove the pod with the same namespace and name, if there is one."""
@@ -158,6 +166,11 @@ class Cluster(NodeIndex):
         for name, document in self.snapshot.by_name("DeviceClass").items():
             classes.setdefault(text(mapping(document.get("spec")).get("extendedResourceName")), []).append(name)
         return classes
+
+    @cached_property
+    def resizing(self) -> list[tuple[Pod, int]]:
+        """The pods with a deferred resize, for which the scheduler already counts the new requests."""
+        return [(pod, number) for pod, number in self.pods if pod.pod_info.has_deferred_resize]
 
     def using_port(self, port: HostPort) -> NodeSet:
         """Return the nodes on which a pod uses the same protocol and port on an overlapping address."""

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import gc
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from ...api.errors import InputError, Problem
 from ...api.objects import mapping, string_map, text
@@ -35,18 +35,23 @@ def load_cluster(snapshot: Snapshot, gates: FeatureGates) -> Cluster:
     gc_was_enabled = gc.isenabled()
     gc.disable()
     try:
-        pods = list(_assigned_pods(snapshot, gates, problems))
+        pods = list(_assigned_pods(snapshot.of("Pod"), gates, problems))
+        replaced = {key: list(_assigned_pods(own, gates, problems)) for key, own in snapshot.replaced.items()}
         if problems:
             raise InputError(problems)
-        return Cluster(nodes, pods, snapshot, gates)
+        cluster = Cluster(nodes, pods, snapshot, gates)
+        for key, own in replaced.items():
+            running = (pod for pod in own if pod.node_name in cluster.number and not pod.terminating)
+            cluster.replaced[key] = [(pod, cluster.number[pod.node_name]) for pod in running]
+        return cluster
     finally:
         if gc_was_enabled:
             gc.enable()
 
 
-def _assigned_pods(snapshot: Snapshot, gates: FeatureGates, problems: list[Problem]) -> Iterator[Pod]:
+def _assigned_pods(documents: Iterable[Document], gates: FeatureGates, problems: list[Problem]) -> Iterator[Pod]:
     shared: dict[str, PodInfo] = {}
-    for document in snapshot.of("Pod"):
+    for document in documents:
         if not text(mapping(document.get("spec")).get("nodeName")) or is_terminal(document):
             continue
         try:

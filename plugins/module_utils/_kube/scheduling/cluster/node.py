@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, Optional
 
 from ...api.objects import Taint, int_or_default, items, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse_quantity
+from ...kubelet.admission import Kubelet
 
 
 class NodeInfo(NamedTuple):
@@ -22,6 +23,7 @@ class NodeInfo(NamedTuple):
     allocatable: Mapping[str, int]
     images: Mapping[str, int]  # sizes in bytes
     features: Optional[frozenset[str]]
+    kubelet: Kubelet
 
 
 def parse_amounts(resources: object) -> dict[str, int]:
@@ -55,4 +57,5 @@ def parse_node(document: Mapping[str, Any]) -> NodeInfo:
             for name in items(image.get("names"))
         },
         features=None if features is None else frozenset(map(text, items(features))),
+        kubelet=Kubelet.from_node(document),
     )

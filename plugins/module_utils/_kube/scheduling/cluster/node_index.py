@@ -28,6 +28,7 @@ class NodeIndex:
         self.all_nodes: NodeSet = (1 << len(nodes)) - 1
         self.cordoned = node_set(number for number, node in enumerate(nodes) if node.unschedulable)
         self.tainted = group_nodes((number, node.taints) for number, node in enumerate(nodes) if node.taints)
+        self.kubelets = group_nodes((number, node.kubelet) for number, node in enumerate(nodes))
         self._allocatable: dict[str, Column] = {}
         self._domains: dict[str, dict[str, NodeSet]] = {}
         self._values: dict[str, list[Optional[str]]] = {NODE_NAME: list(self.names)}

@@ -150,6 +150,10 @@ class PodInfo:
         return [text(gate.get("name")) for gate in mappings(self.spec.get("schedulingGates"))]
 
     @property
+    def has_deferred_resize(self) -> bool:
+        return any(each.get("reason") == "Deferred" for each in mappings(mapping(self.status).get("conditions")))
+
+    @property
     def node_name(self) -> str:
         return text(self.spec.get("nodeName"))
 
@@ -181,6 +185,9 @@ class Pod:
         self.node_name = node_name
         self.terminating = terminating
         self.start_time = start_time
+
+    def __str__(self) -> str:
+        return f"{self.namespace}/{self.name}"
 
 
 def is_terminal(document: Mapping[str, Any]) -> bool:

@@ -43,6 +43,10 @@ class PodIndex:
         for label in (None, *pod.pod_info.labels.items()):
             del self._by_label[label][pod]
 
+    def node_of(self, pod: Pod) -> Optional[int]:
+        """Return the node number of a pod, or None if it is not placed."""
+        return self._by_label[None].get(pod)
+
     def with_labels(self, labels: Sequence[Label]) -> Iterator[tuple[Pod, int]]:
         """Yield the pods that have one of the labels."""
         for label in labels:

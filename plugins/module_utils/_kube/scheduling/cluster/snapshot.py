@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import Any
+from typing import Any, Optional
 
 from ...api.objects import mapping, mappings, text
 from ...api.snapshot_fields import KIND as HEADER_KIND
 from ...api.snapshot_fields import header_kinds
+from ...api.workloads import WorkloadKey
 
 Document = Mapping[str, Any]
 
@@ -25,6 +26,7 @@ class Snapshot:
     def __init__(self, documents: Iterable[Document], complete: bool = False, version: str = "") -> None:
         self.version = version  # of the API server, if known
         self.complete = complete
+        self.replaced: dict[WorkloadKey, list[Document]] = {}  # the pods of the workloads that a release updates
         self._objects: dict[str, list[Document]] = {}
         self._complete_kinds: set[str] = set()
         for document in documents:
@@ -67,14 +69,18 @@ class Snapshot:
     def copy(self) -> Snapshot:
         """Return a shallow copy to which objects can be added."""
         copy = Snapshot((), self.complete, self.version)
+        copy.replaced = {key: list(pods) for key, pods in self.replaced.items()}
         copy._complete_kinds = set(self._complete_kinds)
         copy._objects = {kind: list(documents) for kind, documents in self._objects.items()}
         return copy
 
-    def without(self, kind: str, is_excluded: Callable[[Document], bool]) -> Snapshot:
-        """Return a copy without some objects of a kind. A complete kind stays complete."""
+    def set_pods_aside(self, owner_of: Callable[[Document], Optional[WorkloadKey]]) -> Snapshot:
+        """Return a copy in which the pods that have an owner appear only in `replaced`."""
         copy = self.copy()
-        copy._objects[kind] = [document for document in self.of(kind) if not is_excluded(document)]
+        others = copy._objects["Pod"] = []
+        for pod in self.of("Pod"):
+            owner = owner_of(pod)
+            (copy.replaced.setdefault(owner, []) if owner else others).append(pod)
         return copy
 
 
@@ -82,3 +88,9 @@ def namespaced_name(document: Document) -> tuple[str, str]:
     """Return the namespace, which defaults to `default`, and the name of an object."""
     metadata = mapping(document.get("metadata"))
     return text(metadata.get("namespace")) or "default", text(metadata.get("name"))
+
+
+def in_namespace(document: Document, namespace: str) -> Document:
+    """Return a manifest with the namespace that it gets if it names none."""
+    metadata = mapping(document.get("metadata"))
+    return document if metadata.get("namespace") else {**document, "metadata": {**metadata, "namespace": namespace}}

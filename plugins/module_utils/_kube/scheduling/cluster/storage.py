@@ -5,21 +5,31 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
 from ...api.objects import NodeTerm, int_or_default, items, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse_quantity
-from ...api.selectors import EVERYTHING, Requirement, Selector
-from .pod import PodInfo
+from ...api.selectors import EVERYTHING, Requirement, Selector, selects
+from .pod import DISK_FIELDS, PodInfo
 from .snapshot import Document, Snapshot, namespaced_name
 from .terms import node_terms, pod_selector
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
+MANY_NODES = frozenset(["ReadOnlyMany", "ReadWriteMany"])
+NO_PROVISIONER = ("", "kubernetes.io/no-provisioner")
+IN_TREE_DISKS = frozenset([*DISK_FIELDS, "azureDisk", "cinder", "fc", "vsphereVolume"])
 BETA_CLASS = "volume.beta.kubernetes.io/storage-class"
 DEFAULT_CLASS = ("storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class")
+
+
+class BindingFailure(NamedTuple):
+    """Why a claim stays Pending, and how to fix it."""
+
+    cause: str
+    fix: str
 
 
 class Claim(NamedTuple):
@@ -40,6 +50,8 @@ class Claim(NamedTuple):
     attributes_class: str
     selected_node: Optional[str]
     future: bool = False
+    names_class: bool = True  # False if it gets the default class
+    failure: Optional[BindingFailure] = None
 
 
 class PersistentVolume(NamedTuple):
@@ -55,7 +67,23 @@ class PersistentVolume(NamedTuple):
     deleting: bool
     driver: str
     handle: str
+    is_disk: bool  # an in-tree source that is attached to a node
     attributes_class: str
+
+    def is_reserved_for(self, claim: Claim) -> bool:
+        """Return whether `claimRef` refers to the claim (IsVolumeBoundToClaim)."""
+        return self.claim_ref[:2] == (claim.namespace, claim.name) and self.claim_ref[2] in ("", claim.uid)
+
+    def satisfies(self, claim: Claim) -> bool:
+        """Return whether the volume matches a claim, apart from the node (FindMatchingVolume)."""
+        if self.deleting or self.capacity < (claim.request or 0):
+            return False
+        if self.volume_mode != claim.volume_mode or self.attributes_class != claim.attributes_class:
+            return False
+        if self.claim_ref:
+            return self.is_reserved_for(claim)
+        is_offered = self.available and self.storage_class == claim.storage_class
+        return is_offered and selects(claim.selector, self.labels) and claim.access_modes <= self.access_modes
 
 
 class StorageClass(NamedTuple):
@@ -84,11 +112,11 @@ class Storage:
 
     @cached_property
     def claims(self) -> dict[tuple[str, str], Claim]:
-        return {namespaced_name(claim): _parse_claim(claim) for claim in self.snapshot.of("PersistentVolumeClaim")}
+        return {namespaced_name(claim): parse_claim(claim) for claim in self.snapshot.of("PersistentVolumeClaim")}
 
     @cached_property
     def volumes(self) -> dict[str, PersistentVolume]:
-        return {name: _parse_volume(document) for name, document in self.snapshot.by_name("PersistentVolume").items()}
+        return {name: parse_volume(document) for name, document in self.snapshot.by_name("PersistentVolume").items()}
 
     @cached_property
     def classes(self) -> dict[str, StorageClass]:
@@ -129,12 +157,6 @@ class Storage:
                 created[name] = str(metadata.get("creationTimestamp") or "")
         return max(sorted(created), key=created.__getitem__, default="")
 
-    def add_future_claims(self, documents: Iterable[Document]) -> None:
-        """Add claims that are created together with the pods, unless they exist."""
-        for document in documents:
-            claim = _parse_claim(document, self.default_class)._replace(future=True)
-            self.claims.setdefault((claim.namespace, claim.name), claim)
-
     def claims_of(self, pod_info: PodInfo) -> list[Claim]:
         """Return the known claims of a pod, in the order of its volumes."""
         namespace = pod_info.namespace
@@ -158,12 +180,34 @@ class Storage:
         storage_class = self.classes.get(claim.storage_class)
         return not (claim.bound or claim.volume) and storage_class is not None and storage_class.waits_for_consumer
 
+    def bind(self, claim: Claim, volume: PersistentVolume) -> None:
+        """Bind a claim and a volume to each other."""
+        self.claims[claim.namespace, claim.name] = claim._replace(bound=True, volume=volume.name)
+        self.volumes[volume.name] = volume._replace(claim_ref=(claim.namespace, claim.name, claim.uid), available=False)
+
+    def attaches_to_one_node(self, claim: Claim) -> Optional[bool]:
+        """Return whether a second node gets a Multi-Attach error for the claim, or None if that is unknown.
+
+        Source: Kubernetes pkg/volume/util IsMultiAttachAllowed, pkg/volume/csi skipAttach (1.28 - 1.37).
+        """
+        volume, storage_class = self.volumes.get(claim.volume), self.classes.get(claim.storage_class)
+        if (volume or claim).access_modes & MANY_NODES:
+            return False
+        driver = volume.driver if volume else storage_class.provisioner if storage_class else ""
+        if driver in self.drivers:
+            return self.drivers[driver].get("attachRequired") is not False
+        if volume:
+            return bool(driver) or volume.is_disk
+        # The name of a CSI driver has no slash. Other provisioners create local directories and network shares.
+        return False if "/" in driver else None
+
     def tracks_capacity(self, class_name: str) -> bool:
         """Return whether the driver of a known class publishes CSIStorageCapacity objects."""
         return self.drivers.get(self.classes[class_name].provisioner, {}).get("storageCapacity") is True
 
 
-def _parse_claim(document: Document, default_class: str = "") -> Claim:
+def parse_claim(document: Document) -> Claim:
+    """Parse a PersistentVolumeClaim."""
     metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
     annotations, class_name = string_map(metadata.get("annotations")), spec.get("storageClassName")
     requests = mapping(mapping(spec.get("resources")).get("requests"))
@@ -171,7 +215,7 @@ def _parse_claim(document: Document, default_class: str = "") -> Claim:
         *namespaced_name(document),
         uid=text(metadata.get("uid")),
         volume=text(spec.get("volumeName")),
-        storage_class=annotations.get(BETA_CLASS, default_class if class_name is None else text(class_name)),
+        storage_class=annotations.get(BETA_CLASS, text(class_name)),
         bound=bool(spec.get("volumeName")) and BIND_COMPLETED in annotations,
         lost=status.get("phase") == "Lost",
         deleting=metadata.get("deletionTimestamp") is not None,
@@ -181,10 +225,12 @@ def _parse_claim(document: Document, default_class: str = "") -> Claim:
         selector=EVERYTHING if spec.get("selector") is None else pod_selector(spec["selector"]),
         attributes_class=text(spec.get("volumeAttributesClassName")),
         selected_node=annotations.get(SELECTED_NODE),
+        names_class=class_name is not None or BETA_CLASS in annotations,
     )
 
 
-def _parse_volume(document: Document) -> PersistentVolume:
+def parse_volume(document: Document) -> PersistentVolume:
+    """Parse a PersistentVolume."""
     metadata, spec, status = (mapping(document.get(part)) for part in ("metadata", "spec", "status"))
     ref, csi = spec.get("claimRef"), mapping(spec.get("csi"))
     return PersistentVolume(
@@ -199,6 +245,7 @@ def _parse_volume(document: Document) -> PersistentVolume:
         available=status.get("phase") == "Available",
         deleting=metadata.get("deletionTimestamp") is not None,
         driver=text(csi.get("driver")),
+        is_disk=not IN_TREE_DISKS.isdisjoint(spec),
         handle=text(csi.get("volumeHandle")),
         attributes_class=text(spec.get("volumeAttributesClassName")),
     )

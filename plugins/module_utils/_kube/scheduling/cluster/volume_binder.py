@@ -11,13 +11,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from ...api.selectors import selects
 from .cache import Cluster
 from .node_set import NodeSet, group_nodes, node_numbers, node_set, union
 from .pod import PodInfo
-from .storage import Claim, PersistentVolume
+from .storage import NO_PROVISIONER, Claim, PersistentVolume
 
-NO_PROVISIONER = ("", "kubernetes.io/no-provisioner")
 Candidates = Mapping[Claim, list[PersistentVolume]]
 
 
@@ -46,7 +44,7 @@ class VolumeBinder:
             self._provision(PodVolumes(group, bindings, [*pinned, *unmatched]))
 
     def _candidates(self, claim: Claim) -> list[PersistentVolume]:
-        volumes = (volume for volume in self._cluster.storage.volumes.values() if _satisfies(volume, claim))
+        volumes = (volume for volume in self._cluster.storage.volumes.values() if volume.satisfies(claim))
         return sorted(volumes, key=lambda volume: volume.capacity)
 
     def _node_groups(self, candidates: Candidates, nodes: NodeSet) -> Iterator[tuple[NodeSet, set[str]]]:
@@ -94,9 +92,7 @@ def assume_volumes(cluster: Cluster, pod_info: PodInfo, number: int) -> None:
     storage = cluster.storage
     for group in VolumeBinder(cluster, pod_info, 1 << number).groups:
         for claim, volume in group.bindings:
-            claim_ref = (claim.namespace, claim.name, claim.uid)
-            storage.claims[claim.namespace, claim.name] = claim._replace(bound=True, volume=volume.name)
-            storage.volumes[volume.name] = volume._replace(claim_ref=claim_ref, available=False)
+            storage.bind(claim, volume)
         for claim in group.provisions:
             storage.claims[claim.namespace, claim.name] = claim._replace(selected_node=cluster.names[number])
 
@@ -121,16 +117,3 @@ def _match(
         else:
             unmatched.append(claim)
     return list(bindings.values()), unmatched
-
-
-def _satisfies(volume: PersistentVolume, claim: Claim) -> bool:
-    """Return whether a volume matches a claim, apart from the node (FindMatchingVolume, IsVolumeBoundToClaim)."""
-    if volume.deleting or volume.capacity < (claim.request or 0):
-        return False
-    if volume.volume_mode != claim.volume_mode or volume.attributes_class != claim.attributes_class:
-        return False
-    if volume.claim_ref:
-        namespace, name, uid = volume.claim_ref
-        return (namespace, name) == (claim.namespace, claim.name) and uid in ("", claim.uid)
-    is_offered = volume.available and volume.storage_class == claim.storage_class
-    return is_offered and selects(claim.selector, volume.labels) and claim.access_modes <= volume.access_modes

@@ -52,7 +52,9 @@ def pre_filter(cycle: CycleState) -> PreFilterResult:
 
 
 def _is_immediate(storage: Storage, claim: Claim) -> bool:
-    """Return whether the claim must be bound before scheduling. A future claim is assumed to bind in time."""
+    """Return whether the claim must be bound before scheduling. A future claim binds in time, if it can."""
+    if claim.failure:
+        return True
     if not claim.volume and claim.storage_class and claim.storage_class not in storage.classes:
         return storage.snapshot.is_complete("StorageClass")
     return not claim.future and not (claim.storage_class and storage.is_delayed(claim))

@@ -19,6 +19,7 @@ from ..plugins import inter_pod_affinity
 from .details import format_amount, format_taint, shortages, untolerated_taints
 
 MEBIBYTE = 1 << 20
+CORDON_TAINT = "node.kubernetes.io/unschedulable"  # The node controller removes it when the node is uncordoned.
 Path = Sequence[Union[str, int]]
 
 
@@ -36,7 +37,8 @@ class SuggestedChange(NamedTuple):
 def changes_for(cycle: CycleState, nodes: NodeSet, plugins: list[str]) -> list[SuggestedChange]:
     """Return the changes for all the rejecting plugins, or none if no change satisfies one of them."""
     by_plugin = [list(_FIXES[name](cycle, nodes)) if name in _FIXES else [] for name in plugins]
-    return [change for changes in by_plugin for change in changes] if all(by_plugin) else []
+    distinct = {(change.text, change.field): change for changes in by_plugin for change in changes}
+    return list(distinct.values()) if all(by_plugin) else []
 
 
 def patched(value: Any, path: Path, new: Any) -> Any:
@@ -57,6 +59,9 @@ def _uncordon(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
 def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
     tolerations = list(mappings(cycle.pod_info.spec.get("tolerations")))
     for taint in untolerated_taints(cycle, first_node(nodes)):
+        if taint.key == CORDON_TAINT and cycle.cluster.nodes[first_node(nodes)].unschedulable:
+            yield from _uncordon(cycle, nodes)
+            continue
         operator = {"operator": "Equal", "value": taint.value} if taint.value else {"operator": "Exists"}
         toleration = {"key": taint.key, **operator, "effect": taint.effect}
         tolerations = [*tolerations, toleration]

@@ -12,7 +12,8 @@ from ...api.objects import HOSTNAME, NO_EXECUTE, NO_SCHEDULE, NodeTerm, PodTerm,
 from ...api.quantity import BINARY_SI, DECIMAL_SI, Quantity
 from ...resources.resource_names import CPU, EPHEMERAL_STORAGE, MEMORY
 from ..cluster.node import NodeInfo
-from ..cluster.node_set import node_numbers
+from ..cluster.node_set import node_numbers, union
+from ..cluster.pod import Pod
 from ..filtering import FitResult
 from ..framework import CycleState
 from ..plugins.node_resources_fit import REASON_PODS
@@ -32,6 +33,12 @@ def details_by_node(cycle: CycleState, fit: FitResult) -> dict[str, NodeDetails]
         cycle.cluster.names[number]: NodeDetails(name, list(_DETAILS[name](cycle, number)) if name in _DETAILS else [])
         for number, name in plugins.items()
     }
+
+
+def resizing_pods(cycle: CycleState, fit: FitResult) -> list[Pod]:
+    """Return the pods whose pending resize occupies room on the nodes that have too little."""
+    full = union(status.nodes for plugin, status in fit.failures if plugin == "NodeResourcesFit")
+    return [pod for pod, number in cycle.cluster.resizing if full >> number & 1] if full else []
 
 
 def shortages(cycle: CycleState, number: int) -> dict[str, int]:

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Optional
 
 from ..cluster.node_set import node_count, node_numbers
+from ..cluster.pod import Pod
 from ..filtering import FitResult
 from ..framework import CycleState
 from .preemption import DisruptionBudget, preempt
@@ -22,10 +23,10 @@ DRA_NO_CLAIMS = "no new claims to deallocate"
 
 
 class Nomination(NamedTuple):
-    """The node on which a pod fits after preemption, and the number of victims."""
+    """The node on which a pod fits after preemption, and the pods that it evicts."""
 
     node: str
-    victims: int
+    victims: Sequence[Pod]
 
 
 class Failure(NamedTuple):
@@ -78,8 +79,8 @@ def _run_post_filters(cycle: CycleState, fit: FitResult, budgets: Sequence[Disru
         parts.append(f"preemption: {NO_NODE_AVAILABLE.format(count=len(cycle.cluster.nodes))}{_histogram(reasons)}")
         return [Failure(", ".join(parts))]
     text = PREEMPTING if gates.has("preemption message names the node") else ""
-    nominations = [Nomination(cycle.cluster.names[number], len(victims)) for number, victims, _violations in candidates]
-    return [Failure(text.format(**nomination._asdict()), nomination) for nomination in nominations]
+    nominations = [Nomination(cycle.cluster.names[number], victims) for number, victims, _violations in candidates]
+    return [Failure(text.format(node=each.node, victims=len(each.victims)), each) for each in nominations]
 
 
 def _histogram(counts: Mapping[str, int]) -> str:

@@ -50,7 +50,7 @@ class Replica(NamedTuple):
 
 def create_replicas(template: PodTemplateRef, admission: Admission, cluster: Cluster) -> Iterator[Replica]:
     """Yield the admitted pods in the order of creation. A template with zero replicas yields one."""
-    spec = _with_daemon_tolerations(template.spec) if template.kind == "DaemonSet" else template.spec
+    spec = with_daemon_tolerations(template.spec) if template.kind == "DaemonSet" else template.spec
     spec, missing = admission.admit(spec, template.namespace)
     revision = dict.fromkeys(REVISION_LABELS.get(template.kind, ()), NEW_REVISION)
     labels = {**string_map(template.metadata.get("labels")), **revision}
@@ -89,7 +89,7 @@ def _stateful_pod(template: PodTemplateRef, pod_info: PodInfo, number: int) -> t
     templates = {namespaced_name(entry)[1]: entry for entry in mappings(spec.get("volumeClaimTemplates"))}
     volumes = [entry for entry in mappings(pod_info.spec.get("volumes")) if text(entry.get("name")) not in templates]
     volumes += [{"name": volume, "persistentVolumeClaim": {"claimName": f"{volume}-{name}"}} for volume in templates]
-    claims = [_claim(entry, template.namespace, f"{volume}-{name}") for volume, entry in templates.items()]
+    claims = [claim_from_template(entry, template.namespace, f"{volume}-{name}") for volume, entry in templates.items()]
     pod_info = replace(pod_info, labels={**pod_info.labels, **identity}, spec={**pod_info.spec, "volumes": volumes})
     return Pod(name, pod_info), claims
 
@@ -101,17 +101,21 @@ def _with_ephemeral_claims(pod: Pod) -> tuple[Pod, list[Document]]:
         if isinstance(volume.get("ephemeral"), dict):
             name = f"{pod.name}-{text(volume.get('name'))}"
             volumes[index] = {"name": volume.get("name"), "persistentVolumeClaim": {"claimName": name}}
-            claims.append(_claim(mapping(volume["ephemeral"].get("volumeClaimTemplate")), pod.namespace, name))
+            claims.append(
+                claim_from_template(mapping(volume["ephemeral"].get("volumeClaimTemplate")), pod.namespace, name)
+            )
     if claims:
         pod = Pod(pod.name, replace(pod.pod_info, spec={**pod.pod_info.spec, "volumes": volumes}))
     return pod, claims
 
 
-def _claim(template: Document, namespace: str, name: str) -> Document:
+def claim_from_template(template: Document, namespace: str, name: str) -> Document:
+    """Return the PersistentVolumeClaim that a controller creates from a template."""
     return {**template, "metadata": {**mapping(template.get("metadata")), "namespace": namespace, "name": name}}
 
 
-def _with_daemon_tolerations(spec: Mapping[str, Any]) -> Mapping[str, Any]:
+def with_daemon_tolerations(spec: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the pod spec with the tolerations that the DaemonSet controller adds."""
     taints = HOST_NETWORK_TOLERATIONS if spec.get("hostNetwork") is True else DAEMON_TOLERATIONS
     added = [{"key": key, "operator": "Exists", "effect": effect} for key, effect in taints]
     return {**spec, "tolerations": [*mappings(spec.get("tolerations")), *added]}

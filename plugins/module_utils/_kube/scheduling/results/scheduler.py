@@ -15,6 +15,7 @@ from ...api.workloads import PodTemplateRef
 from ..cluster.loader import load_cluster
 from ..cluster.pod import PodInfo
 from ..cluster.snapshot import Document, Snapshot
+from ..cluster.volume_controller import CLAIM, VOLUME, apply_storage, create_claims
 from ..filtering import FitResult, find_feasible_nodes
 from ..framework import CycleState, Profile
 from ..profiles import PLUGINS
@@ -23,6 +24,7 @@ from .admission import Admission
 from .explain import Failure, scheduling_failures
 from .preemption import parse_budget
 from .replicas import Replica, create_replicas
+from .startup import KUBELET, check_startup
 
 UNKNOWN_PROFILE = Profile(scheduler_name="")
 # A pod with spec.nodeName bypasses the scheduler, but the kubelet runs some filters (lifecycle/predicate.go).
@@ -55,14 +57,12 @@ class Scheduler:
     ) -> None:
         self._profiles = {"default-scheduler": Profile()} if profiles is None else profiles
         self._has_config = profiles is not None
-        snapshot, claims = snapshot.copy(), []
+        snapshot, manifests = snapshot.copy(), list(manifests)
         for document in manifests:
-            if document.get("kind") == "PersistentVolumeClaim":
-                claims.append(document)
-            else:
+            if document.get("kind") not in (CLAIM, VOLUME):
                 snapshot.add(document)
         self.cluster = load_cluster(snapshot, gates)
-        self.cluster.storage.add_future_claims(claims)
+        apply_storage(self.cluster.storage, manifests)
         self.budgets = [parse_budget(document) for document in snapshot.of("PodDisruptionBudget")]
         self._admission = Admission(snapshot, gates)
 
@@ -75,11 +75,11 @@ class Scheduler:
         cluster = self.cluster
         for replica in islice(self.replicas(template), None if template.kind == "DaemonSet" else 1):
             pod = replica.pod
-            cluster.storage.add_future_claims(replica.claims)
+            create_claims(cluster.storage, replica.claims)
             with cluster.dry_run() if (pod.namespace, pod.name) in cluster.pods.by_name else nullcontext():
                 cluster.remove_existing(pod)
                 cycle = self.new_cycle(pod.pod_info)
-                yield SchedulingResult(replica, cycle, find_feasible_nodes(cycle))
+                yield SchedulingResult(replica, cycle, check_startup(cycle, find_feasible_nodes(cycle)))
 
     def new_cycle(self, pod_info: PodInfo) -> CycleState:
         """Start a scheduling cycle with the profile that is responsible for the pod."""
@@ -90,6 +90,8 @@ class Scheduler:
         """Run preemption, and return why the pod has no feasible node."""
         if result.fit.unknown:
             return Failure("unknown without " + ", ".join(result.fit.missing))
+        if reasons := [status.reason for plugin, status in result.fit.failures if plugin == KUBELET]:
+            return Failure(f"the pod gets a node, but does not start: {'; '.join(reasons)}")
         return scheduling_failures(result.cycle, result.fit, self.budgets)[0]
 
     def waiting_reason(self, cycle: CycleState) -> str:

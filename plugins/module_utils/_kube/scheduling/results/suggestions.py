@@ -10,10 +10,12 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any, NamedTuple
 
+from ...api.objects import mappings
 from ..cluster.node_set import NodeSet, node_names
 from ..filtering import enabled_filters, find_feasible_nodes
 from ..framework import ALL_NODES, CycleState
-from .changes import SuggestedChange, changes_for, patched
+from .changes import CORDON_TAINT, SuggestedChange, changes_for, patched
+from .startup import check_startup
 
 MAX_NODE_GROUPS = 64
 MAX_SUGGESTIONS = 5
@@ -38,10 +40,13 @@ class Suggestion(NamedTuple):
         return {"text": self.text, "nodes": self.nodes, "changes": changes}
 
 
-def suggestions_for(cycle: CycleState) -> list[Suggestion]:
-    """Return the best suggestions: the fewest changes first, then the most nodes."""
+def suggestions_for(cycle: CycleState, daemon_node: str = "") -> list[Suggestion]:
+    """Return the best suggestions: the fewest changes first, then the most nodes.
+
+    The pod of a DaemonSet is only useful on its `daemon_node`.
+    """
     suggestions: dict[tuple[str, ...], Suggestion] = {}
-    for group, plugins in _node_groups(cycle):
+    for group, plugins in _node_groups(cycle, daemon_node):
         changes = changes_for(cycle, group, plugins)
         key = tuple(change.text for change in changes)
         nodes = _feasible_after(cycle, changes) if changes and key not in suggestions else 0
@@ -51,14 +56,14 @@ def suggestions_for(cycle: CycleState) -> list[Suggestion]:
     return [suggestions[key] for key in ranking[:MAX_SUGGESTIONS]]
 
 
-def _node_groups(cycle: CycleState) -> list[tuple[NodeSet, list[str]]]:
+def _node_groups(cycle: CycleState, daemon_node: str) -> list[tuple[NodeSet, list[str]]]:
     """Group the nodes that the same plugins reject for the same cause, those with the fewest plugins first."""
     cluster, pod_info = cycle.cluster, cycle.pod_info
     rejected = dict(_rejected_nodes(cycle))
     causes = [*rejected.values(), *islice(cluster.tainted.values(), MAX_NODE_GROUPS)]
     causes += [cluster.with_labels({key: value}) for key, value in pod_info.node_selector.items()]
     causes.append(cluster.in_any_term(pod_info.required_nodes or ()))
-    parts = [cluster.all_nodes]
+    parts = [cluster.with_names([daemon_node]) if daemon_node else cluster.all_nodes]
     for cause in causes:
         parts = [part for nodes in parts for part in (nodes & cause, nodes & ~cause) if part]
     groups = [(part, [plugin for plugin, nodes in rejected.items() if nodes & part]) for part in parts]
@@ -79,9 +84,10 @@ def _feasible_after(cycle: CycleState, changes: list[SuggestedChange]) -> NodeSe
     for change in changes:
         for path, value in change.patch.items():
             spec = patched(spec, path, value)
-    cordoned = cluster.cordoned
-    cluster.cordoned &= ~cluster.with_names(change.uncordon for change in changes)
-    try:
-        return find_feasible_nodes(CycleState(replace(cycle.pod_info, spec=spec), cluster, cycle.profile)).feasible
-    finally:
-        cluster.cordoned = cordoned
+    uncordoned = cluster.with_names(change.uncordon for change in changes)
+    if uncordoned:  # The same as without the cordon and its taint, on these nodes.
+        toleration = {"key": CORDON_TAINT, "operator": "Exists"}
+        spec = {**spec, "tolerations": [*mappings(spec.get("tolerations")), toleration]}
+    cycle = CycleState(replace(cycle.pod_info, spec=spec), cluster, cycle.profile)
+    feasible = check_startup(cycle, find_feasible_nodes(cycle)).feasible
+    return feasible & (uncordoned | ~cluster.cordoned) if uncordoned else feasible

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple, Optional
 
@@ -15,7 +15,7 @@ from ...api.workloads import PodTemplateRef
 from ..cluster.pod import Pod
 from ..cluster.terms import pod_selector
 from ..results.replicas import NEW_REVISION, OLD_REVISION, REVISION_LABELS, Replica
-from ..results.scheduler import Scheduler, SchedulingResult
+from ..results.scheduler import UNKNOWN_PROFILE, Scheduler, SchedulingResult
 from .rollout_limits import RolloutLimits, daemon_set_limits, deployment_limits, stateful_set_limits, update_strategy
 from .sequence import Simulation
 
@@ -31,6 +31,9 @@ class RolloutResult(NamedTuple):
     desired: int
     stuck: str = ""
     message: str = ""
+    victims: Sequence[Pod] = ()  # preempted by new pods
+    attached_claim: str = ""  # the claim that an old pod keeps from the new one
+    is_unknown: bool = False  # It stops at a pod that depends on missing objects.
 
     @property
     def finishes(self) -> bool:
@@ -54,29 +57,38 @@ class RolloutResult(NamedTuple):
 def simulate_rollouts(scheduler: Scheduler, templates: Iterable[PodTemplateRef]) -> Iterator[RolloutResult]:
     """Yield the result of each workload that replaces its pods itself. Each starts from the same cluster."""
     for template in templates:
-        on_delete = template.kind != "Deployment" and update_strategy(template).get("type") == "OnDelete"
-        if template.kind in REVISION_LABELS and template.replicas != 0 and not on_delete:
+        if rolls_out(template):
+            selector = pod_selector(mapping(template.owner.get("spec")).get("selector"))
+            pods = ((pod, number) for pod, number in scheduler.cluster.pods if pod.namespace == template.namespace)
+            old_pods = [(pod, number) for pod, number in pods if selects(selector, pod.pod_info.labels)]
             with scheduler.cluster.dry_run():
-                yield _Rollout(scheduler, template).run()
+                yield Rollout(scheduler, template, old_pods).run()
 
 
-class _Rollout:
-    """The `_roll` methods yield the result of each new pod; `run` stops at the first that has no node."""
+def rolls_out(template: PodTemplateRef) -> bool:
+    """Return whether the controller replaces the pods when the template changes."""
+    on_delete = template.kind != "Deployment" and update_strategy(template).get("type") == "OnDelete"
+    paused = mapping(template.owner.get("spec")).get("paused") is True
+    return template.kind in REVISION_LABELS and template.replicas != 0 and not (on_delete or paused)
 
-    def __init__(self, scheduler: Scheduler, template: PodTemplateRef) -> None:
+
+class Rollout:
+    """The replacement of `old_pods`, which are placed in the cluster, by the pods of a template.
+
+    The `_roll` methods yield the result of each new pod; `run` stops at the first that does not start.
+    """
+
+    def __init__(self, scheduler: Scheduler, template: PodTemplateRef, old_pods: Iterable[tuple[Pod, int]]) -> None:
         self._scheduler = scheduler
         self._cluster = scheduler.cluster
         self._template = template
         self._simulation = Simulation(scheduler)
         self._replicas = list(scheduler.replicas(template))
-        selector = pod_selector(mapping(template.owner.get("spec")).get("selector"))
-        self._old_pods = [
-            (pod, number)
-            for pod, number in self._cluster.pods
-            if pod.namespace == template.namespace and selects(selector, pod.pod_info.labels)
-        ]
+        self._old_pods = list(old_pods)
+        self._victims: list[Pod] = []
 
     def run(self) -> RolloutResult:
+        """Simulate the rollout, which changes the cluster."""
         template, desired = self._template, len(self._replicas)
         if template.kind == "Deployment":
             limits, desired = deployment_limits(template), template.replicas or 0
@@ -89,14 +101,35 @@ class _Rollout:
             limits, desired = stateful_set_limits(template, self._cluster.gates), max(desired - partition, 0)
             steps = self._roll_stateful_set(limits, partition)
         failed = None if self._old_pods else self._place_old_pods()
+        result = RolloutResult(template, limits, 0, desired, victims=self._victims)
         if failed:
-            return RolloutResult(template, limits, 0, desired, BEFORE, self._scheduler.failure(failed).message)
-        updated = 0
+            return self._stuck(result, BEFORE, failed)
         for step in steps:
             if step.number is None:
-                return RolloutResult(template, limits, updated, desired, DURING, self._scheduler.failure(step).message)
-            updated += 1
-        return RolloutResult(template, limits, updated, desired)
+                return self._stuck(result, DURING, step)
+            if not limits.unavailable and (claim := self._attached_elsewhere(step)):
+                node = self._cluster.names[step.number]
+                message = (
+                    f"Multi-Attach error: the new pod gets {node}, but an old pod uses claim {claim} on another node"
+                )
+                return result._replace(stuck=DURING, message=message, attached_claim=claim)
+            result = result._replace(updated=result.updated + 1)
+        return result
+
+    def _stuck(self, result: RolloutResult, when: str, step: SchedulingResult) -> RolloutResult:
+        waiting = self._scheduler.waiting_reason(step.cycle)
+        message = waiting or self._scheduler.failure(step).message
+        is_unknown = bool(waiting or step.fit.unknown) or step.cycle.profile is UNKNOWN_PROFILE
+        return result._replace(stuck=when, message=message, is_unknown=is_unknown)
+
+    def _attached_elsewhere(self, step: SchedulingResult) -> str:
+        """Return a claim of a new pod that is attached to another node. The scheduler ignores ReadWriteOnce."""
+        storage = self._cluster.storage
+        for claim in filter(storage.attaches_to_one_node, storage.claims_of(step.cycle.pod_info)):
+            nodes = {number for pod, number in self._old_pods if claim.name in pod.pod_info.claim_names}
+            if nodes and step.number not in nodes:
+                return claim.name
+        return ""
 
     def _place_old_pods(self) -> Optional[SchedulingResult]:
         """Place an old revision of a workload that does not run yet. Return the first pod that does not fit."""
@@ -105,15 +138,22 @@ class _Rollout:
         for replica in self._replicas:
             name = replica.pod.name if kind == "StatefulSet" else f"{replica.pod.name}-{OLD_REVISION}"
             pod = Pod(name, replace(replica.pod.pod_info, labels={**replica.pod.pod_info.labels, **revision}))
-            result = self._simulation.schedule(replica._replace(pod=pod))
+            result = self._schedule(replica._replace(pod=pod))
             if result.number is None:
                 return result
             self._old_pods.append((pod, result.number))
         return None
 
-    def _schedule_new(self, replica: Replica) -> SchedulingResult:
+    def _schedule_new(self, replica: Replica, may_preempt: bool = True) -> SchedulingResult:
         pod = Pod(f"{replica.pod.name}-{NEW_REVISION}", replica.pod.pod_info)
-        return self._simulation.schedule(replica._replace(pod=pod))
+        return self._schedule(replica._replace(pod=pod), may_preempt)
+
+    def _schedule(self, replica: Replica, may_preempt: bool = True) -> SchedulingResult:
+        result = self._simulation.schedule(replica)
+        if result.number is None and may_preempt and (nomination := self._simulation.preempt(result)):
+            self._victims += nomination.victims
+            return result._replace(number=self._cluster.number[nomination.node])
+        return result
 
     def _roll_deployment(self, limits: RolloutLimits, desired: int) -> Iterator[SchedulingResult]:
         """Scale up within maxSurge, and down within maxUnavailable to make room (deployment/rolling.go)."""
@@ -121,32 +161,36 @@ class _Rollout:
         while updated < desired:
             can_scale_down = old and len(old) + updated > desired - limits.unavailable
             can_scale_up = len(old) + updated < desired + limits.surge
-            result = self._schedule_new(self._replicas[updated]) if can_scale_up else None
+            result = self._schedule_new(self._replicas[updated], not can_scale_down) if can_scale_up else None
             if result and (result.number is not None or not can_scale_down):
                 yield result
                 updated += 1
             elif can_scale_down:
-                self._cluster.remove(*old.pop())
+                self._cluster.discard(old.pop()[0])
             else:
                 return
 
     def _roll_stateful_set(self, limits: RolloutLimits, partition: int) -> Iterator[SchedulingResult]:
         """Replace batches of pods from the highest ordinal down to the partition (stateful_set_control.go)."""
+        names = {replica.pod.name for replica in self._replicas}
+        for pod, _number in self._old_pods:
+            if pod.name not in names:  # Scaling down comes first.
+                self._cluster.discard(pod)
         for end in range(len(self._replicas), min(partition, len(self._replicas)), -limits.unavailable):
             batch = self._replicas[max(partition, end - limits.unavailable) : end]
             for replica in batch:
                 self._cluster.remove_existing(replica.pod)
-            yield from map(self._simulation.schedule, batch)
+            yield from map(self._schedule, batch)
 
     def _roll_daemon_set(self, limits: RolloutLimits) -> Iterator[SchedulingResult]:
         """Replace the pods node by node. With maxSurge, the new pod starts beside the old one (daemon/update.go)."""
-        by_node: dict[str, list[tuple[Pod, int]]] = {}
+        by_node: dict[str, list[Pod]] = {}
         for pod, number in self._old_pods:
-            by_node.setdefault(self._cluster.names[number], []).append((pod, number))
+            by_node.setdefault(self._cluster.names[number], []).append(pod)
         for replica in self._replicas:
             if limits.surge:
                 yield self._schedule_new(replica)
-            for pod, number in by_node.get(replica.daemon_node, ()):
-                self._cluster.remove(pod, number)
+            for pod in by_node.get(replica.daemon_node, ()):
+                self._cluster.discard(pod)
             if not limits.surge:
                 yield self._schedule_new(replica)

@@ -5,17 +5,23 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from functools import lru_cache
+from typing import Optional
 
 from ...api.objects import mapping
 from ...api.workloads import PodTemplateRef
-from ..cluster.node_set import NodeSet, first_numbers, node_count, node_numbers
+from ..cluster.node_set import NodeSet, first_numbers, node_count, node_numbers, node_set
+from ..cluster.pod import Pod
 from ..cluster.volume_binder import assume_volumes
+from ..cluster.volume_controller import create_claims
 from ..filtering import FitResult, find_feasible_nodes
 from ..framework import Profile
+from ..results.explain import Nomination
 from ..results.replicas import Replica
 from ..results.scheduler import Scheduler, SchedulingResult
+from ..results.startup import check_startup
 from ..scoring import scores_by_node, select_node
 
 MIN_FEASIBLE_NODES = 100
@@ -23,9 +29,10 @@ BLOCKED = "{pod} isn't created before {pending} is ready (podManagementPolicy Or
 
 
 class Simulation:
-    """Places pods in the cluster of a scheduler."""
+    """Places pods in the cluster of a scheduler. With `preempts`, the pods of a workload evict their victims."""
 
-    def __init__(self, scheduler: Scheduler, with_scores: bool = False) -> None:
+    def __init__(self, scheduler: Scheduler, with_scores: bool = False, preempts: bool = False) -> None:
+        self._preempts = preempts
         self._scheduler = scheduler
         self._cluster = scheduler.cluster
         self._with_scores = with_scores
@@ -33,36 +40,61 @@ class Simulation:
         self._next_start = 0
 
     def schedule_workload(self, template: PodTemplateRef) -> Iterator[SchedulingResult]:
-        """Schedule every replica. A pending pod of an OrderedReady StatefulSet blocks its successors."""
+        """Schedule every replica. A pending pod of an OrderedReady StatefulSet blocks its successors.
+
+        The pods of a running workload take the places of those that they replace, where they fit. Packing the nodes
+        again from the start could fail where the cluster has succeeded.
+        """
         policy = mapping(template.owner.get("spec")).get("podManagementPolicy", "OrderedReady")
-        pending = ""
+        is_ordered = template.kind == "StatefulSet" and policy == "OrderedReady"
+        places = Counter(number for _pod, number in self._cluster.replaced.get(template.key, ()))
+        pending, preferred = "", node_set(places)
         for replica in self._scheduler.replicas(template):
             if pending:
                 reason = BLOCKED.format(pod=replica.pod.name, pending=pending)
                 yield SchedulingResult(replica, self._cycle_for(replica.pod.pod_info), FitResult(), blocked=reason)
                 continue
-            result = self.schedule(replica)
+            result = self.schedule(replica, preferred)
             yield result
-            if result.number is None and template.kind == "StatefulSet" and policy == "OrderedReady":
+            if result.number is not None:
+                places[result.number] -= 1
+                if not places[result.number]:
+                    preferred &= ~(1 << result.number)
+            elif not (self._preempts and self.preempt(result)) and is_ordered:
                 pending = replica.pod.name
 
-    def schedule(self, replica: Replica) -> SchedulingResult:
+    def schedule(self, replica: Replica, preferred: NodeSet = 0) -> SchedulingResult:
         """Place a pod on its best node, if any, and bind its claims. It replaces a pod of the same name."""
         cluster, pod = self._cluster, replica.pod
         cluster.remove_existing(pod)
-        cluster.storage.add_future_claims(replica.claims)
+        create_claims(cluster.storage, replica.claims)
         cycle = self._cycle_for(pod.pod_info)
-        fit = find_feasible_nodes(cycle)
+        fit = check_startup(cycle, find_feasible_nodes(cycle))
         fit = fit._replace(feasible=fit.feasible & ~cluster.lost)
         if not fit.feasible or self._scheduler.waiting_reason(cycle):
             return SchedulingResult(replica, cycle, fit)
         scores = scores_by_node(cycle, list(node_numbers(fit.feasible))) if self._with_scores else None
-        numbers = self._nodes_to_score(cycle.profile, fit.feasible)
+        numbers = self._nodes_to_score(cycle.profile, fit.feasible & preferred or fit.feasible)
         number = numbers[0] if len(numbers) == 1 else select_node(cycle, numbers)
-        if pod.pod_info.claim_names:
-            assume_volumes(cluster, pod.pod_info, number)
-        cluster.place(pod, number)
+        self._place(pod, number)
         return SchedulingResult(replica, cycle, fit, number, scores)
+
+    def preempt(self, result: SchedulingResult) -> Optional[Nomination]:
+        """Place a pod without a feasible node by evicting pods of lower priority, if that helps."""
+        if self._scheduler.waiting_reason(result.cycle):
+            return None
+        nomination = self._scheduler.failure(result).preemption
+        if nomination:
+            number = self._cluster.number[nomination.node]
+            for victim in nomination.victims:
+                self._cluster.remove(victim, number)
+            self._place(result.replica.pod, number)
+        return nomination
+
+    def _place(self, pod: Pod, number: int) -> None:
+        if pod.pod_info.claim_names:
+            assume_volumes(self._cluster, pod.pod_info, number)
+        self._cluster.place(pod, number)
 
     def _nodes_to_score(self, profile: Profile, feasible: NodeSet) -> list[int]:
         """Return the first feasible nodes after the previous search (numFeasibleNodesToFind, nextStartNodeIndex)."""

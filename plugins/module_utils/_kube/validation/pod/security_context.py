@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from ...api.objects import Object
+from ...api.sysctls import IPC_SYSCTL, normalize_sysctl
 from ..context import ValidationContext
 from ..field import FormattedValue, json_value, struct_value
 from ..formats import descending_path_errors, user_id_errors
@@ -22,7 +23,7 @@ _PROFILE_TYPES = ("Localhost", "RuntimeDefault", "Unconfined")
 _MAX_PROFILE_BYTES = 4095
 _SYSCTL_PATTERN = "^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$"
 _SYSCTL = re.compile(_SYSCTL_PATTERN[1:-1])
-_IPC_SYSCTL = re.compile(r"kernel\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)\Z|fs\.mqueue\.")
+
 # The fields of upstream's internal SecurityContext, and the zero values of the structs within it.
 _STRUCT: dict[str, Object] = {
     "Capabilities": {"Add": None, "Drop": None},
@@ -140,15 +141,9 @@ def _validate_sysctls(context: ValidationContext, sysctls: Sequence[Any], path: 
             errors.invalid(field_path, name, f"must have at most 253 characters and match regex {_SYSCTL_PATTERN}")
         elif name in seen:
             errors.duplicate(field_path, name)
-        normalized = _normalize_sysctl(name)
+        normalized = normalize_sysctl(name)
         if context.spec.get("hostNetwork") and normalized.startswith("net."):
             errors.invalid(field_path, name, "may not be specified when 'hostNetwork' is true")
-        elif context.spec.get("hostIPC") and _IPC_SYSCTL.match(normalized):
+        elif context.spec.get("hostIPC") and IPC_SYSCTL.match(normalized):
             errors.invalid(field_path, name, "may not be specified when 'hostIPC' is true")
         seen.add(name)
-
-
-def _normalize_sysctl(name: str) -> str:
-    """Swap slashes and dots if the first separator is a slash (component-helpers `node/util/sysctl`)."""
-    first = re.search(r"[./]", name)
-    return name.translate(str.maketrans("./", "/.")) if first and first[0] == "/" else name

@@ -229,7 +229,7 @@ def test_replicas_are_placed_in_turn_and_reported_once():
     result = check(value, cluster_objects=[NODE])
 
     assert [("error", "unschedulable", "w")] == rules(result)
-    assert result.findings[0].message.endswith("(and 1 more of its pods)")
+    assert result.findings[0].message.startswith("2 of 4 pods run; w-2: 0/1 nodes are available")
     assert {"yes": 2, "no": 2, "unknown": 0, "waiting": 0} == result.as_dict()["summary"]["schedulable"]
 
 

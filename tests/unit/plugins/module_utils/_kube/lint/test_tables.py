@@ -52,7 +52,7 @@ def context_of(case: dict[str, Any]) -> CheckContext:
         for number, value in enumerate(case["input"], start=1)
     ]
     snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
-    rollouts = [rollout_of(row) for row in case["rollouts"]] if "rollouts" in case else None
+    rollouts = [rollout_of(row) for row in case.get("rollouts", ())]
     survival = [survival_of(row) for row in case.get("survival", ())]
     return CheckContext(documents, snapshot, rollouts=rollouts, survival=survival)
 

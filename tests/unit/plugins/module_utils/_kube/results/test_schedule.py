@@ -19,7 +19,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule
     schedule_report,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
-from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.results.explain import Nomination
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.scheduling.clusters import (
     HOSTNAME,
     ZONE,
@@ -291,7 +290,7 @@ def test_one_of_any_number_of_replicas_can_be_checked():
 
 
 @pytest.mark.parametrize("version", ["1.36", "1.37"])
-@pytest.mark.parametrize(("priority", "expected"), [(1, Nomination("n1", victims=1)), (0, None)])
+@pytest.mark.parametrize(("priority", "expected"), [(1, ["default/low"]), (0, None)])
 def test_preemption_is_a_field_even_if_the_message_omits_it(version, priority, expected):
     document = Located(pod(requests={"cpu": "1"}, priority=priority), {})
     snapshot = Snapshot([node("n1", cpu="1"), pod("low", on="n1", requests={"cpu": "1"})])
@@ -300,7 +299,8 @@ def test_preemption_is_a_field_even_if_the_message_omits_it(version, priority, e
 
     (placement,) = schedule_report(request).placements
 
-    assert expected == placement.preemption
+    assert expected == placement.as_dict().get("victims")
+    assert (expected and "n1") == (placement.preemption and placement.preemption.node)
     assert placement.document is document
 
 

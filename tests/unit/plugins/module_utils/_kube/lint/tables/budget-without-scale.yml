@@ -25,7 +25,9 @@
       certainty: fragile
       object: PodDisruptionBudget default/job
       field: spec.maxUnavailable
-      message: maxUnavailable 1 allows no eviction because Job job has no scale subresource, so node drains hang
+      message: >-
+        maxUnavailable 1 allows no eviction because Job job has no scale subresource, so node drains wait until the pods
+        finish
       fix: use minAvailable with an integer, or remove the budget
     - severity: warning
       certainty: fragile

@@ -63,7 +63,7 @@
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
       message: the pods on all nodes share the ReadWriteOnce claim data, which only one node can mount
       fix: use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim
-- case: one replica, ReadWriteMany, a single node, a Job, and the Recreate strategy
+- case: maxUnavailable 1, ReadWriteMany, a single node, a Job, and the Recreate strategy
   input:
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}
     - kind: PersistentVolumeClaim
@@ -76,6 +76,7 @@
       metadata: {name: web}
       spec:
         replicas: 1
+        strategy: {rollingUpdate: {maxUnavailable: 1}}
         selector: {matchLabels: {app: web}}
         template:
           metadata: {labels: {app: web}}

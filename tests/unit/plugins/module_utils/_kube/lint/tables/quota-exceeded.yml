@@ -140,7 +140,7 @@
     - kind: Pod
       apiVersion: v1
       metadata: {name: web-0, labels: {app: web}}
-      spec: {nodeName: a, containers: [{name: c}]}
+      spec: {nodeName: a, containers: [{name: c, resources: {requests: {cpu: "1"}}}]}
   expected: []
 - case: storage of a claim, of volumeClaimTemplates, and of ephemeral volumes
   input:
@@ -261,7 +261,7 @@
       spec: {hard: {services.nodeports: "3"}}
       status: {used: {services.nodeports: "2"}}
     - {kind: ResourceQuota, apiVersion: v1, metadata: {name: sets}, spec: {hard: {count/replicasets.apps: "0"}}}
-    - {kind: Service, apiVersion: v1, metadata: {name: a}, spec: {}}
+    - {kind: Service, apiVersion: v1, metadata: {name: a}, spec: {type: NodePort, ports: [{port: 80}, {port: 443}]}}
   expected:
     - severity: error
       certainty: blocked

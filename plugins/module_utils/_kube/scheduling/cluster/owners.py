@@ -8,18 +8,19 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from ...module_utils._kube.api.objects import Object, mapping, mappings, text
-from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ...api.objects import Object, mapping, mappings, text
+from ...api.workloads import WorkloadKey
+from .snapshot import Snapshot
 
 
 def without_replaced_pods(snapshot: Snapshot, workloads: Iterable[Object], namespace: str) -> Snapshot:
-    """Return the snapshot without the running pods of the workloads. The scheduler itself replaces bare pods."""
+    """Return a copy with the pods of the workloads moved to `replaced`. The scheduler itself replaces bare pods."""
     named = ((each["kind"], mapping(each.get("metadata"))) for each in workloads)
     replaced = {(kind, text(meta.get("namespace")) or namespace, text(meta.get("name"))) for kind, meta in named}
-    return snapshot.without("Pod", lambda pod: not replaced.isdisjoint(owners_of(pod)))
+    return snapshot.set_pods_aside(lambda pod: next(filter(replaced.__contains__, owners_of(pod)), None))
 
 
-def owners_of(pod: Object) -> Iterator[tuple[str, str, str]]:
+def owners_of(pod: Object) -> Iterator[WorkloadKey]:
     """Yield kind, namespace and name of the pod's controller, and of the Deployment or CronJob above it.
 
     A ReplicaSet is named `<deployment>-<template hash>`, and a Job `<cronjob>-<minute>`

@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A PersistentVolumeClaim that stays Pending."""
+
+from __future__ import annotations
+
+from ...api.findings import BLOCKED, DEAD, FRAGILE
+from ...api.objects import HOSTNAME
+from ...scheduling.cluster.storage import BindingFailure
+from ...scheduling.cluster.volume_controller import binding_failure
+from ...scheduling.results.startup import waits_for_scheduler
+from ..framework.context import CheckContext
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.claims import CLAIM, used_claims
+
+
+def check(context: CheckContext) -> Diagnostics:
+    used = list(used_claims(context))
+    scheduled = {each.claim for each in used if not each.workload.pod_info.node_name}
+    for workload, field, _volume, claim in used:
+        failure = binding_failure(context.storage, claim)
+        certainty = BLOCKED if workload.replicas != 0 else FRAGILE
+        if not failure and claim not in scheduled and waits_for_scheduler(context.storage, claim):
+            failure = BindingFailure(
+                f"class {claim.storage_class} (WaitForFirstConsumer) waits for the scheduler, which nodeName bypasses",
+                f"replace nodeName with nodeSelector: {{{HOSTNAME}: {workload.pod_info.node_name}}}",
+            )
+        if failure:
+            message = f"claim {claim.name} never binds, so the pod stays Pending: {failure.cause}"
+            yield Diagnostic(workload, certainty, field, message, failure.fix)
+    in_use = {each.claim for each in used}
+    for obj in context.of_kind(CLAIM, ""):
+        unused = context.storage.claims.get((obj.namespace, obj.name))
+        if unused and unused not in in_use and (failure := binding_failure(context.storage, unused)):
+            yield Diagnostic(obj, DEAD, "spec", f"the claim never binds: {failure.cause}", failure.fix)
+
+
+RULE = Rule("claim-never-binds", scope=RELEASE, check=check)

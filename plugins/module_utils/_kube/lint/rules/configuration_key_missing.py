@@ -1,0 +1,79 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A required key that its ConfigMap or Secret does not have.
+
+Source: Kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/volume/{configmap,secret} (1.28 - 1.37).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...api.findings import FRAGILE, IMPOSSIBLE
+from ...api.objects import mapping, mappings, text
+from ..framework.context import CheckContext
+from ..framework.objects import Object, Workload, indexed
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.configuration import Reference, required_references
+from ..support.messages import did_you_mean, similar_name
+
+DATA_FIELDS = ("binaryData", "data", "stringData")
+TOKEN_KEYS = ("ca.crt", "namespace", "token")  # The token controller adds them.
+ITEM_ERRORS = {
+    "ConfigMap": "configmap references non-existent config key",
+    "Secret": "references non-existent secret key",
+}
+
+
+def check(context: CheckContext) -> Diagnostics:
+    # If the manifests contain an object several times, a key of any version counts.
+    versions: dict[tuple[str, str, str], list[Object]] = {}
+    for kind in ITEM_ERRORS:
+        for obj in context.of_kind(kind, ""):
+            versions.setdefault((kind, obj.namespace, obj.name), []).append(obj.value)
+        for key, value in context.existing(kind).items():
+            if any(map(value.get, DATA_FIELDS)):
+                versions.setdefault((kind, *key), [value])
+    for workload in context.workloads if versions else ():
+        empty_secrets: dict[str, Diagnostic] = {}
+        for reference in required_references(workload):
+            values = versions.get((reference.kind, workload.namespace, reference.name), [])
+            for diagnostic in _check_reference(workload, reference, values) if values else ():
+                if reference.kind == "Secret" and not any(value.get(name) for value in values for name in DATA_FIELDS):
+                    message = f"Secret {reference.name} is empty, so the pod starts only after another tool fills it"
+                    empty_secrets.setdefault(reference.name, diagnostic._replace(certainty=FRAGILE, message=message))
+                else:
+                    yield diagnostic
+        yield from empty_secrets.values()
+
+
+def _check_reference(workload: Workload, reference: Reference, values: list[Object]) -> Diagnostics:
+    for path, key, error in _required_keys(workload, reference):
+        keys = {name for value in values for name in _keys(value, with_binary=bool(reference.volume))}
+        if key and key not in keys:
+            message = f"the pod never starts: {error}{did_you_mean(similar_name(key, sorted(keys)))}"
+            fix = f"add the key to {reference.kind} {reference.name}, correct it, or set optional: true"
+            yield Diagnostic(workload, IMPOSSIBLE, f"{path}.key", message, fix)
+
+
+def _required_keys(workload: Workload, reference: Reference) -> Iterator[tuple[str, str, str]]:
+    mounts = (mount for _path, each in workload.containers for mount in mappings(each.get("volumeMounts")))
+    if not reference.volume:
+        key, owner = text(reference.value.get("key")), f"{reference.kind} {workload.namespace}/{reference.name}"
+        yield reference.path, key, f"CreateContainerConfigError: couldn't find key {key} in {owner}"
+    elif any(mount.get("name") == reference.volume for mount in mounts):  # The kubelet skips unused volumes.
+        for path, item in indexed(reference.value, "items", reference.path):
+            key = text(item.get("key"))
+            yield path, key, f"FailedMount: {ITEM_ERRORS[reference.kind]}: {key}"
+
+
+def _keys(value: Object, with_binary: bool) -> Iterator[str]:
+    for field in DATA_FIELDS:
+        if with_binary or field != "binaryData":
+            yield from map(str, mapping(value.get(field)))
+    if value.get("type") == "kubernetes.io/service-account-token":
+        yield from TOKEN_KEYS
+
+
+RULE = Rule("configuration-key-missing", scope=RELEASE, check=check)

@@ -1,0 +1,19 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The finding for a rollout that hangs."""
+
+from __future__ import annotations
+
+from ...api.findings import BLOCKED, FRAGILE
+from ..framework.context import CheckContext
+from ..framework.objects import Workload
+from ..framework.rule import Diagnostic
+
+
+def hanging_rollout(context: CheckContext, workload: Workload, message: str, fix: str) -> Diagnostic:
+    """Return an error, or a warning if the workload runs and this release may start no rollout."""
+    field = "spec.strategy" if workload.kind == "Deployment" else "spec.updateStrategy"
+    if context.updates.looks_unchanged(workload.ref):
+        return Diagnostic(workload, FRAGILE, field, f"if this or a later release changes the pods, {message}", fix)
+    return Diagnostic(workload, BLOCKED, field, message, fix)

@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What applying a workload changes in the cluster: the number of its pods, and whether they are replaced."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from ...api.objects import Object, int_or_default, integer, items, mapping, mappings, text
+from ...api.quantity import QuantityError, parse_quantity
+from ...api.snapshot_fields import prune_object
+from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, WorkloadKey
+from .pod import is_terminal
+from .snapshot import Snapshot, in_namespace, namespaced_name
+
+AUTOSCALER = "HorizontalPodAutoscaler"
+
+
+class Updates:
+    """Compares manifests with a snapshot whose `replaced` pods are set aside. `namespace` is the default one."""
+
+    def __init__(self, snapshot: Snapshot, manifests: Iterable[Object], namespace: str) -> None:
+        self._snapshot = snapshot
+        applied = [in_namespace(each, namespace) for each in manifests if each.get("kind") == AUTOSCALER]
+        by_name = {namespaced_name(each): each for each in (*snapshot.of(AUTOSCALER), *applied)}
+        self._autoscalers = {scale_target(each, key[0]): mapping(each.get("spec")) for key, each in by_name.items()}
+        self._stored = {(kind, *namespaced_name(each)): each for kind in SCALABLE_KINDS for each in snapshot.of(kind)}
+
+    def old_pods(self, template: PodTemplateRef) -> list[Object]:
+        """Return the pods that the workload's controller counts as active (controller_utils.go IsPodActive)."""
+        pods = self._snapshot.replaced.get(template.key, ())
+        return [pod for pod in pods if not (is_terminal(pod) or mapping(pod.get("metadata")).get("deletionTimestamp"))]
+
+    def scaled(self, template: PodTemplateRef) -> PodTemplateRef:
+        """Return the template with the number of replicas that run after it is applied.
+
+        Without `spec.replicas`, the current number stays. An autoscaler moves any number but zero into its range
+        (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.37).
+        """
+        if template.kind not in SCALABLE_KINDS:
+            return template
+        replicas = integer(mapping(template.owner.get("spec")).get("replicas"))
+        if replicas is None:
+            stored = mapping(self._stored.get(template.key, {}).get("spec"))
+            replicas = int_or_default(stored.get("replicas"), len(self.old_pods(template)) or 1)
+        if replicas and (bounds := self._autoscalers.get(template.key)):
+            replicas = min(replicas, int_or_default(bounds.get("maxReplicas"), replicas))
+            replicas = max(replicas, int_or_default(bounds.get("minReplicas")), 1)
+        return template._replace(replicas=replicas)
+
+    def changes_pods(self, template: PodTemplateRef) -> bool:
+        """Return whether a running pod lacks a value of the template, which proves that a rollout starts.
+
+        Admission adds to pods and a snapshot omits some of their fields, so False does not prove the opposite.
+        """
+        metadata = {name: template.metadata.get(name) for name in ("annotations", "labels")}
+        spec = {**template.spec, "affinity": None} if template.kind == "DaemonSet" else template.spec  # rewritten
+        complete = {"kind": "Pod", "metadata": metadata, "spec": spec}
+        pruned = prune_object(complete)
+        return not all(_contains(pod, complete if _is_complete(pod) else pruned) for pod in self.old_pods(template))
+
+    def looks_unchanged(self, template: PodTemplateRef) -> bool:
+        """Return whether the workload runs, and nothing shows that applying it starts a rollout."""
+        return bool(self.old_pods(template)) and not self.changes_pods(template)
+
+
+def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
+    """Return the workload that `spec.scaleTargetRef` refers to."""
+    target = mapping(mapping(autoscaler.get("spec")).get("scaleTargetRef"))
+    return text(target.get("kind")), namespace, text(target.get("name"))
+
+
+def _is_complete(pod: Object) -> bool:
+    """The API server sets imagePullPolicy in every container, and `prune_object` drops it."""
+    return any("imagePullPolicy" in each for each in mappings(mapping(pod.get("spec")).get("containers")))
+
+
+def _contains(actual: Any, wanted: Any) -> bool:
+    if isinstance(wanted, dict):
+        return all(_contains(mapping(actual).get(name), value) for name, value in wanted.items())
+    if isinstance(wanted, list):
+        return all(any(_contains(each, item) for each in items(actual)) for item in wanted)
+    if actual == wanted or wanted in (None, "") or not (actual or wanted):
+        return True
+    try:
+        return parse_quantity(actual) == parse_quantity(wanted)
+    except QuantityError:
+        return False

@@ -1,0 +1,98 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Apply all workloads of a release to a cluster in which some of them already run.
+
+First predict the state in which the cluster settles. Then check that each rollout can reach it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import nullcontext
+
+from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
+from ..cluster.pod import Pod
+from ..cluster.updates import Updates
+from ..results.scheduler import Scheduler, SchedulingResult
+from .rollouts import Rollout, RolloutResult, rolls_out
+from .sequence import Simulation
+
+
+class Release:
+    """The workloads of a release. The scheduler's cluster lacks the pods that they replace."""
+
+    def __init__(self, scheduler: Scheduler, templates: Sequence[PodTemplateRef], updates: Updates) -> None:
+        self._scheduler = scheduler
+        self._cluster = scheduler.cluster
+        self._templates = templates
+        self._updates = updates
+        self._first_pods = [next(scheduler.replicas(template), None) for template in templates]
+        self._new_pods: dict[WorkloadKey, list[Pod]] = {}
+
+    def schedule(self, with_scores: bool) -> Iterator[tuple[int, SchedulingResult]]:
+        """Yield the result of each pod with the index of its template. The order of the files decides only ties."""
+        simulation = Simulation(self._scheduler, with_scores, preempts=True)
+        for index in self._order():
+            template = self._templates[index]
+            with self._cluster.dry_run() if _leaves_no_pods(template) else nullcontext():
+                for result in simulation.schedule_workload(template):
+                    self._new_pods.setdefault(template.key, []).append(result.replica.pod)
+                    yield index, result
+
+    def rollouts(self, of_new_workloads: bool) -> Iterator[RolloutResult]:
+        """After `schedule`, yield the rollout of each running workload, and optionally the next one of the others."""
+        for template in filter(rolls_out, self._templates):
+            old_pods = self._cluster.replaced.get(template.key, [])
+            if old_pods or of_new_workloads:
+                with self._cluster.dry_run():
+                    for pod in self._new_pods.get(template.key, ()):
+                        self._cluster.discard(pod)
+                    for pod, number in old_pods:
+                        self._restore(pod, number)
+                    yield Rollout(self._scheduler, template, old_pods).run()
+
+    def _order(self) -> Iterator[int]:
+        """Postpone the workloads that wait for other pods, because the scheduler tries pending pods again."""
+        remaining = sorted(range(len(self._templates)), key=self._rank)
+        while remaining:
+            postponed = []
+            for index in remaining:
+                if self._waits_for_others(index):
+                    postponed.append(index)
+                else:
+                    yield index
+            if len(postponed) == len(remaining):
+                break
+            remaining = postponed
+        yield from remaining
+
+    def _rank(self, index: int) -> tuple[int, ...]:
+        """Running pods keep their room. The scheduler's queue sorts the others by priority."""
+        template, first = self._templates[index], self._first_pods[index]
+        running = len(self._cluster.replaced.get(template.key, ()))
+        grows = (template.replicas or 0) > running
+        stays = running and not grows and not self._updates.changes_pods(template)
+        priority = first.pod.pod_info.priority if first else 0
+        return _leaves_no_pods(template), not running, not stays, bool(running and grows), -priority
+
+    def _waits_for_others(self, index: int) -> bool:
+        first = self._first_pods[index]
+        pod = first.pod.pod_info if first else None
+        if pod is None or not (pod.affinity or (pod.node_name and pod.claim_names)):
+            return False
+        return not all(result.fit.feasible for result in list(self._scheduler.predict(self._templates[index])))
+
+    def _restore(self, pod: Pod, number: int) -> None:
+        """Place an old pod again. New pods that were given its room are still pending at this time."""
+        cluster = self._cluster
+        cluster.place(pod, number)
+        for other in [each for each in reversed(cluster.pods.by_node[number]) if not each.node_name]:
+            if all(cluster.free(resource).amounts[number] >= 0 for resource in pod.pod_info.requests):
+                break
+            cluster.remove(other, number)
+
+
+def _leaves_no_pods(template: PodTemplateRef) -> bool:
+    """Jobs finish and take turns, and a workload without replicas gets a pod only for the prediction."""
+    return template.kind in JOB_KINDS or template.replicas == 0
