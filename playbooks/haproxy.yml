@@ -28,6 +28,8 @@
           tags: haproxy
       vars:
         haproxy_backends: "{{ __topology.api_servers }}"
+        haproxy_backend_ca_hosts: >-
+          {{ [] if inventory_hostname in __topology.control_plane + __topology.nodes else __topology.control_plane }}
         haproxy_load_balancers: "{{ __topology.load_balancer_hosts }}"
         haproxy_bind_addresses: ["{{ __topology.address if __topology.address_only else __wildcard }}"]
         haproxy_bind_nonlocal: "{{ __topology.address_only }}"

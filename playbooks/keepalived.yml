@@ -8,6 +8,23 @@
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
+# They go first: once the others ignore their advertisements, they would hold the VIP, too.
+- name: Remove keepalived from former load balancers
+  hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', __load_balancers) or '!all' }}"
+  gather_facts: false
+  become: true
+  vars:
+    __load_balancers: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
+  tasks:
+    - name: Remove keepalived
+      ansible.builtin.include_role:
+        name: quorum.kube.keepalived
+        tasks_from: uninstall
+      when:
+        - hostvars[__load_balancers | first].__topology.mode | default('') == 'keepalived'
+        - "'keepalived' in __preflight_probe.installed_roles | default(['keepalived'])"
+      tags: keepalived
+
 - name: Set up keepalived
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   gather_facts: false

@@ -22,10 +22,13 @@
 - name: Set up the cluster
   ansible.builtin.import_playbook: kubeadm.yml
 
-# haproxy needs the cluster CA to verify the API servers, and a host has it only after it has joined.
+# haproxy needs the cluster CA to verify the API servers, and a node has it only after it has joined.
+# Other load balancers copy it once the first control plane node has created it.
 - name: Enable certificate verification on the load balancers
   ansible.builtin.import_playbook: load_balancer.yml
-  when: kubeadm_result is defined and kubeadm_result is changed
+  when: >-
+    kubeadm_result | default({}) is changed
+    or kubeadm_state is not defined and hostvars[groups.kube_control_plane[0]].kubeadm_result | default({}) is changed
 
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml

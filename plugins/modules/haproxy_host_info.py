@@ -12,6 +12,7 @@ description: Fails with all problems that prevent haproxy from running.
 options:
   binary: {type: path, required: true, description: Path of haproxy.}
   config: {type: path, required: true, description: Path of its configuration.}
+  ca_cert: {type: str, default: "", description: Cluster CA certificate (PEM) for a host that has none.}
   settings: {type: dict, description: Role variables without their prefix. Omit them to plan the uninstall.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -29,10 +30,15 @@ EXAMPLES = r"""
 
 RETURN = r"""
 installed: {type: bool, returned: success, description: Whether the binary exists.}
-health_check: {type: str, returned: with O(settings), description: "V(verified) or V(unverified) HTTPS, or V(tcp)."}
+verified: {type: bool, returned: with O(settings), description: Whether the health check verifies certificates.}
+ca_file: {type: str, returned: with O(settings), description: Path of the host's CA certificate or of the copy.}
+ca_copy: {type: list, elements: dict, returned: with O(settings), description: The file to write for O(ca_cert).}
 checksums: {type: list, elements: str, returned: with O(settings), description: SHA-256 of the managed files.}
 files: {type: list, elements: str, returned: without O(settings), description: "Files to remove, in this order."}
 """
+
+import os
+import sys
 
 from ..module_utils._host.config_files import checksums
 from ..module_utils._host.host import Host
@@ -41,12 +47,13 @@ from ..module_utils._host.packages import removable_packages, uses_apt
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.endpoint import parse_backends
-from ..module_utils._net.haproxy import Settings, health_check
+from ..module_utils._net.haproxy import Settings
 from ..module_utils._net.installation import Installation
 
 ARGUMENT_SPEC = {
     "binary": {"type": "path", "required": True},
     "config": {"type": "path", "required": True},
+    "ca_cert": {"type": "str", "default": ""},
     "settings": {"type": "dict"},
 }
 CHROOT = "/var/lib/haproxy"
@@ -55,19 +62,28 @@ SYSCTL_FILE = "/etc/sysctl.d/90-quorum-kube-haproxy.conf"
 
 def work(host: Host, params: Params) -> Result:
     haproxy = Installation(host.exists, "haproxy", params["binary"], params["config"])
+    directory = os.path.dirname(haproxy.config)
+    ca_copy, state_script = f"{directory}/quorum-kube-ca.crt", f"{directory}/quorum-kube-save-state.py"
     if params["settings"] is None:
         packages = removable_packages(host, haproxy.package_record)
-        files = [CHROOT, SYSCTL_FILE] if packages else [SYSCTL_FILE]
+        files = [*([CHROOT] if packages else []), SYSCTL_FILE, ca_copy, state_script]
         return {**haproxy.uninstall_plan(packages, files), "apt": uses_apt(host)}
     settings = Settings(**{**params["settings"], "backends": parse_backends(params["settings"]["backends"])})
-    ca_exists = host.exists(settings.backend_ca_file)
+    ca_file = settings.backend_ca_file if host.exists(settings.backend_ca_file) else ca_copy
+    copies = ca_file == ca_copy and bool(params["ca_cert"])
+    # Check mode writes no copy, and haproxy rejects a configuration whose CA file is missing.
+    ca_readable = host.exists(ca_file) or (copies and not host.check_mode)
     new_ports = not host.exists(haproxy.drop_in) or settings.adds_ports(host.read(haproxy.config))
-    if problems := list(settings.problems(ca_exists, listening(host) if new_ports else [])):
+    if problems := list(settings.problems(ca_readable or copies, listening(host) if new_ports else [])):
         raise InputError(problems)
     return {
         **haproxy.install_plan(host.check_mode),
-        "checksums": checksums(host, [haproxy.config, haproxy.drop_in]),
-        "health_check": health_check(settings.backend_verify, ca_exists),
+        "checksums": checksums(host, [haproxy.config, haproxy.drop_in, state_script]),
+        "verified": ca_readable and settings.backend_verify != "none",
+        "ca_file": ca_file,
+        "ca_copy": [{"path": ca_copy, "content": params["ca_cert"]}] if copies else [],
+        "state_script": state_script,
+        "python": host.which("/usr/bin/python3") or sys.executable,
         "selinux_denies": host.exists("/sys/fs/selinux/enforce") and settings.selinux_denies(),
         "ip_families": ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"],
         "sysctl_file": SYSCTL_FILE,

@@ -11,6 +11,7 @@ short_description: Get the host that holds a VIP
 description:
   - Returns whether this host holds the virtual IP (VIP), whether keepalived runs, and which other hosts advertise it.
   - Captures VRRP advertisements before the host's firewall, so it detects a split brain that the firewall causes.
+  - Like keepalived, ignores advertisements that have passed a router, such as those of a pod.
   - Advertisements are unicast, so run it on a host of the virtual router.
 options:
   address: {type: str, required: true, description: The VIP without a prefix length.}
@@ -29,7 +30,7 @@ EXAMPLES = r"""
     interface: eth0
     vrid: 77
   register: vip
-  failed_when: vip.problems | length > 0
+  failed_when: vip is failed or vip.problems | length > 0
 """
 
 RETURN = r"""

@@ -39,11 +39,12 @@ PORT = 8443
 ROUNDS = int(os.environ.get("QUORUM_BENCH_ROUNDS", "20"))
 REBOOTS = max(1, ROUNDS // 2)
 UNREADY = int(os.environ.get("QUORUM_BENCH_UNREADY", "60"))
-INTERVAL = 0.2
+INTERVAL = 0.1
 ADVERTISEMENTS = Advertisements(SETTINGS.networks[-1], INTERVAL)
 
-KILLED_MEDIAN, KILLED_WORST, PLANNED, UNPLUGGED, BALANCER_DEAD = 0.8, 1.0, 0.3, 2.0, 4.0
+KILLED, ALL_UNREADY, PLANNED, UNPLUGGED, BALANCER_DEAD = 0.5, 1.0, 0.3, 2.0, 4.0
 MUTED = 0.3  # haproxy gives a silent server 0.1 s, and the client gives up 0.15 s after its first packet
+OVERLAP = 0.2
 SETTLED = 90
 MUTE = (
     "add table inet mute; add chain inet mute input { type filter hook input priority -10; };"
@@ -308,9 +309,9 @@ def main() -> None:
             targets.append(Target(name, measure(), limit))
             print(targets[-1], flush=True)
     summary = [
-        Target(f"active host killed, median of {ROUNDS}", statistics.median(kills), KILLED_MEDIAN),
-        Target(f"active host killed, worst of {ROUNDS}", max(kills), KILLED_WORST),
-        Target("K11 K12: two active hosts at once, in all of this", ADVERTISEMENTS.overlap(), INTERVAL),
+        Target(f"active host killed, median of {ROUNDS}", statistics.median(kills), KILLED),
+        Target(f"active host killed, worst of {ROUNDS}", max(kills), KILLED),
+        Target("K11 K12: two active hosts at once, in all of this", ADVERTISEMENTS.overlap(), OVERLAP),
     ]
     print(*summary, sep="\n")
     targets += summary
@@ -321,7 +322,7 @@ MEASURES = (
     ("active host's keepalived stopped", stopped, PLANNED),
     ("K12 R3 L5: haproxy and keepalived reloaded on all hosts", reloaded, PLANNED),
     (f"K12 K2: {REBOOTS} reboots of the active host, one of another host", rebooted, PLANNED),
-    (f"K19: all return 429, then 500 for {UNREADY} s; the VIP stays", overloaded, KILLED_WORST),
+    (f"K19: all return 429, then 500 for {UNREADY} s; the VIP stays", overloaded, ALL_UNREADY),
     ("K21: active host's API server killed, and the VIP stays", without_api, PLANNED),
     ("K21: active host's port 6443 drops all packets, and the VIP stays", with_mute_api, MUTED),
     ("K1: active host's haproxy stopped", without_balancer, BALANCER_DEAD),

@@ -67,7 +67,7 @@ def _replace(host: Host, path: str, content: str, validate: str) -> None:
         rc, stdout, stderr = host.run(argv)
         if rc:
             message = (stderr.strip() or stdout.strip()).replace(staged, path)
-            expected = f"content that {argv[0]} accepts; failed to validate, the file is unchanged"
+            expected = "valid content; failed to validate, the file is unchanged"
             raise InputError([Problem(path, f"exit code {rc}: {message}", expected)])
     if not host.check_mode:
         os.makedirs(os.path.dirname(host.path(path)), mode=0o755, exist_ok=True)

@@ -61,13 +61,6 @@ class Settings(NamedTuple):
             yield Problem("haproxy_backend_ca_file", f"{self.backend_ca_file} does not exist", expected)
 
 
-def health_check(verify: str, ca_exists: bool) -> str:
-    """Return how haproxy checks the API servers: `verified` or `unverified` HTTPS, or only `tcp`."""
-    if verify == "none":
-        return "unverified"
-    return "verified" if ca_exists else "tcp"
-
-
 class Server(NamedTuple):
     """A server of a haproxy backend. `seconds` is the time since its status changed."""
 
@@ -87,8 +80,9 @@ class Server(NamedTuple):
 
     @property
     def checked(self) -> bool:
-        """Whether its first health check has finished, or it has none."""
-        return self.status.startswith("no check") or not self.check.startswith("INI")
+        """Whether its first health check has finished and it is not about to come up ("DOWN 1/2"), or it has none."""
+        pending = self.check.startswith("INI") or re.match(r"DOWN \d", self.status)
+        return self.status.startswith("no check") or not pending
 
 
 def parse_servers(text: str) -> list[Server]:

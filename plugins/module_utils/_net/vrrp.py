@@ -13,6 +13,8 @@ from collections.abc import Iterable
 from typing import NamedTuple, Optional
 
 PROTOCOL = 112
+TTL = 255  # RFC 9568 section 5.1.1.3
+_TTL_OFFSETS = {4: 8, 6: 7}
 GROUPS = {4: "224.0.0.18", 6: "ff02::12"}
 
 HIGHEST_PRIORITY = 254
@@ -53,7 +55,9 @@ def ip4_payload(packet: bytes) -> tuple[str, bytes]:
 
 
 def parse_packet(packet: bytes, ip_version: int) -> Optional[Advertisement]:
-    """Return the advertisement in an IP packet, if it contains one."""
+    """Return the advertisement in an IP packet, if it contains one that no router has forwarded."""
+    if packet[_TTL_OFFSETS[ip_version]] != TTL:
+        return None
     source, payload = ip4_payload(packet) if ip_version == 4 else (ipaddress.IPv6Address(packet[8:24]), packet[40:])
     return parse_advertisement(payload, str(source))
 
@@ -77,8 +81,8 @@ def priorities(names: Iterable[str]) -> dict[str, int]:
 
     The number at the end of the short name selects a slot (master-1: 254, master-2: 248), or else its hash does. The
     loser of a collision gets the next unclaimed slot, so adding or removing a host affects only hosts it collides with.
-    Slots are 6 apart: at an interval of 0.2 s, each host waits 5 ms longer (Skew_Time, RFC 9568 section 6.1), enough
-    to receive the advertisement of the one above. The lowest still takes over within 0.12 s of the highest.
+    Slots are 6 apart: at an interval of 0.1 s, each host waits 2 ms longer (Skew_Time, RFC 9568 section 6.1), enough
+    to receive the advertisement of the one above. The lowest still takes over within 0.06 s of the highest.
     """
     distinct = sorted(set(names), key=_digest)
     step, slots = (SPACING, SLOTS) if len(distinct) <= SLOTS else (1, HIGHEST_PRIORITY)

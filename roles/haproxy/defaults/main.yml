@@ -28,12 +28,15 @@ haproxy_fail_open: true
 # Path of the health check. An API server receives traffic only while it returns 200.
 haproxy_check_path: /readyz
 
-# Whether the health check verifies certificates. required fails without the CA file, when_present tests only the TCP
-# port until it exists, and none never verifies.
+# Whether the health check verifies certificates. required fails without the CA file, when_present verifies as soon as
+# it exists, and none never verifies.
 haproxy_backend_verify: when_present
 
 # Path of the cluster CA certificate on the host.
 haproxy_backend_ca_file: /etc/kubernetes/pki/ca.crt
+
+# Inventory hosts from which to copy haproxy_backend_ca_file if this host does not have it.
+haproxy_backend_ca_hosts: []
 
 # Name that the certificates of the API servers must contain. If empty, any name is accepted.
 haproxy_backend_server_name: kubernetes

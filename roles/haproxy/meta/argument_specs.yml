@@ -53,7 +53,7 @@ argument_specs:
         default: /readyz
       haproxy_backend_verify:
         description: Whether the health check verifies certificates. V(required) fails without the CA file,
-          V(when_present) tests only the TCP port until it exists, and V(none) never verifies.
+          V(when_present) verifies as soon as it exists, and V(none) never verifies.
         type: str
         default: when_present
         choices: [required, when_present, none]
@@ -61,6 +61,11 @@ argument_specs:
         description: Path of the cluster CA certificate on the host.
         type: path
         default: /etc/kubernetes/pki/ca.crt
+      haproxy_backend_ca_hosts:
+        description: Inventory hosts from which to copy O(haproxy_backend_ca_file) if this host does not have it.
+        type: list
+        elements: str
+        default: []
       haproxy_backend_server_name:
         description: Name that the certificates of the API servers must contain. If empty, any name is accepted.
         type: str

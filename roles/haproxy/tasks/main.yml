@@ -1,8 +1,22 @@
 ---
+# Until the cluster exists, no host has the certificate.
+- name: Get the cluster CA certificate from another host
+  ansible.builtin.slurp:
+    src: "{{ haproxy_backend_ca_file }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ haproxy_backend_ca_hosts }}"
+  loop_control:
+    break_when: __haproxy_ca_sources.content is defined
+  register: __haproxy_ca_sources
+  failed_when: false
+  ignore_unreachable: true
+  tags: [haproxy, haproxy_preflight, haproxy_install, haproxy_permit, haproxy_configure, haproxy_run]
+
 - name: Check the settings and the host
   quorum.kube.haproxy_host_info:
     binary: "{{ haproxy_binary }}"
     config: "{{ haproxy_config_path }}"
+    ca_cert: "{{ __haproxy_ca }}"
     settings:
       hostname: "{{ haproxy_hostname }}"
       backends: "{{ haproxy_backends }}"

@@ -3,8 +3,8 @@
 - name: Configure and start or reload haproxy
   quorum.kube.service_config:
     name: haproxy
-    config: "{{ __haproxy_files if __haproxy_host.configurable else [] }}"
-    files: ["{{ haproxy_config_path }}", "{{ haproxy_backend_ca_file }}"]
+    config: "{{ __haproxy_host.ca_copy + __haproxy_files if __haproxy_host.configurable else [] }}"
+    files: ["{{ haproxy_config_path }}", "{{ __haproxy_host.ca_file }}"]
     drop_ins: ["{{ __haproxy_host.drop_in }}"]
   throttle: "{{ 0 if __haproxy_checksums == __haproxy_host.checksums else 1 }}"
 
@@ -18,8 +18,3 @@
   ansible.builtin.fail:
     msg: "{{ haproxy_state.isolation }}"
   when: not ansible_check_mode and haproxy_state.isolation | length > 0
-
-- name: Warn about unverified API servers
-  ansible.builtin.debug:
-    msg: The health check tests only the TCP port. Run this role again once {{ haproxy_backend_ca_file }} exists.
-  when: __haproxy_host.health_check == 'tcp'

@@ -26,7 +26,7 @@ keepalived_interface: ""
 keepalived_track_interfaces: []
 
 # Seconds between VRRP advertisements, in steps of 0.01. A failover takes three to four intervals.
-keepalived_advert_interval_seconds: 0.2
+keepalived_advert_interval_seconds: 0.1
 
 # Port of haproxy's /healthz on 127.0.0.1, which keepalived checks every second.
 keepalived_check_port: 8404
@@ -40,7 +40,7 @@ keepalived_check_rise: 2
 # Seconds between gratuitous ARP messages or IPv6 neighbor advertisements for the VIP.
 keepalived_garp_refresh_seconds: 60
 
-# Firewall in which to accept VRRP (IP protocol 112). Choices: none, firewalld, nft.
+# Firewall in which to accept VRRP (IP protocol 112) from the other hosts. Choices: none, firewalld, nft.
 keepalived_firewall: none
 
 # Family, table and chain for the rule of keepalived_firewall=nft.

@@ -45,7 +45,7 @@ argument_specs:
       keepalived_advert_interval_seconds:
         description: Seconds between VRRP advertisements, in steps of 0.01. A failover takes three to four intervals.
         type: float
-        default: 0.2
+        default: 0.1
       keepalived_check_port:
         description: Port of haproxy's /healthz on 127.0.0.1, which keepalived checks every second.
         type: int
@@ -63,7 +63,7 @@ argument_specs:
         type: int
         default: 60
       keepalived_firewall:
-        description: Firewall in which to accept VRRP (IP protocol 112).
+        description: Firewall in which to accept VRRP (IP protocol 112) from the other hosts.
         type: str
         default: none
         choices: [none, firewalld, nft]

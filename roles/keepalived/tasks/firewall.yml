@@ -1,23 +1,19 @@
 ---
-- name: Enable VRRP in firewalld
-  ansible.posix.firewalld:
-    rich_rule: "{{ __keepalived_firewalld_rule }}"
-    state: enabled
-    permanent: true
-    immediate: true
-  when: keepalived_firewall == 'firewalld'
-
-- name: Write the script that adds the nftables rule
+- name: Write the script that adds the firewall rules
   quorum.kube.config_files:
-    files:
-      - path: "{{ keepalived_script_dir }}/allow_vrrp"
-        content: "{{ lookup('ansible.builtin.file', 'allow_vrrp', rstrip=false) }}"
-        mode: "0755"
-  when: keepalived_firewall == 'nft'
+    files: "{{ [__keepalived_script] + ([__keepalived_hook] if keepalived_firewall == 'nft' else []) }}"
+  vars:
+    __keepalived_script:
+      path: "{{ keepalived_script_dir }}/allow_vrrp"
+      content: "{{ lookup('ansible.builtin.file', 'allow_vrrp', rstrip=false) }}"
+      mode: "0755"
+    __keepalived_hook:
+      path: "{{ __keepalived_nftables_drop_in }}"
+      content: "{{ lookup('ansible.builtin.template', 'nftables.service.d.conf.j2') }}"
 
-- name: Enable VRRP in nftables
+- name: Enable VRRP from the other hosts
   ansible.builtin.command:
-    cmd: "{{ keepalived_script_dir }}/allow_vrrp {{ keepalived_nft_chain }}"
-  register: __keepalived_nft_rule
-  changed_when: "'added' in __keepalived_nft_rule.stdout"
-  when: keepalived_firewall == 'nft'
+    cmd: "{{ __keepalived_allow_vrrp }}"
+  register: __keepalived_rules
+  changed_when: __keepalived_rules.stdout | length > 0
+  when: not ansible_check_mode

@@ -43,7 +43,7 @@
 
 - name: Configure the firewall
   ansible.builtin.import_tasks: firewall.yml
-  when: __keepalived_host.configurable
+  when: keepalived_firewall != 'none' and __keepalived_host.configurable
   tags: [keepalived, keepalived_firewall]
 
 - name: Configure and run keepalived

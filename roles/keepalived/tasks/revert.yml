@@ -34,18 +34,18 @@
   when: __keepalived_host.service == 'restarted'
 
 # This follows the restart, because the drop-in adds the rule at every start.
-- name: Remove the VRRP rule from nftables
+- name: Remove the VRRP rules from the firewall
   ansible.builtin.command:
-    argv: "{{ ['bash', '-eu', '-s', '--', '--delete'] + keepalived_nft_chain.split() }}"
+    argv: "{{ ['bash', '-eu', '-s', '--'] + __keepalived_firewall_args.split() }}"
     stdin: "{{ lookup('ansible.builtin.file', 'allow_vrrp') }}"
-  register: __keepalived_nft_rule
-  changed_when: "'deleted' in __keepalived_nft_rule.stdout"
-  when: keepalived_firewall == 'nft'
+  register: __keepalived_rules
+  changed_when: __keepalived_rules.stdout | length > 0
+  when: keepalived_firewall != 'none'
 
-# A restored keepalived needs the rule, and may have had it before.
-- name: Remove the VRRP rule from firewalld
+# Earlier versions of the role added this rule. A restored keepalived may have had it before.
+- name: Remove the VRRP rule for all sources from firewalld
   ansible.posix.firewalld:
-    rich_rule: "{{ __keepalived_firewalld_rule }}"
+    rich_rule: rule protocol value="vrrp" accept
     state: disabled
     permanent: true
     immediate: true
@@ -54,8 +54,9 @@
 
 - name: Remove the managed files
   quorum.kube.remove_files:
-    files: "{{ __keepalived_host.files }}"
-    directories: "{{ [keepalived_script_dir] + __keepalived_host.directories }}"
+    files: "{{ [__keepalived_nftables_drop_in] + __keepalived_host.files }}"
+    directories: >-
+      {{ [keepalived_script_dir, __keepalived_nftables_drop_in | dirname] + __keepalived_host.directories }}
 
 - name: Reload systemd
   ansible.builtin.systemd_service:

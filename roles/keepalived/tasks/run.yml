@@ -23,7 +23,7 @@
     address: "{{ keepalived_virtual_address }}"
     interface: "{{ __keepalived_host.interface }}"
     vrid: "{{ __keepalived_host.vrid }}"
-    listen: "{{ [0.3, 2.5 * keepalived_advert_interval_seconds | float] | max }}"
+    listen: "{{ [0.5, 2.5 * keepalived_advert_interval_seconds | float] | max }}"
     wait: "{{ 0 if ansible_check_mode else 15 }}"
   register: keepalived_state
-  failed_when: keepalived_state.problems | default([]) | length > 0 and not ansible_check_mode
+  failed_when: keepalived_state is failed or (keepalived_state.problems | length > 0 and not ansible_check_mode)

@@ -1,5 +1,8 @@
 ---
-__keepalived_firewalld_rule: rule protocol value="vrrp" accept
+__keepalived_firewall_args: "{{ 'nft ' ~ keepalived_nft_chain if keepalived_firewall == 'nft' else 'firewalld' }}"
+__keepalived_allow_vrrp: >-
+  {{ keepalived_script_dir }}/allow_vrrp {{ __keepalived_firewall_args }} {{ __keepalived_host.peers | join(' ') }}
+__keepalived_nftables_drop_in: /etc/systemd/system/nftables.service.d/quorum-kube-vrrp.conf
 
 # The script comes first, because keepalived rejects a configuration whose script is missing.
 __keepalived_files:

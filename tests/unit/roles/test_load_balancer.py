@@ -36,9 +36,9 @@ def templar(role, **given):
 
 
 def inspect(role, entry_point="main", paths=(), **given):
-    """Run the first task of an entry point on a host that has these paths."""
-    task = yaml.safe_load((ROLES / role / "tasks" / f"{entry_point}.yml").read_text())[0]
-    options = task.get("block", [task])[0][f"quorum.kube.{role}_host_info"]
+    """Run the task of an entry point that reads the host, on a host that has these paths."""
+    tasks = yaml.safe_load((ROLES / role / "tasks" / f"{entry_point}.yml").read_text())
+    (options,) = filter(None, (task.get(f"quorum.kube.{role}_host_info") for task in tasks[0].get("block", tasks)))
     with TemporaryDirectory() as root:
         host = FakeHost(Path(root))
         host.add_script("getent", "exit 2")
@@ -122,7 +122,17 @@ def test_members_follow_the_list_and_the_other_balancers_leave_this_one_out_l6()
             id="with a client certificate L11",
         ),
         pytest.param({"haproxy_backend_verify": "none"}, "verify none", id="not verified"),
-        pytest.param({"paths": []}, "", id="before the CA exists"),
+        pytest.param({"paths": []}, "verify none", id="H2: before the CA exists"),
+        pytest.param(
+            {"paths": [], "__haproxy_ca_sources": {"results": [{"unreachable": True}, {"content": "UEVN"}]}},
+            "verify required ca-file /etc/haproxy/quorum-kube-ca.crt verifyhost kubernetes",
+            id="H2: the CA of the second control plane node",
+        ),
+        pytest.param(
+            {"paths": ["/etc/haproxy/quorum-kube-ca.crt"]},
+            "verify required ca-file /etc/haproxy/quorum-kube-ca.crt verifyhost kubernetes",
+            id="H2: the copy stays while no control plane node responds",
+        ),
         pytest.param({"paths": [], "haproxy_backend_verify": "none"}, "verify none", id="not verified and no file"),
     ],
 )
@@ -131,7 +141,7 @@ def test_the_check_verifies_the_certificate_as_configured(given, expected):
     (line,) = lines(text, "default-server ")
     options = line.removeprefix("default-server check").partition(" inter ")[0].strip()
 
-    assert (expected, bool(expected)) == (options, "http-check expect status 200" in text)
+    assert (expected, True) == (options, "http-check expect status 200" in text)
 
 
 @pytest.mark.parametrize(
@@ -176,10 +186,11 @@ def test_a_single_host_has_no_peers_to_send_to_alone():
     )
 
 
-def test_an_ip6_address_has_ip6_peers_l7():
+def test_an_ip6_address_has_ip6_peers_l7_h1():
     text = keepalived(keepalived_hosts=HOSTS6, keepalived_virtual_address="fd77::100", keepalived_vrid=5)
+    peers = [f"fd77::{last} min_ttl 255 max_ttl 255" for last in (2, 3)]
 
-    assert ["unicast_src_ip fd77::1", "fd77::2", "fd77::3", "fd77::100/128"] == lines(text, "fd77", "unicast_src")
+    assert ["unicast_src_ip fd77::1", *peers, "fd77::100/128"] == lines(text, "fd77", "unicast_src")
 
 
 def test_strict_mode_that_forbids_pings_and_unicast_is_not_set_k10():
@@ -212,3 +223,17 @@ def test_intervals_can_be_strings_from_the_command_line():
 
     assert "inter 600ms fastinter 300ms" in haproxy(haproxy_check_interval_ms="600")
     assert 2.5 == templar("keepalived", keepalived_advert_interval_seconds="1").template(trusted(verify["listen"]))
+
+
+@pytest.mark.parametrize(
+    ("result", "expected"),
+    [
+        pytest.param({"failed": True, "msg": "the host: No such device"}, True, id="the capture fails"),
+        pytest.param({"problems": ["no host advertises"]}, True, id="no active host"),
+        pytest.param({"problems": []}, False, id="one active host"),
+    ],
+)
+def test_the_role_fails_unless_it_has_verified_the_vip(result, expected):
+    condition = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["failed_when"]
+
+    assert expected == templar("keepalived", keepalived_state=result).evaluate_conditional(trusted(condition))

@@ -71,7 +71,7 @@ def test_an_invalid_file_and_those_after_it_are_not_written_l5_k22(host, run, ch
     problem = {
         "place": PATH,
         "found": f"exit code 5: [ALERT] {PATH} line 1",
-        "expected": "content that sh accepts; failed to validate, the file is unchanged",
+        "expected": "valid content; failed to validate, the file is unchanged",
     }
     assert (True, [problem]) == (result["failed"], result["problems"])
     assert all(part in result["msg"] for part in problem.values())
