@@ -45,6 +45,7 @@ action_groups:
     - kubeadm
     - kubeadm_info
     - kubeadm_join_credentials
+    - kubeadm_objects
     - load_balancer_info
     - manifest
     - node_eviction_info

@@ -71,7 +71,7 @@
     - name: Configure the running cluster
       when: __topology.bootstrap == 'kubeadm' and kubeadm_control_plane_host | length > 0
       block:
-        - name: Get the nodes
+        - name: Get the nodes and run CoreDNS on each
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: nodes

@@ -26,6 +26,7 @@ options:
   endpoint_port: {type: int, default: 6443, description: Port of the API endpoint.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the Kubernetes binaries.}
   version: {type: str, description: Desired Kubernetes version.}
+  kubelet_configuration: {type: dict, default: {}, description: Fields that replace those of RV(kubelet_drop_in).}
   wait: {type: int, default: 0, description: Seconds to wait for an API server if the host can only join.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -58,6 +59,9 @@ api_servers:
   sample: [{name: master-1, version: v1.37.2, ca_cert_hash: "sha256:0f…"}]
 binaries: {type: dict, returned: success, description: "Versions of kubeadm, kubelet and kubectl; empty if missing."}
 cert_sans: {type: list, elements: str, returned: success, description: SANs of the local API server certificate.}
+kubelet_drop_in: {type: dict, returned: success, description: KubeletConfiguration with the reservations of this host.}
+manifests: {type: list, elements: dict, returned: success, description: Static pod manifests that need an update.}
+python: {type: str, returned: success, description: Python interpreter for services., sample: /usr/bin/python3}
 kernel: {type: str, returned: success, description: Kernel version., sample: 6.1.0-18-amd64}
 architecture: {type: str, returned: success, description: CPU architecture., sample: x86_64}
 debian: {type: bool, returned: success, description: Whether the OS belongs to the Debian family.}
@@ -67,15 +71,20 @@ problems: {type: list, elements: str, returned: success, description: Why the ho
 
 import os
 import re
+import sys
 
 from ..module_utils._cluster.next_step import ENDPOINT, ApiServer, NextStep, next_step
+from ..module_utils._cluster.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
 from ..module_utils._cluster.versions import parse_version, skew_problems
 from ..module_utils._cluster.x509 import alternative_names
 from ..module_utils._host.cluster_state import PKI, read_host_state, ready_api_servers
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
+from ..module_utils._net.host_facts import memory_bytes
 
+CONTROLLER_MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml"
+ETCD_UNIT = "/etc/systemd/system/etcd.service"
 VERSION_ARGS = {"kubeadm": ["version", "-o", "short"], "kubelet": ["--version"], "kubectl": ["version", "--client"]}
 
 ARGUMENT_SPEC = {
@@ -91,6 +100,7 @@ ARGUMENT_SPEC = {
     "endpoint_port": {"type": "int", "default": 6443},
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "version": {"type": "str"},
+    "kubelet_configuration": {"type": "dict", "default": {}},
     "wait": {"type": "int", "default": 0},
 }
 
@@ -117,11 +127,24 @@ def work(host: Host, params: Params) -> Result:
         "api_servers": [server._asdict() for server in servers],
         "binaries": binaries,
         "cert_sans": alternative_names(certificate) if certificate else [],
+        **node_files(host, params["kubelet_configuration"]),
+        "python": host.which("/usr/bin/python3") or sys.executable,
         "kernel": os.uname().release,
         "architecture": os.uname().machine,
         "debian": host.exists("/etc/debian_version"),
         "nftables": host.which("/usr/sbin/nft") is not None,
         "problems": [str(problem) for problem in problems],
+    }
+
+
+def node_files(host: Host, overrides: Params) -> Result:
+    """Return the configuration that the role adds to that of kubeadm."""
+    memory, quota = memory_bytes(host.read("/proc/meminfo")), etcd_quota(host.read(ETCD_UNIT))
+    current = host.read(CONTROLLER_MANAGER)
+    desired = controller_manager_manifest(current)
+    return {
+        "kubelet_drop_in": kubelet_drop_in(memory, quota, overrides),
+        "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
     }
 
 

@@ -13,11 +13,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._net.urls import host_port
+from .node_defaults import kubelet_defaults, with_controller_manager_flags
 
 Config = Sequence[Mapping[str, Any]]
 
 KUBEADM = "kubeadm.k8s.io/v1beta4"
-KUBELET = "kubelet.config.k8s.io/v1beta1"
 KUBE_PROXY = "kubeproxy.config.k8s.io/v1alpha1"
 
 ETCD_FILES = {
@@ -52,8 +52,8 @@ def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     proxy = {"mode": proxy_mode(settings["proxy_mode"], settings["kernel"]), **settings["kube_proxy_configuration"]}
     return [
         init,
-        deep_merge(cluster, settings["cluster_configuration"]),
-        {"apiVersion": KUBELET, "kind": "KubeletConfiguration", **settings["kubelet_configuration"]},
+        with_controller_manager_flags(deep_merge(cluster, settings["cluster_configuration"])),
+        {**kubelet_defaults(settings["kubelet_configuration"]), **settings["kubelet_configuration"]},
         {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy},
     ]
 

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from .._kube.api.errors import InputError, Problem
+from .._net import vrrp
 
 TABLE = "quorum_kube_pods"
 # Marks the managed routes (`ip route show proto 117`). The number is unassigned in rt_protos.
@@ -71,13 +72,17 @@ def _conflist(pod_cidr: str) -> str:
 
 
 def _rules(pod_subnet: str, addresses: Sequence[str]) -> str:
-    """Masquerade only the traffic that leaves the cluster."""
+    """Masquerade only the traffic that leaves the cluster. Drop the VRRP packets of pods to hosts."""
     family = "ip6" if ipaddress.ip_network(pod_subnet).version == 6 else "ip"
     internal = ", ".join([pod_subnet, *dict.fromkeys(addresses)])
     return (
         f"table inet {TABLE}\n"
         f"delete table inet {TABLE}\n"
         f"table inet {TABLE} {{\n"
+        "    chain prerouting {\n"
+        "        type filter hook prerouting priority raw;\n"
+        f'        iifname "cni0" meta l4proto {vrrp.PROTOCOL} {family} daddr != {pod_subnet} drop\n'
+        "    }\n"
         "    chain postrouting {\n"
         "        type nat hook postrouting priority srcnat;\n"
         f"        {family} saddr {pod_subnet} {family} daddr != {{ {internal} }} masquerade\n"

@@ -68,7 +68,7 @@ kubeadm_proxy_mode: ""
 # Fields to merge into the ClusterConfiguration of a new cluster.
 kubeadm_cluster_configuration: {}
 
-# Fields of the KubeletConfiguration of a new cluster.
+# Fields of the KubeletConfiguration of a new cluster. Reservations also apply to existing nodes.
 kubeadm_kubelet_configuration: {}
 
 # Fields of the KubeProxyConfiguration of a new cluster.

@@ -104,7 +104,7 @@ argument_specs:
         type: dict
         default: {}
       kubeadm_kubelet_configuration:
-        description: Fields of the KubeletConfiguration of a new cluster.
+        description: Fields of the KubeletConfiguration of a new cluster. Reservations also apply to existing nodes.
         type: dict
         default: {}
       kubeadm_kube_proxy_configuration:
@@ -133,7 +133,7 @@ argument_specs:
         type: int
         default: 60
   nodes:
-    short_description: Get the nodes of the cluster
+    short_description: Get the nodes of the cluster and run CoreDNS on each
     description: Waits until the expected nodes have a pod subnet, and registers the list as C(kubeadm_node_list).
     author: [The quorum.kube authors]
     options:

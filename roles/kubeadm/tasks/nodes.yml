@@ -14,3 +14,10 @@
   retries: 30
   delay: 1
   tags: [kubeadm, kubeadm_network]
+
+- name: Run CoreDNS on every node and update kubeadm-config
+  quorum.kube.kubeadm_objects:
+    kubectl: "{{ __kubeadm_kubectl }}"
+  delegate_to: "{{ kubeadm_control_plane_host }}"
+  run_once: true
+  tags: [kubeadm, kubeadm_network]

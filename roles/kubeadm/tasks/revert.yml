@@ -14,7 +14,8 @@
     state: stopped
     enabled: false
   loop: >-
-    {{ ([__kubeadm_routes_service] if __kubeadm_routes_unit in __kubeadm_existing.stdout_lines else [])
+    {{ ([__kubeadm_watch_service] if __kubeadm_watch_unit in __kubeadm_existing.stdout_lines else [])
+       + ([__kubeadm_routes_service] if __kubeadm_routes_unit in __kubeadm_existing.stdout_lines else [])
        + (['kubelet'] if __kubeadm_drop_in in __kubeadm_existing.stdout_lines else []) }}
 
 - name: Remove the hold on the packages

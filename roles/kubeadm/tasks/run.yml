@@ -1,15 +1,31 @@
 ---
-- name: Start the kubelet with its current configuration
-  quorum.kube.service_config:
-    name: kubelet
-    config: "{{ [] if kubeadm_source == 'packages' else __kubeadm_unit_files }}"
-    drop_ins:
-      - "{{ __kubeadm_drop_in }}"
-  when: not (ansible_check_mode and kubeadm_state.state != 'joined')
-
 - name: Get the API servers that are ready now
   ansible.builtin.include_tasks:
     file: inspect.yml
     apply:
       tags: [kubeadm, kubeadm_run]
   when: kubeadm_result is defined and kubeadm_result is changed
+
+# Pods keep running while the kubelet restarts.
+- name: Start the kubelet with its current configuration
+  quorum.kube.service_config:
+    name: kubelet
+    config: >-
+      {{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files
+         + kubeadm_state.manifests }}
+    files: ["{{ __kubeadm_kubelet_config }}", "{{ __kubeadm_config_drop_in }}"]
+    drop_ins: ["{{ __kubeadm_drop_in }}", "{{ __kubeadm_config_drop_in }}"]
+    apply: restart
+  when: not (ansible_check_mode and kubeadm_state.state != 'joined')
+
+- name: Start the service that restores routes and rules
+  quorum.kube.service_config:
+    name: "{{ __kubeadm_watch_service }}"
+    config:
+      - path: "{{ __kubeadm_watch_script }}"
+        content: "{{ lookup('ansible.builtin.file', 'network_watch.py', rstrip=false) }}"
+      - path: "{{ __kubeadm_watch_unit }}"
+        content: "{{ lookup('ansible.builtin.template', 'quorum-kube-network-watch.service.j2') }}"
+    files: ["{{ __kubeadm_watch_script }}", "{{ __kubeadm_watch_unit }}"]
+    apply: restart
+  when: not (ansible_check_mode and kubeadm_state.state != 'joined')

@@ -21,6 +21,18 @@ __kubeadm_unit_files:
   - path: "{{ __kubeadm_drop_in }}"
     content: "{{ lookup('ansible.builtin.template', '10-kubeadm.conf.j2') }}"
 
+__kubeadm_kubelet_config: /etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf
+__kubeadm_config_drop_in: /etc/systemd/system/kubelet.service.d/20-quorum-kube.conf
+__kubeadm_kubelet_files:
+  - path: "{{ __kubeadm_kubelet_config }}"
+    content: "{{ kubeadm_state.kubelet_drop_in | to_nice_yaml(indent=2) }}"
+  - path: "{{ __kubeadm_config_drop_in }}"
+    content: "{{ lookup('ansible.builtin.template', '20-quorum-kube.conf.j2') }}"
+
+__kubeadm_watch_service: quorum-kube-network-watch
+__kubeadm_watch_unit: "/etc/systemd/system/{{ __kubeadm_watch_service }}.service"
+__kubeadm_watch_script: /usr/local/lib/quorum.kube/network_watch.py
+
 # The routed pod network.
 __kubeadm_routes_service: quorum-kube-routes
 __kubeadm_routes_unit: "/etc/systemd/system/{{ __kubeadm_routes_service }}.service"
@@ -83,12 +95,19 @@ __kubeadm_markers:
   - /var/lib/quorum.kube/kubeadm.json
   - "{{ __kubeadm_drop_in }}"
   - "{{ __kubeadm_routes_unit }}"
+  - "{{ __kubeadm_watch_unit }}"
   - "{{ __kubeadm_package_record }}"
 __kubeadm_etcd_manifest: /etc/kubernetes/manifests/etcd.yaml
 __kubeadm_debian_marker: /etc/debian_version
 
 # Uninstall removes these files, then the directories that are empty.
 __kubeadm_managed_files:
+  - "{{ __kubeadm_config_drop_in }}"
+  - "{{ __kubeadm_kubelet_config }}"
+  - /etc/systemd/logind.conf.d/99-kubelet.conf  # written by the kubelet for a graceful shutdown
+  - "{{ __kubeadm_watch_script }}"
+  - "/var/lib/quorum.kube/{{ __kubeadm_watch_service }}.taken"
+  - "{{ __kubeadm_watch_unit }}"
   - "{{ __kubeadm_routes_unit }}"
   - "{{ __kubeadm_routes_file }}"
   - "{{ __kubeadm_rules_file }}"
@@ -104,6 +123,9 @@ __kubeadm_managed_files:
 __kubeadm_unpackaged_files: >-
   {{ [__kubeadm_unit, __kubeadm_drop_in] + __kubeadm_binaries | map('regex_replace', '^', __kubeadm_bin_dir ~ '/') }}
 __kubeadm_directories:
+  - "{{ __kubeadm_kubelet_config | dirname }}"
+  - "{{ __kubeadm_watch_script | dirname }}"
+  - /etc/systemd/logind.conf.d
   - "{{ __kubeadm_drop_in | dirname }}"
   - "{{ __kubeadm_rules_file | dirname }}"
   - /etc/kubernetes/manifests

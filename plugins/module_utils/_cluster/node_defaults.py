@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The defaults that differ from kubeadm's: memory reservations, graceful shutdown, and the detection of dead nodes.
+
+docs/failures.md gives the reasons. Fields are those of KubeletConfiguration v1beta1 (Kubernetes 1.34 to 1.37).
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Mapping
+from typing import Any
+
+MIB = 2**20
+KUBELET_TYPE = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration"}
+
+# A kubelet renews its lease every 5 s, a quarter of the duration, and needs up to 10 s to replace a dead connection.
+_LEASE = {"nodeLeaseDurationSeconds": 20}
+_CONTROLLER_MANAGER_FLAGS = {"node-monitor-grace-period": "20s", "node-monitor-period": "2s"}
+# Debian's unattended-upgrades limits InhibitDelayMaxSec to 30 s. With a longer period, the kubelet would give up.
+_SHUTDOWN = {"shutdownGracePeriod": "30s", "shutdownGracePeriodCriticalPods": "10s"}
+# The kubelet drops its default thresholds as soon as one is set (pkg/kubelet/eviction/defaults_linux.go).
+_DISK_THRESHOLDS = {
+    "imagefs.available": "15%",
+    "imagefs.inodesFree": "5%",
+    "nodefs.available": "10%",
+    "nodefs.inodesFree": "5%",
+}
+_ETCD_DEFAULT_QUOTA = 2048 * MIB
+
+
+def kubelet_defaults(overrides: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the fields that are the same on all nodes. The shutdown periods depend on each other: all or none."""
+    has_shutdown = any(name.startswith("shutdownGracePeriod") for name in overrides)
+    return {**KUBELET_TYPE, **_LEASE, **({} if has_shutdown else _SHUTDOWN)}
+
+
+def kubelet_drop_in(memory_bytes: int, etcd_quota_bytes: int, overrides: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the KubeletConfiguration of a node. `overrides` replaces its fields, and adds none."""
+    # The memory manager requires reservations that add up to reservedMemory.
+    reserved = {} if "reservedMemory" in overrides else _reservations(memory_bytes, etcd_quota_bytes)
+    return {name: overrides.get(name, value) for name, value in {**kubelet_defaults(overrides), **reserved}.items()}
+
+
+def _reservations(memory_bytes: int, etcd_quota_bytes: int) -> dict[str, Any]:
+    total = math.ceil(memory_bytes / (256 * MIB)) * 256  # MemTotal changes a little with each kernel.
+    etcd = min(etcd_quota_bytes // MIB + 256, total // 8) if etcd_quota_bytes else 0
+    return {
+        "kubeReserved": {"memory": f"{min(96 + total // 20, 2048)}Mi"},
+        "systemReserved": {"memory": f"{min(128 + total // 50, 1024) + etcd}Mi"},
+        "evictionHard": {"memory.available": f"{min(max(total // 50, 100), 500)}Mi", **_DISK_THRESHOLDS},
+    }
+
+
+def etcd_quota(unit: str) -> int:
+    """Return the quota in bytes from the text of etcd's systemd unit, or 0 if the host has no such unit."""
+    flag = re.search(r"--quota-backend-bytes=([1-9]\d*)", unit)
+    return int(flag[1]) if flag else _ETCD_DEFAULT_QUOTA if unit else 0
+
+
+def with_controller_manager_flags(cluster: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a ClusterConfiguration with the default flags of kube-controller-manager that it does not set."""
+    section = cluster.get("controllerManager") or {}
+    args = list(section.get("extraArgs") or [])
+    names = {arg.get("name") for arg in args if isinstance(arg, Mapping)}
+    args += [{"name": name, "value": value} for name, value in _CONTROLLER_MANAGER_FLAGS.items() if name not in names]
+    return {**cluster, "controllerManager": {**section, "extraArgs": args}}
+
+
+def controller_manager_manifest(text: str) -> str:
+    """Return the static pod manifest with the default flags that it does not set. Manual changes stay."""
+    flags = [f"--{name}={value}" for name, value in _CONTROLLER_MANAGER_FLAGS.items() if f"--{name}" not in text]
+    command = re.compile(r"^( *- )kube-controller-manager\n", re.MULTILINE)
+    return command.sub(lambda line: line[0] + "".join(f"{line[1]}{flag}\n" for flag in flags), text, count=1)

@@ -1,0 +1,115 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""network_watch.py restores what pods and Services need in the kernel. With --check, it prints what is missing.
+
+nftables.service flushes all tables, and network services delete the routes that they do not know. So do scripts and
+links that go down, which is why this service compares the kernel instead of following systemd units.
+"""
+
+from __future__ import annotations
+
+import re
+import shutil
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import closing
+from http.client import HTTPConnection, HTTPException
+from pathlib import Path
+from typing import NamedTuple
+
+KUBECONFIG = Path("/etc/kubernetes/kubelet.conf")
+CONFLIST = Path("/etc/cni/net.d/10-quorum-kube.conflist")
+ROUTES = Path("/etc/quorum.kube/pods.routes")
+RULES = Path("/etc/quorum.kube/pods.nft")
+POD_LOGS = Path("/var/log/pods")
+SYSCTLS = {
+    "-4": ("net/ipv4/ip_forward", "net/bridge/bridge-nf-call-iptables"),
+    "-6": ("net/ipv6/conf/all/forwarding", "net/bridge/bridge-nf-call-ip6tables"),
+}
+KUBE_PROXY_METRICS_PORT = 10249
+INTERVAL_SECONDS = 2
+
+
+class Loss(NamedTuple):
+    """Something that the kernel lacks, and the command that restores it."""
+
+    what: str
+    repair: tuple[str, ...]
+
+
+def output(*argv: str) -> str:
+    return subprocess.run(argv, capture_output=True, text=True, check=False, timeout=30).stdout
+
+
+def routed_network_losses() -> Iterator[Loss]:
+    """Compare the kernel with the files of the routed pod network."""
+    reload = ("systemctl", "reload-or-restart", "quorum-kube-routes")
+    family = "-6" if "ip6 saddr" in RULES.read_text(encoding="utf-8") else "-4"
+    if "masquerade" not in output("nft", "list", "chain", "inet", "quorum_kube_pods", "postrouting"):
+        yield Loss("the nftables table quorum_kube_pods", reload)
+    route = re.compile(r"\S+ via \S+")
+    present = set(route.findall(output("ip", family, "route", "show", "proto", "117")))
+    if missing := set(route.findall(ROUTES.read_text(encoding="utf-8"))) - present:
+        yield Loss(f"{len(missing)} of the routes to the pods of other nodes", reload)
+    for name in SYSCTLS[family]:
+        path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"
+        if path.exists() and path.read_bytes().strip() == b"0":
+            yield Loss(setting, ("sysctl", "--write", setting))
+
+
+def kube_proxy_page(path: str) -> str:
+    try:
+        with closing(HTTPConnection("localhost", KUBE_PROXY_METRICS_PORT, timeout=2)) as connection:
+            connection.request("GET", path)
+            return connection.getresponse().read().decode()
+    except (OSError, HTTPException):
+        return ""
+
+
+def written_tables(metrics: str) -> set[str]:
+    """Return the tables that the running kube-proxy has written, as lines of `nft list tables`."""
+    synced = re.findall(r'kubeproxy_sync_proxy_rules_last_timestamp_seconds{ip_family="IPv(.)"} [1-9]', metrics)
+    return {f"table {'ip6' if version == '6' else 'ip'} kube-proxy" for version in synced}
+
+
+def kube_proxy_losses() -> Iterator[Loss]:
+    """Find lost tables. In the mode nftables, kube-proxy notices that only after an hour (pkg/proxy/nftables, 1.37)."""
+    if kube_proxy_page("/proxyMode") != "nftables" or not shutil.which("nft"):
+        return
+    if output("nft", "list", "tables").count(" kube-proxy\n") == 2:  # one for each family; saves reading the metrics
+        return
+    # The order matters: a kube-proxy that starts right now must not look as if it had lost a table.
+    pods = [path.name.split("_")[1] for path in POD_LOGS.glob("kube-system_kube-proxy-*")]
+    written = written_tables(kube_proxy_page("/metrics"))
+    if pods and written - set(output("nft", "list", "tables").splitlines()):
+        # A node may delete its own pods. A container that is killed instead waits up to 5 minutes for its restart.
+        kubectl = ("kubectl", f"--kubeconfig={KUBECONFIG}", "--cache-dir=/run/quorum-kube-kubectl")
+        delete = ("delete", "pod", "--namespace=kube-system", "--ignore-not-found", "--wait=false", *pods)
+        yield Loss("the nftables table of kube-proxy", (*kubectl, *delete))
+
+
+def losses() -> list[Loss]:
+    """Return all that is missing. A host that is being reset, or has not joined, needs nothing."""
+    if not KUBECONFIG.exists():
+        return []
+    return [*(routed_network_losses() if CONFLIST.exists() and RULES.exists() else ()), *kube_proxy_losses()]
+
+
+def watch() -> None:
+    while True:
+        found = losses()
+        for loss in found:
+            print(f"restoring {loss.what}", flush=True)
+        for repair in dict.fromkeys(loss.repair for loss in found):
+            subprocess.run(repair, check=False, timeout=30)
+        time.sleep(INTERVAL_SECONDS)
+
+
+if __name__ == "__main__":
+    if sys.argv[1:] == ["--check"]:
+        sys.stdout.writelines(f"{loss.what}\n" for loss in losses())
+    else:
+        watch()
