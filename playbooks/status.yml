@@ -17,6 +17,7 @@
     - name: Get the health of the host
       quorum.kube.health_info:
         address: "{{ __topology.address }}"
+        service_subnet: "{{ __topology.service_subnet if __topology.bootstrap == 'kubeadm' else '' }}"
         directories: "{{ [etcd_data_dir, etcd_wal_dir, etcd_backup_dir] | select('defined') | select }}"
       register: __status_host
       ignore_unreachable: true

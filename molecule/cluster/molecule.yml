@@ -9,7 +9,7 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/cluster/variables.json
   playbooks:
-    side_effect: master_dies.yml
+    side_effect: survival.yml
 scenario:
   test_sequence:
     - destroy
@@ -22,7 +22,7 @@ scenario:
     - verify
     - verify kubelet_admission.yml
     - verify control_groups.yml
-    - side_effect master_dies.yml
+    - side_effect survival.yml
     - side_effect faults.yml
     - side_effect scale.yml
     - verify

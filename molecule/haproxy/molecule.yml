@@ -9,5 +9,6 @@ scenario:
     - idempotence
     - verify ../default/unchanged.yml
     - verify
+    - verify separate_host.yml
     - cleanup
     - destroy

@@ -13,7 +13,7 @@
       ansible.builtin.shell:
         cmd: >-
           ls -d /usr/sbin/keepalived /etc/keepalived /etc/systemd/system/keepalived.service.d /usr/libexec/keepalived/*
-          /var/lib/quorum.kube/keepalived.* 2>/dev/null;
+          /etc/systemd/system/nftables.service.d /var/lib/quorum.kube/keepalived.* 2>/dev/null;
           getent passwd keepalived_script; ip -br address show to fd77::100; ip -br address show to {{ kube_ha_address }}
         executable: /bin/bash
       register: left

@@ -137,6 +137,13 @@
           vars:
             keepalived_firewall: nft
 
+        - name: "F3 H1: the rules name the two peers, and come back after a restart and a reload of nftables"
+          ansible.builtin.shell:
+            cmd: for verb in restart reload; do systemctl $verb nftables && nft list chain inet filter input; done
+          register: rules
+          changed_when: true
+          failed_when: rules.stdout_lines | select('search', 'ip saddr .*quorum.kube vrrp') | length != 4
+
         - name: Remove the firewall
           ansible.builtin.command:
             cmd: nft delete table inet filter

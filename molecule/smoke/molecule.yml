@@ -12,7 +12,6 @@ ansible:
     prepare: ../default/programs.yml
     converge: ../cluster/converge.yml
     verify: ../cluster/verify.yml
-    side_effect: ../cluster/master_dies.yml
 scenario:
   test_sequence:
     - destroy

@@ -13,6 +13,7 @@ description:
   - On a control plane node, it also reads the nodes and the pods of C(kube-system).
 options:
   address: {type: str, required: true, description: The address of the API endpoint.}
+  service_subnet: {type: str, default: "", description: Subnet of Services. Empty unless the cluster is managed.}
   directories: {type: list, elements: path, default: [], description: Data directories in other than the usual places.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -36,12 +37,13 @@ controller_clock: {type: dict, returned: always, description: The same on the cl
 
 from ..module_utils._clients.endpoint import is_local
 from ..module_utils._cluster.health import HostHealth, as_data
-from ..module_utils._host import health, info, swap
+from ..module_utils._host import health, info, resilience, swap
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},
+    "service_subnet": {"type": "str", "default": ""},
     "directories": {"type": "list", "elements": "path", "default": []},
 }
 
@@ -59,6 +61,9 @@ def work(host: Host, params: Params) -> Result:
         swap=swap.is_on(host),
         swap_at_boot=tuple(swap.at_boot(host)),
         certificates=tuple(health.certificates(host)),
+        kernel_losses=tuple(resilience.kernel_losses(host)),
+        service_error=resilience.service_error(host, params["service_subnet"]),
+        missing_protections=tuple(resilience.missing_protections(host, bool(params["service_subnet"]))),
         cluster=health.cluster(host),
     )
     return {"health": as_data(state), "clock": {"started": started, "ended": host.clock.time()}}

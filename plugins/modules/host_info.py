@@ -111,6 +111,11 @@ swap:
   returned: success
   type: bool
   sample: false
+nftables_flush:
+  description: Whether nftables.service is enabled and its configuration flushes all tables.
+  returned: success
+  type: bool
+  sample: false
 cgroup:
   description: Mounted cgroup version, V(v1), V(v2), V(hybrid) or empty.
   returned: success

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
+from .dns import find_dns
 from .health import ClusterHealth, Node, Pod
 
 Object = Mapping[str, Any]
@@ -22,16 +23,18 @@ _BAD_CONDITIONS = ("DiskPressure", "MemoryPressure", "NetworkUnavailable", "PIDP
 
 
 def cluster_health(objects: Iterable[Object], now: float) -> ClusterHealth:
-    """Return the health of Nodes, NetworkPolicies, and the Pods and Leases of kube-system; each sorted by name."""
+    """Return the health of Nodes, NetworkPolicies, and the objects of kube-system; each sorted by name."""
     kinds: dict[str, list[Object]] = {}
     for item in sorted(objects, key=lambda item: item["metadata"]["name"]):
         kinds.setdefault(item["kind"], []).append(item)
     policies = (policy["metadata"] for policy in kinds.get("NetworkPolicy", ()))
+    dns = find_dns(item for items in kinds.values() for item in items)
     return ClusterHealth(
         nodes=tuple(map(_node, kinds.get("Node", ()))),
         pods=tuple(_pod(pod, now) for pod in kinds.get("Pod", ()) if not _has_ended(pod)),
         leaderless=tuple(lease["metadata"]["name"] for lease in kinds.get("Lease", ()) if _is_abandoned(lease, now)),
         network_policies=tuple(f"{policy['namespace']}/{policy['name']}" for policy in policies),
+        outdated_dns=tuple(map(str, dns.changes())) if dns else (),
     )
 
 

@@ -73,6 +73,7 @@ class ClusterHealth(NamedTuple):
     pods: tuple[Pod, ...] = ()
     leaderless: tuple[str, ...] = ()  # the components whose lease no instance renews
     network_policies: tuple[str, ...] = ()  # namespace/name
+    outdated_dns: tuple[str, ...] = ()  # the objects that keep nodes from using a current CoreDNS of their own
 
 
 class HostHealth(NamedTuple):
@@ -88,6 +89,9 @@ class HostHealth(NamedTuple):
     swap: bool = False
     swap_at_boot: tuple[str, ...] = ()
     certificates: tuple[Certificate, ...] = ()
+    kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
+    service_error: str = ""  # of a connection to the Service kubernetes
+    missing_protections: tuple[str, ...] = ()
     cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig
 
 

@@ -41,7 +41,10 @@ _CERTIFICATES = (
     "/etc/kubernetes/pki/etcd/*.crt",
     "/var/lib/kubelet/pki/kubelet-client-current.pem",
 )
-_QUERIES = (("nodes,pods,leases", "--namespace=kube-system"), ("networkpolicies.networking.k8s.io", "--all-namespaces"))
+_QUERIES = (
+    ("nodes,pods,leases,services,deployments,daemonsets", "--namespace=kube-system"),
+    ("networkpolicies.networking.k8s.io", "--all-namespaces"),
+)
 
 
 def units(host: Host) -> Iterator[UnitHealth]:

@@ -63,9 +63,16 @@ def system(host: Host) -> dict[str, Any]:
         "memory_bytes": host_facts.memory_bytes(host.read("/proc/meminfo")),
         "processors": len(os.sched_getaffinity(0)),
         "swap": len(host.read("/proc/swaps").splitlines()) > 1,
+        "nftables_flush": _nftables_flush(host),
         "cgroup": host_facts.cgroup_version(host.read("/proc/mounts")),
         "cgroup_controllers": host.read("/sys/fs/cgroup/cgroup.controllers").split(),
     }
+
+
+def _nftables_flush(host: Host) -> bool:
+    enabled = host.glob("/etc/systemd/system/*.wants/nftables.service")
+    config = host.read("/etc/nftables.conf") or host.read("/etc/sysconfig/nftables.conf")
+    return bool(enabled and re.search(r"^\s*flush\s+ruleset", config, re.MULTILINE))
 
 
 def sshd(host: Host) -> Optional[dict[str, Any]]:

@@ -62,6 +62,7 @@ HOST_CHECKS = (
     system.swap,
     system.cgroups,
     etcd.stopped_control_plane,
+    system.nftables_flush,
 )
 
 

@@ -22,6 +22,7 @@ IGNORABLE_CHECKS = (
     "local-names",
     "machine",
     "memory",
+    "nftables",
     "port-blocked",
     "port-taken",
     "processors",

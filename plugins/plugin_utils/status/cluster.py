@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from ...module_utils._cluster.expiry import describe
 from ...module_utils._cluster.health import Node
 from ..table import table
-from .checks import endpoint, etcd, hosts, kubernetes
+from .checks import endpoint, etcd, hosts, kubernetes, resilience
 from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
@@ -34,6 +34,9 @@ CHECKS = (
     kubernetes.nodes,
     kubernetes.system_pods,
     kubernetes.routed_network,
+    resilience.services,
+    resilience.dns,
+    resilience.protections,
 )
 """Causes come before their effects. Each check yields one line for each problem."""
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import runpy
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -237,3 +238,14 @@ def test_the_role_fails_unless_it_has_verified_the_vip(result, expected):
     condition = yaml.safe_load((ROLES / "keepalived/tasks/run.yml").read_text())[-1]["failed_when"]
 
     assert expected == templar("keepalived", keepalived_state=result).evaluate_conditional(trusted(condition))
+
+
+def test_f8_a_reload_keeps_only_the_servers_that_are_down_and_have_not_moved():
+    servers_down = runpy.run_path(str(ROLES / "haproxy/files/save_state.py"))["servers_down"]
+    state = (
+        "1\n# srv_name srv_addr srv_op_state srv_check_status srv_port\n"
+        "master-1 fd77::1 0 7 6443\nmaster-2 fd77::2 2 15 6443\nmaster-3 fd77::3 0 7 7443\n\n"
+    )
+
+    assert "1\nmaster-1 fd77::1 0 1 6443\n" == servers_down(state, haproxy(haproxy_backends=HOSTS6))
+    assert "1\n" == servers_down("", haproxy())

@@ -75,6 +75,15 @@ def swap(context: PreflightContext) -> Findings:
             yield PreflightFinding("swap", host.name, "swap", "on", "off", fix)
 
 
+def nftables_flush(context: PreflightContext) -> Findings:
+    """Warn about a firewall whose reload deletes the rules of Kubernetes."""
+    for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
+        if info["nftables_flush"]:
+            found = "flush ruleset, so each reload interrupts Services for some seconds"
+            fix = "flush only your own tables, or set kube_preflight_ignore: [nftables]"
+            yield PreflightFinding("nftables", host.name, "nftables.conf", found, "flush table", fix, WARNING)
+
+
 def cgroups(context: PreflightContext) -> Findings:
     """Report cgroup v1 if the kubelet rejects it, and cgroup v2 without the controllers that kubeadm requires."""
     version = parse_version(str(context.topology.settings["kube_version"]))

@@ -66,6 +66,12 @@ def test_init_configures_the_node_cluster_kubelet_and_proxy():
                 "certSANs": ["api.k8s.example.com", "172.19.170.100", "master-1"],
                 "extraArgs": [{"name": "profiling", "value": "false"}],
             },
+            "controllerManager": {
+                "extraArgs": [
+                    {"name": "node-monitor-grace-period", "value": "20s"},
+                    {"name": "node-monitor-period", "value": "2s"},
+                ]
+            },
             "networking": {"podSubnet": "10.244.0.0/16", "serviceSubnet": "10.96.0.0/16"},
             "etcd": {
                 "external": {
@@ -79,6 +85,9 @@ def test_init_configures_the_node_cluster_kubelet_and_proxy():
         {
             "apiVersion": "kubelet.config.k8s.io/v1beta1",
             "kind": "KubeletConfiguration",
+            "nodeLeaseDurationSeconds": 20,
+            "shutdownGracePeriod": "30s",
+            "shutdownGracePeriodCriticalPods": "10s",
             "cgroupDriver": "cgroupfs",
         },
         {

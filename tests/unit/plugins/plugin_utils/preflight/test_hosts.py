@@ -69,6 +69,7 @@ def healthy(name):
         "processors": 2,
         "swap": False,
         "cgroup": "v2",
+        "nftables_flush": False,
         "cgroup_controllers": ["cpuset", "cpu", "io", "memory", "hugetlb", "pids"],
         "interfaces": [
             interface("lo", "00:00:00:00:00:00", address("127.0.0.1", 8), loopback=True),
@@ -622,6 +623,16 @@ CASES = {
         inventory(kube_bootstrap="kubeadm", kube_version="1.35.0"),
         with_all(n1=changed(healthy("n1"), ("cgroup",), "v1")),
         ["error cgroup n1 kube_version: 1.35.0 on a host with cgroup v1 (cgroup v2)"],
+    ),
+    "M2: a firewall that flushes all tables": (
+        inventory(kube_bootstrap="kubeadm"),
+        with_all(n1=changed(healthy("n1"), ("nftables_flush",), True)),
+        [
+            (
+                "warning nftables n1 nftables.conf: "
+                "flush ruleset, so each reload interrupts Services for some seconds (flush table)"
+            )
+        ],
     ),
     "kubelet of 1.34 takes cgroup v1": (
         inventory(kube_bootstrap="kubeadm", kube_version="1.34.9"),

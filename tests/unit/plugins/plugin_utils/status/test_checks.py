@@ -20,7 +20,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import
     UnitHealth,
     as_data,
 )
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes, resilience
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import CHECKS, render
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
@@ -60,6 +60,35 @@ def certificates(seconds_left, *paths):
 
 
 CASES = {
+    "F3: lost rules": (
+        resilience.services,
+        cluster()._replace(kernel_losses=("a table",), service_error="10.96.0.1: timed out"),
+        [
+            "m1 has lost a table; see journalctl --unit=quorum-kube-network-watch",
+            "no connection to the Service kubernetes from m1: 10.96.0.1: timed out; check kube-proxy and the firewall",
+        ],
+    ),
+    "no Service while the API is down": (resilience.services, HostHealth(service_error="refused"), []),
+    "F2: CoreDNS on one of two nodes": (
+        resilience.dns,
+        HostHealth(
+            cluster=ClusterHealth(
+                nodes=(NODE, NODE._replace(name="n1")),
+                pods=(PROXY._replace(app="kube-dns"),),
+                outdated_dns=("DaemonSet coredns",),
+            )
+        ),
+        [
+            "all CoreDNS pods run on m1, so DNS fails with that node",
+            "node-local DNS needs an update of the DaemonSet coredns; run quorum.kube.site",
+        ],
+    ),
+    "CoreDNS on the only node": (resilience.dns, cluster(pod=PROXY._replace(app="kube-dns")), []),
+    "H3: no reservations": (
+        resilience.protections,
+        HostHealth(missing_protections=("memory reservations",)),
+        ["not set up on m1: memory reservations; run quorum.kube.site"],
+    ),
     "a stopped kubelet": (hosts.units, units("kubelet", "inactive"), ["kubelet on m1 is inactive"]),
     "a disabled etcd": (
         hosts.units,

@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read whether a host can serve pods, and whether it has the protections that the roles set up."""
+
+from __future__ import annotations
+
+import ipaddress
+import socket
+import sys
+from collections.abc import Iterator
+
+from .host import Host
+from .info import installed_roles
+
+_KUBELET_CONF = "/etc/kubernetes/kubelet.conf"
+_KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
+_NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
+_ATTEMPTS = 4  # A dead API server remains an endpoint for some seconds.
+
+
+def kernel_losses(host: Host) -> list[str]:
+    """Return what the service quorum-kube-network-watch would restore now."""
+    if not host.exists(_NETWORK_WATCH):
+        return []
+    return host.run([sys.executable, "-I", host.path(_NETWORK_WATCH), "--check"], timeout=30).stdout.splitlines()
+
+
+def service_error(host: Host, service_subnet: str) -> str:
+    """Return why a node cannot connect to the Service kubernetes, which has the subnet's first address, or ""."""
+    if not (service_subnet and host.exists(_KUBELET_CONF)):
+        return ""
+    address, errors = str(ipaddress.ip_network(service_subnet, strict=False)[1]), list[OSError]()
+    while len(errors) < _ATTEMPTS:
+        try:
+            with socket.create_connection((address, 443), timeout=1):
+                return ""
+        except OSError as error:  # noqa: PERF203
+            errors.append(error)
+    return f"{address}: {errors[-1].strerror or errors[-1]}"
+
+
+def missing_protections(host: Host, is_managed_node: bool) -> Iterator[str]:
+    """Yield what a host lacks because an earlier version has set it up, or its files were changed."""
+    if is_managed_node and host.exists(_KUBELET_CONF):
+        if not host.exists(_KUBELET_DROP_IN):
+            yield "memory reservations and graceful shutdown"
+        if not host.exists(_NETWORK_WATCH):
+            yield "the repair of lost routes and rules"
+    roles = installed_roles(host)
+    keepalived = host.read("/etc/keepalived/keepalived.conf").split() if "keepalived" in roles else []
+    if "unicast_peer" in keepalived and "min_ttl" not in keepalived:
+        yield "the rejection of forged VRRP packets"
+    haproxy = host.read("/etc/haproxy/haproxy.cfg").split() if "haproxy" in roles else []
+    if "tcp-check" in haproxy:
+        yield "haproxy's readiness check"
+    if haproxy and "server-state-file" not in haproxy:
+        yield "haproxy's server state across reloads"

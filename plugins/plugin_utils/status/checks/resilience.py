@@ -1,0 +1,42 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of Services and DNS on each node, and of what lets the cluster survive the loss of a host."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ..context import StatusContext, group_by_error
+
+
+def services(context: StatusContext) -> Iterator[str]:
+    """Report what a kernel has lost, and nodes that reach no Service although the API works."""
+    starting = {pod.node for pod in context.cluster.pods if pod.app == "kube-proxy" and pod.not_ready_reason}
+    serving = {node.name for node in context.cluster.nodes if not node.not_ready_reason} - starting
+    for host in context.inspected_hosts():
+        if lost := ", ".join(host.health.kernel_losses):
+            yield f"{host.name} has lost {lost}; see journalctl --unit=quorum-kube-network-watch"
+    hosts = context.inspected_hosts(
+        {host["name"] for host in context.topology["hosts"] if host["node_name"] in serving}
+    )
+    for error, names in group_by_error((host.health.service_error, host.name) for host in hosts):
+        if error:
+            yield f"no connection to the Service kubernetes from {names}: {error}; check kube-proxy and the firewall"
+
+
+def dns(context: StatusContext) -> Iterator[str]:
+    """Report DNS that depends on one node, or on other nodes than the client's."""
+    cluster = context.cluster
+    nodes = {pod.node for pod in cluster.pods if pod.app == "kube-dns"} - {""}
+    if len(nodes) == 1 and len(cluster.nodes) > 1:
+        yield f"all CoreDNS pods run on {min(nodes)}, so DNS fails with that node"
+    if cluster.outdated_dns and context.kubeadm_nodes:
+        yield f"node-local DNS needs an update of the {' and the '.join(cluster.outdated_dns)}; run quorum.kube.site"
+
+
+def protections(context: StatusContext) -> Iterator[str]:
+    """Report the protections that hosts lack."""
+    missing = ((name, host.name) for host in context.hosts for name in host.health.missing_protections)
+    for name, hosts in group_by_error(missing):
+        yield f"not set up on {hosts}: {name}; run quorum.kube.site"
