@@ -69,6 +69,7 @@ def _builtin_checks(request: Request) -> GateResult:
     findings = [
         *map(unreadable_finding, result.unreadable),
         *(finding for each in objects for finding in each.error_findings()),
+        *(finding for each in objects for finding in each.skipped_findings()),
     ]
     result = result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
     result = with_causes(result, lint.findings)
@@ -84,9 +85,12 @@ def _validate(request: Request, schemas: SchemaCache) -> tuple[list[ValidityResu
     for document in loaded.documents:
         if is_fully_validated(document.value, paths):
             results.append(checker.validate(document))
-        elif PATCH not in document.value and (result := checker.validate_other(document, is_served)).errors:
-            results.append(result)
-            continue
+        elif PATCH not in document.value:
+            result = checker.validate_other(document, is_served)
+            if result.errors or result.skipped:
+                results.append(result)
+            if result.errors:
+                continue
         usable.append(document)
     return results, usable
 

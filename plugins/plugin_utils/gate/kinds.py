@@ -12,21 +12,10 @@ from ...module_utils._kube.api.workloads import TemplatePaths, is_workload
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ...module_utils._kube.validation.objects.any_object import IsServed
 
-# All kinds of the groups that custom resources cannot extend (k8s.io/api core, apps and batch v1).
-_CLOSED_GROUPS = {
-    "v1": {"Pod", "PodTemplate", "ReplicationController", "Binding", "Service", "Endpoints"}
-    | {"ConfigMap", "Secret", "PersistentVolume", "PersistentVolumeClaim"}
-    | {"ComponentStatus", "Event", "LimitRange", "Namespace", "Node", "ResourceQuota", "ServiceAccount"},
-    "apps/v1": {"ControllerRevision", "DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"},
-    "batch/v1": {"CronJob", "Job"},
-}
-
 
 def is_fully_validated(value: Object, template_paths: TemplatePaths) -> bool:
-    """Return whether the object is a workload, a Node, or of a kind that cannot exist."""
-    kind, version = text(value.get("kind")), text(value.get("apiVersion"))
-    cannot_exist = version in _CLOSED_GROUPS and kind not in _CLOSED_GROUPS[version] and not kind.endswith("List")
-    return cannot_exist or kind == "Node" or is_workload(value, template_paths)
+    """Return whether the object is a workload or a Node."""
+    return value.get("kind") == "Node" or is_workload(value, template_paths)
 
 
 def served_by_extension(manifests: Iterable[Object], snapshot: Snapshot) -> IsServed:

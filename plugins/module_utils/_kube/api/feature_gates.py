@@ -214,6 +214,7 @@ GATES: dict[str, str] = {
     "ServiceAccountTokenNodeBindingValidation": "29:alpha- 30:beta+ 32:ga+L",
     "ServiceAccountTokenPodNodeInfo": "29:alpha- 30:beta+ 32:ga+L",
     "ServiceCIDRStatusFieldWiping": "0:ga- 36:deprecated+",
+    "ServiceTrafficDistribution": "30:alpha- 31:beta+ 33:ga+L 36:removed",
     "ShardedListAndWatch": "36:alpha-",
     "SidecarContainers": "28:alpha- 29:beta+ 33:ga+L 37:removed",
     "SizeBasedListCostEstimate": "34:beta+",

@@ -37,6 +37,10 @@ _SUBDOMAIN_MESSAGE = (
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', "
     "and must start and end with an alphanumeric character"
 )
+_WILDCARD_MESSAGE = (
+    "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of "
+    "lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character"
+)
 _VALUE_MESSAGE = (
     "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', "
     "and must start and end with an alphanumeric character"
@@ -90,6 +94,32 @@ def dns1123_subdomain_errors(text: str, unit: str = "characters") -> tuple[str, 
     if not _MATCHES[_SUBDOMAIN](text):
         return (*errors, regex_error(_SUBDOMAIN_MESSAGE, _SUBDOMAIN, "example.com"))
     return errors
+
+
+def caseless_subdomain_errors(text: str) -> tuple[str, ...]:
+    """Validate an RFC 1123 subdomain that may have capitals, such as the name of a device driver."""
+    errors = _too_long(text, _SUBDOMAIN_LENGTH, "bytes")
+    if _MATCHES[_SUBDOMAIN](text.lower()):
+        return errors
+    rule = _SUBDOMAIN_MESSAGE.replace("a lowercase", "an").replace("lower case ", "")
+    return (*errors, regex_error(rule, _SUBDOMAIN, "Example.com"))
+
+
+def wildcard_host_errors(text: str) -> tuple[str, ...]:
+    """Validate a host name that may start with `*.`, as in an Ingress."""
+    if "*" not in text:
+        return dns1123_subdomain_errors(text)
+    errors = _too_long(text, _SUBDOMAIN_LENGTH)
+    if text.startswith("*.") and _MATCHES[_SUBDOMAIN](text[2:]):
+        return errors
+    return (*errors, regex_error(_WILDCARD_MESSAGE, "\\*\\." + _SUBDOMAIN, "*.example.com"))
+
+
+def path_segment_errors(text: str) -> tuple[str, ...]:
+    """Validate a name that only has to fit into a URL, such as the name of a Role."""
+    if text in (".", ".."):
+        return (f"may not be '{text}'",)
+    return tuple(f"may not contain '{character}'" for character in "/%" if character in text)
 
 
 def label_key_errors(text: str, gates: FeatureGates) -> tuple[str, ...]:

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ..api.documents import Document
-from ..api.findings import DEAD, ERROR, Finding, Subject
+from ..api.findings import DEAD, ERROR, NOTE, WARNING, Finding, Subject
 from ..api.objects import mapping
 from ..api.scopes import CLUSTER_SCOPED
 from ..api.versions import FeatureGates
@@ -18,7 +18,7 @@ from ..lint.engine import LintResult, run_rules
 from ..lint.framework.context import CheckContext
 from ..lint.framework.rule import OBJECT, Diagnostic, Rule
 from ..validation.context import ValidationContext
-from ..validation.field import ErrorList, FieldError
+from ..validation.field import ErrorList, FieldError, SkippedField
 from ..validation.metadata import validate_labels
 from ..validation.objects.any_object import IsServed, validate_any_object
 from ..validation.schema.check import SchemaCache
@@ -42,6 +42,7 @@ class ValidityResult(NamedTuple):
     errors: Sequence[FieldError]
     decoded: bool = False
     warnings: Sequence[tuple[Rule, Diagnostic]] = ()
+    skipped: Sequence[SkippedField] = ()
 
     @property
     def valid(self) -> bool:
@@ -57,6 +58,18 @@ class ValidityResult(NamedTuple):
         for error in self.errors:
             message = error.text.removeprefix(f"{error.field}: ")
             yield Finding("invalid", ERROR, self.subject, message, field=error.field)
+
+    def skipped_findings(self) -> Iterator[Finding]:
+        """Yield one finding for the fields that were not validated for the same reason."""
+        by_reason: dict[str, list[SkippedField]] = {}
+        for skipped in self.skipped:
+            by_reason.setdefault(skipped.reason, []).append(skipped)
+        for first, *others in by_reason.values():
+            more = f" (also {', '.join(each.field for each in others)})" if others else ""
+            severity, fix = NOTE, "check it with kubectl apply --dry-run=server"
+            if first.fails_by_default:
+                severity, fix = WARNING, "change it, or check the flags of kube-apiserver"
+            yield Finding("unknown", severity, self.subject, f"not validated: {first.reason}{more}", fix, first.field)
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `objects`."""
@@ -122,7 +135,7 @@ class ValidityChecker:
         subject = Subject.from_object(document.value, document.source, self._namespace)
         if subject.kind in CLUSTER_SCOPED:
             subject = subject._replace(namespace="")
-        return ValidityResult(document, subject, errors, decoded)
+        return ValidityResult(document, subject, errors, decoded, skipped=errors.skipped)
 
 
 def _warning_as_dict(rule: Rule, diagnostic: Diagnostic) -> dict[str, Any]:

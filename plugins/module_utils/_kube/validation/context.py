@@ -27,6 +27,8 @@ class ValidationContext:
         self.label_key_errors = options.label_key_errors
         self.label_value_errors = options.label_value_errors
         self.errors = errors
+        self.is_declarative = self.gates.has("declarative validation runs last")
+        self.deferred = ErrorList()
         self.is_pod = False
         self.pod_name = ""
         self.labels: Object = {}
@@ -34,6 +36,15 @@ class ValidationContext:
         self.spec: Object = {}
         self.volumes: dict[str, Object] = {}
         self.claim_names: set[str] = set()
+
+    @property
+    def declarative(self) -> ErrorList:
+        """The list for rules that upstream generates from `+k8s:` tags. Since 1.37, their errors follow all others."""
+        return self.deferred if self.is_declarative else self.errors
+
+    def handwritten(self, detail: str) -> str:
+        """Return the detail of an error, which its declarative form lacks."""
+        return "" if self.is_declarative else detail
 
     def enter_pod(self, pod: Object, *, is_template: bool) -> None:
         """Set the pod or pod template of the object; no object has more than one."""

@@ -14,6 +14,7 @@ from typing import Any, Callable, NamedTuple, Optional
 
 from ..api.names import byte_length
 from ..api.objects import Object
+from ..api.quantity import parse_quantity
 
 Messages = tuple[str, ...]
 FormatCheck = Callable[[Any], Messages]
@@ -38,6 +39,14 @@ class FieldError(NamedTuple):
     text: str
 
 
+class SkippedField(NamedTuple):
+    """A field that the gate cannot validate. `fails_by_default`: an API server with default flags rejects it."""
+
+    field: str
+    reason: str
+    fails_by_default: bool
+
+
 class FormattedValue(NamedTuple):
     """A value with the text that errors print for it."""
 
@@ -54,6 +63,10 @@ class ErrorList(list[FieldError]):
     readable = True
     """False if the API server cannot decode the object, so that nothing has been validated."""
     has_unknown_fields = False
+    skipped: tuple[SkippedField, ...] = ()
+
+    def skip(self, path: str, reason: str, fails_by_default: bool = False) -> None:
+        self.skipped += (SkippedField(path, reason, fails_by_default),)
 
     def unique(self) -> ErrorList:
         """Return the errors without repeated lines."""
@@ -63,7 +76,7 @@ class ErrorList(list[FieldError]):
         for error in self:
             first.setdefault(error.text, error)
         errors = ErrorList(first.values())
-        errors.has_unknown_fields = self.has_unknown_fields
+        errors.has_unknown_fields, errors.skipped = self.has_unknown_fields, self.skipped
         return errors
 
     def add(self, type_: str, path: str, value: Any, detail: str) -> None:
@@ -110,11 +123,11 @@ class ErrorList(list[FieldError]):
         if value:
             self.check_format(path, value, check)
 
-    def required_format(self, path: str, value: Any, check: FormatCheck) -> None:
+    def required_format(self, path: str, value: Any, check: FormatCheck, detail: str = "") -> None:
         if value:
             self.check_format(path, value, check)
         else:
-            self.required(path)
+            self.required(path, detail)
 
     def required_fields(self, path: str, parent: Object, *names: str) -> None:
         for name in names:
@@ -137,6 +150,13 @@ class ErrorList(list[FieldError]):
             self.duplicate(path, value)
         seen.add(value)
 
+    def enum_set(self, path: str, values: Sequence[str], supported: Sequence[str]) -> None:
+        """Reject the unsupported and the repeated items of a list."""
+        seen: set[FormattedValue] = set()
+        for value, item_path in indexed_strings(values, path):
+            self.enum(item_path, value, supported)
+            self.distinct(item_path, json_value(value), seen)
+
     def max_bytes(self, path: str, value: str, limit: int) -> None:
         if byte_length(value) > limit:
             self.too_long(path, limit)
@@ -144,6 +164,27 @@ class ErrorList(list[FieldError]):
     def max_items(self, path: str, items: Sized, limit: int) -> None:
         if len(items) > limit:
             self.add("Too many", path, len(items), f"must have at most {limit} items")
+
+    def bounded(self, items: Optional[Sequence[Any]], path: str, limit: int) -> Sequence[tuple[Object, str]]:
+        """Return the structs of a list like `indexed`, or reject a longer list and return none."""
+        self.max_items(path, items or (), limit)
+        return indexed(items, path) if len(items or ()) <= limit else ()
+
+    def at_least(self, path: str, value: Optional[int], minimum: int, detail: str) -> None:
+        if value is not None and value < minimum:
+            self.invalid(path, value, detail)
+
+    def at_most(self, path: str, value: Optional[int], maximum: int, detail: str) -> None:
+        if value is not None and value > maximum:
+            self.invalid(path, value, detail)
+
+    def between(self, path: str, value: Optional[int], bounds: tuple[int, int], detail: str) -> None:
+        if value is not None and not bounds[0] <= value <= bounds[1]:
+            self.invalid(path, value, detail)
+
+    def non_negative_quantity(self, path: str, value: Any) -> None:
+        if (quantity := parse_quantity(value)).sign() < 0:
+            self.invalid(path, quantity.canonical(), "must be greater than or equal to 0")
 
     def non_negative(self, path: str, value: Optional[int]) -> None:
         if value is not None and value < 0:
@@ -157,6 +198,16 @@ class ErrorList(list[FieldError]):
 def indexed(items: Optional[Sequence[Any]], path: str) -> Sequence[tuple[Object, str]]:
     """Return the structs of a list with their paths; a null item is an empty struct."""
     return [(item or {}, f"{path}[{index}]") for index, item in enumerate(items)] if items else ()
+
+
+def strings(items: Optional[Sequence[Optional[str]]]) -> list[str]:
+    """Return a list of strings; a null item is an empty string."""
+    return [item or "" for item in items or ()]
+
+
+def indexed_strings(items: Optional[Sequence[Optional[str]]], path: str) -> list[tuple[str, str]]:
+    """Return the `strings` of a list with their paths."""
+    return [(item, f"{path}[{index}]") for index, item in enumerate(strings(items))]
 
 
 def format_value(value: Any) -> str:

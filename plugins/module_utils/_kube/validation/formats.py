@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from ipaddress import IPv4Address, IPv6Address
+from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_network
 from typing import Optional, Union
 
 from ..api.names import byte_length, max_len_error, regex_error
@@ -68,6 +68,14 @@ def config_map_key_errors(key: str) -> Messages:
     return _length_errors(key, 253) + messages + _chdir_errors(key)
 
 
+def c_identifier_errors(name: str) -> Messages:
+    rule = (
+        "a valid C identifier must start with alphabetic character or '_', "
+        "followed by a string of alphanumeric characters or '_'"
+    )
+    return _regex_errors(name, rule, "[A-Za-z_][A-Za-z0-9_]*", "my_name", "MY_NAME", "MyName")
+
+
 def http_header_name_errors(name: str) -> Messages:
     rule = "a valid HTTP header must consist of alphanumeric characters or '-'"
     return _regex_errors(name, rule, "[-A-Za-z0-9]+", "X-Header-Name")
@@ -122,6 +130,53 @@ def cidr_errors(text: str, strict: bool) -> Messages:
     if int(parsed) & ((1 << (parsed.max_prefixlen - bits)) - 1):
         return ("must not have bits set beyond the prefix length",)
     return ()
+
+
+def canonical_ip_errors(text: str) -> Messages:
+    return ip_errors(text, strict=True) or _canonical_errors(text, str(parse_ip(text)))
+
+
+def canonical_cidr_errors(text: str) -> Messages:
+    return cidr_errors(text, strict=True) or _canonical_errors(text, str(parse_cidr(text)))
+
+
+def _canonical_errors(text: str, canonical: str) -> Messages:
+    return () if text == canonical else (f'must be in canonical form ("{canonical}")',)
+
+
+def endpoint_ip_errors(text: str) -> Messages:
+    """Check an address that other hosts must be able to reach (ValidateEndpointIP)."""
+    if (address := parse_ip(text)) is None:
+        return ("must be a valid IP address",)
+    if address.is_unspecified:
+        return (f"may not be unspecified ({text})",)
+    if address.is_loopback:
+        return ("may not be in the loopback range (127.0.0.0/8, ::1/128)",)
+    if address.is_link_local:
+        return ("may not be in the link-local range (169.254.0.0/16, fe80::/10)",)
+    if re.match(r"224\.0\.0\.|ff\w2:", str(address)):
+        return ("may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)",)
+    return ()
+
+
+def parse_ip(text: str) -> Optional[Union[IPv4Address, IPv6Address]]:
+    """Return the address, or None. Leading zeros are allowed, and an IPv4-mapped address is IPv4 (ParseIPSloppy)."""
+    address = _parse_ip_sloppy(text)
+    return address.ipv4_mapped or address if isinstance(address, IPv6Address) else address
+
+
+def ip_family(text: str) -> str:
+    """Return `IPv4`, `IPv6`, or an empty string for an invalid address."""
+    address = parse_ip(text)
+    return f"IPv{address.version}" if address else ""
+
+
+def parse_cidr(text: str) -> Optional[Union[IPv4Network, IPv6Network]]:
+    """Return the network without its host bits, or None (ParseCIDRSloppy)."""
+    if cidr_errors(text, strict=False):
+        return None
+    host, _slash, length = text.partition("/")
+    return ip_network(f"{_parse_ip_sloppy(host)}/{int(length)}", strict=False)
 
 
 def _parse_ip_sloppy(text: str) -> Optional[Union[IPv4Address, IPv6Address]]:

@@ -13,8 +13,9 @@ from typing import Any, Optional
 
 from ..api.names import byte_length, dns1123_label_errors, dns1123_subdomain_errors, mask_trailing_dash
 from ..api.objects import Object
+from ..api.scopes import CLUSTER_SCOPED
 from .context import ValidationContext
-from .field import FormatCheck, indexed, struct_value
+from .field import FormatCheck, Messages, indexed, indexed_strings, strings, struct_value
 
 NAME_REQUIRED = "name or generateName is required"
 _MAX_ANNOTATION_BYTES = 256 * 1024
@@ -29,6 +30,18 @@ def validate_object_meta(
     default_labels: Optional[Object] = None,
 ) -> None:
     """Validate `metadata`; `default_labels` are those that an object without labels gets from its pod template."""
+    validate_generic_meta(context, manifest, check_name, default_labels)
+    for name, path in indexed_strings((manifest.get("metadata") or {}).get("finalizers"), "metadata.finalizers"):
+        context.errors.check_format(path, name, unqualified_finalizer_errors)
+
+
+def validate_generic_meta(
+    context: ValidationContext,
+    manifest: Object,
+    check_name: FormatCheck = dns1123_subdomain_errors,
+    default_labels: Optional[Object] = None,
+) -> None:
+    """Validate `metadata` for the kinds that allow finalizers without a domain."""
     errors, metadata = context.errors, manifest.get("metadata") or {}
     name, prefix = object_name(manifest), metadata.get("generateName")
     if prefix:
@@ -36,14 +49,14 @@ def validate_object_meta(
     if not name:
         errors.required("metadata.name", NAME_REQUIRED)
     errors.optional_format("metadata.name", name, check_name)
-    if manifest["kind"] != "Node":  # the API server drops the namespace of a cluster-scoped object
+    if manifest["kind"] not in CLUSTER_SCOPED:  # the API server drops the namespace of a cluster-scoped object
         errors.optional_format("metadata.namespace", metadata.get("namespace"), dns1123_label_errors)
     validate_labels(context, metadata.get("labels") or default_labels, "metadata.labels")
     validate_annotations(context, metadata.get("annotations"), "metadata.annotations")
     if metadata.get("ownerReferences"):
         _validate_owner_references(context, metadata["ownerReferences"], "metadata.ownerReferences")
     if metadata.get("finalizers"):
-        _validate_finalizers(context, metadata["finalizers"], "metadata.finalizers")
+        _validate_finalizers(context, strings(metadata["finalizers"]), "metadata.finalizers")
 
 
 def object_name(manifest: Object) -> str:
@@ -51,6 +64,10 @@ def object_name(manifest: Object) -> str:
     metadata = manifest.get("metadata") or {}
     prefix = metadata.get("generateName")
     return metadata.get("name") or (f"{prefix[:_MAX_GENERATED_PREFIX]}xxxxx" if prefix else "")
+
+
+def annotations_of(manifest: Object) -> dict[str, str]:
+    return {key: value or "" for key, value in ((manifest.get("metadata") or {}).get("annotations") or {}).items()}
 
 
 def validate_labels(context: ValidationContext, labels: Optional[Object], path: str) -> None:
@@ -110,10 +127,12 @@ def _owner_struct(owner: Object) -> Object:
 
 def _validate_finalizers(context: ValidationContext, finalizers: Any, path: str) -> None:
     for name in finalizers:
-        context.errors.check_format(path, name or "", context.label_key_errors)
+        context.errors.check_format(path, name, context.label_key_errors)
     if "orphan" in finalizers and "foregroundDeletion" in finalizers:
         context.errors.invalid(path, finalizers, "finalizer orphan and foregroundDeletion cannot be both set")
-    for index, name in enumerate(finalizers):
-        if "/" not in (name or "") and name not in _STANDARD_FINALIZERS:
-            detail = "name is neither a standard finalizer name nor is it fully qualified"
-            context.errors.invalid(f"{path}[{index}]", name or "", detail)
+
+
+def unqualified_finalizer_errors(name: str) -> Messages:
+    if "/" in name or name in _STANDARD_FINALIZERS:
+        return ()
+    return ("name is neither a standard finalizer name nor is it fully qualified",)

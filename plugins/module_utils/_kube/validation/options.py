@@ -10,6 +10,7 @@ from functools import lru_cache, partial
 from ..api.names import label_key_errors, label_value_errors
 from ..api.versions import FeatureGates
 from ..resources.resource_names import is_extended
+from .formats import cidr_errors, ip_errors
 
 _CACHE_SIZE = 8192
 
@@ -21,4 +22,6 @@ class ValidationOptions:
         self.gates = gates
         self.label_key_errors = lru_cache(_CACHE_SIZE)(partial(label_key_errors, gates=gates))
         self.label_value_errors = lru_cache(_CACHE_SIZE)(partial(label_value_errors, gates=gates))
+        self.ip_errors = partial(ip_errors, strict=gates.enabled("StrictIPCIDRValidation"))
+        self.cidr_errors = partial(cidr_errors, strict=gates.enabled("StrictIPCIDRValidation"))
         self.is_extended_resource = lru_cache(_CACHE_SIZE)(partial(is_extended, gates=gates))

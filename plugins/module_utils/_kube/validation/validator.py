@@ -22,9 +22,9 @@ from .objects.deployment import validate_deployment
 from .objects.job import validate_job
 from .objects.node import validate_node
 from .objects.pod import validate_pod, validate_pod_template
-from .objects.removed_apis import removal_hint
 from .objects.replica_set import validate_replica_set
 from .objects.replication_controller import validate_replication_controller
+from .objects.served_apis import not_served_hint
 from .objects.stateful_set import validate_stateful_set
 from .options import ValidationOptions
 from .pod.spec import validate_pod_template_spec
@@ -60,20 +60,17 @@ class Validator:
         """Return the errors of an object. As in the API server, a wrong type hides all other errors."""
         version, kind = text(manifest.get("apiVersion")), text(manifest.get("kind"))
         if (version, kind) not in _VALIDATORS:
-            served = next((f"it is served in {other}" for other, name in _VALIDATORS if name == kind), "")
-            return not_served_errors(manifest, removal_hint(version, kind, self.options.gates) or served)
+            return not_served_errors(manifest, not_served_hint(version, kind, self.options.gates))
         return decode_and_validate(
             self.options, self._schemas or SchemaCache(), manifest, kind, _VALIDATORS[version, kind]
         )
 
     def validate_template(self, template: Any, path: str) -> ErrorList:
         """Return the errors of the pod template at `path` in a custom resource."""
-        errors, type_errors = ErrorList(), ErrorList()
-        schema_errors(template, "PodTemplateSpec", type_errors)
-        if type_errors:
+        errors = ErrorList()
+        schema_errors(template, "PodTemplateSpec", errors, path)
+        if errors:
             errors.readable = False
-            for error in type_errors:
-                errors.add(error.type, f"{path}.{error.field}", error.value, error.message)
             return errors
         validate_pod_template_spec(ValidationContext(self.options, errors), template, path)
         return errors.unique() if self.options.gates.has("repeated errors are reported once") else errors

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...api.findings import DEAD, IMPOSSIBLE
+from ...api.findings import DEAD
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.autoscalers import autoscalers
@@ -13,11 +13,7 @@ from ..support.autoscalers import autoscalers
 
 def check(context: CheckContext) -> Diagnostics:
     for obj, minimum, maximum, _target in autoscalers(context):
-        if maximum < max(minimum, 1):
-            message = f"the API server rejects maxReplicas {maximum} with minReplicas {minimum}"
-            fix = f"set maxReplicas to {max(minimum, 1)} or more"
-            yield Diagnostic(obj, IMPOSSIBLE, "spec.maxReplicas", message, fix)
-        elif minimum == maximum:
+        if minimum == maximum > 0:
             message = f"minReplicas and maxReplicas are both {minimum}, so the autoscaler never scales"
             fix = "raise maxReplicas, or remove the autoscaler and set the workload's spec.replicas"
             yield Diagnostic(obj, DEAD, "spec.maxReplicas", message, fix)

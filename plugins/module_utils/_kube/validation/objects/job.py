@@ -5,14 +5,13 @@
 
 from __future__ import annotations
 
-import re
-
-from ...api.names import dns1123_label_errors, dns1123_subdomain_errors
+from ...api.names import dns1123_label_errors
 from ...api.objects import Object
 from ..context import ValidationContext
 from ..label_selectors import format_selector, selector_matches, validate_label_selector
 from ..metadata import object_name, validate_object_meta
 from ..pod.spec import validate_pod_template_spec
+from .domains import validate_domain_prefixed_path
 from .job_policies import validate_pod_failure_policy, validate_success_policy
 from .workload import format_labels, template_labels, validate_selector_match
 
@@ -20,7 +19,6 @@ _PREFIX = "batch.kubernetes.io/"
 _UID = "uid-of-the-job"  # the real UID is unknown before the Job exists
 _MAX_INDEXES = 100_000
 _MAX_FOR_HIGH_COMPLETIONS = 10_000
-_HTTP_PATH = re.compile(r"[A-Za-z0-9/\-._~%!$&'()*+,;=:]+")
 
 
 def validate_job(context: ValidationContext, job: Object) -> None:
@@ -98,15 +96,7 @@ def validate_job_spec(context: ValidationContext, spec: Object, path: str) -> No
 
 
 def _validate_managed_by(context: ValidationContext, name: str, path: str) -> None:
-    host, slash, rest = name.partition("/")
-    if not name:
-        context.errors.required(path)
-    elif not slash or not host or not rest:
-        context.errors.invalid(path, name, 'must be a domain-prefixed path (such as "acme.io/foo")')
-    else:
-        context.errors.check_format(path, host, dns1123_subdomain_errors)
-        if not _HTTP_PATH.fullmatch(rest):
-            context.errors.invalid(path, rest, f"Invalid path (regex used for validation is '{_HTTP_PATH.pattern}')")
+    validate_domain_prefixed_path(context, name, path)
     context.errors.max_bytes(path, name, 63)
 
 

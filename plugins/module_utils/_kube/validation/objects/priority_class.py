@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from ...api.objects import Object
 from ..context import ValidationContext
+from ..metadata import object_name
 from ..pod.spec import PREEMPTION_POLICIES
 
 _MAX_USER_PRIORITY = 1_000_000_000
@@ -14,7 +15,7 @@ _SYSTEM_PRIORITIES = {"system-node-critical": 2_000_001_000, "system-cluster-cri
 
 
 def validate_priority_class(context: ValidationContext, priority_class: Object) -> None:
-    name, value = (priority_class.get("metadata") or {}).get("name") or "", priority_class.get("value") or 0
+    name, value = object_name(priority_class), priority_class.get("value") or 0
     if name.startswith("system-"):
         message = _system_class_error(name, value, bool(priority_class.get("globalDefault")))
         if message:

@@ -58,6 +58,17 @@ storage.k8s.io/v1alpha1 24 storage.k8s.io/v1 CSIStorageCapacity VolumeAttachment
 storage.k8s.io/v1beta1 27 storage.k8s.io/v1 CSIStorageCapacity
 storage.k8s.io/v1alpha1 35 storage.k8s.io/v1 VolumeAttributesClass
 storage.k8s.io/v1beta1 37 storage.k8s.io/v1 VolumeAttributesClass
+certificates.k8s.io/v1alpha1 35 certificates.k8s.io/v1 PodCertificateRequest
+coordination.k8s.io/v1alpha1 32 coordination.k8s.io/v1beta1 LeaseCandidate
+networking.k8s.io/v1alpha1 29 - ClusterCIDR
+networking.k8s.io/v1alpha1 31 networking.k8s.io/v1 IPAddress ServiceCIDR
+resource.k8s.io/v1alpha2 31 - PodSchedulingContext ResourceClaimParameters ResourceClass ResourceClassParameters
+resource.k8s.io/v1alpha2 31 resource.k8s.io/v1 ResourceClaim ResourceClaimTemplate ResourceSlice
+resource.k8s.io/v1alpha3 34 resource.k8s.io/v1 DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice
+resource.k8s.io/v1alpha3 32 - PodSchedulingContext
+scheduling.k8s.io/v1alpha1 36 scheduling.k8s.io/v1beta1 Workload
+scheduling.k8s.io/v1alpha2 37 scheduling.k8s.io/v1beta1 PodGroup Workload
+storagemigration.k8s.io/v1alpha1 35 storagemigration.k8s.io/v1 StorageVersionMigration
 """
 _ALTERNATIVES = {"PodSecurityPolicy": "the labels of Pod Security admission on namespaces"}
 
@@ -73,4 +84,5 @@ def removal_hint(version: str, kind: str, gates: FeatureGates) -> str:
     if (version, kind) not in REMOVED_APIS:
         return ""
     minor, replacement = REMOVED_APIS[version, kind]
-    return f"gone since 1.{minor}: use {replacement}" if gates.version.minor >= minor else ""
+    advice = "" if replacement == "-" else f": use {replacement}"
+    return f"gone since 1.{minor}{advice}" if gates.version.minor >= minor else ""

@@ -10,7 +10,6 @@ from functools import partial
 from ...api.names import dns1123_subdomain_errors
 from ...api.objects import Object, integer
 from ..context import ValidationContext
-from ..field import ErrorList
 from ..metadata import object_name, validate_object_meta
 from ..pod.spec import validate_pod_template_spec
 from .workload import add_selector_mismatch, template_labels, validate_long_running
@@ -20,7 +19,7 @@ def validate_replication_controller(context: ValidationContext, controller: Obje
     """Validate the controller; its selector and labels default to the template's (pkg/apis/core/v1/defaults.go)."""
     errors, spec = context.errors, controller.get("spec") or {}
     labels = template_labels(spec) or {}
-    declarative = ErrorList() if context.gates.has("declarative validation runs last") else errors
+    declarative = context.declarative
     # Only the resulting name is checked, not generateName (ValidateObjectMetaWithOpts).
     unit = "bytes" if context.gates.has("names of replication controllers in bytes") else "characters"
     declarative.optional_format("metadata.name", object_name(controller), partial(dns1123_subdomain_errors, unit=unit))
@@ -37,5 +36,3 @@ def validate_replication_controller(context: ValidationContext, controller: Obje
             add_selector_mismatch(context, spec)
         validate_pod_template_spec(context, spec["template"], "spec.template")
         validate_long_running(context, spec, "ReplicationController")
-    if declarative is not errors:
-        errors.extend(declarative)

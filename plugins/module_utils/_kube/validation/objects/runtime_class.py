@@ -21,10 +21,10 @@ def validate_runtime_class(context: ValidationContext, runtime_class: Object) ->
     handler, overhead = runtime_class.get("handler") or "", runtime_class.get("overhead") or {}
     scheduling = runtime_class.get("scheduling") or {}
     if not handler and context.gates.has("runtime classes need a handler"):
-        context.errors.required("handler")
+        context.declarative.required("handler")
     else:
         unit = "bytes" if context.gates.has("handlers of runtime classes in bytes") else "characters"
-        context.errors.invalid_each("handler", handler, dns1123_label_errors(handler, unit))
+        context.declarative.invalid_each("handler", handler, dns1123_label_errors(handler, unit))
     validate_overhead(context, overhead.get("podFixed"), "overhead")
     validate_labels(context, scheduling.get("nodeSelector") or {}, "scheduling.nodeSelector")
     _validate_tolerations(context, scheduling.get("tolerations") or (), "scheduling.tolerations")

@@ -17,14 +17,19 @@ PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 def validate_node_affinity(context: ValidationContext, affinity: Object, path: str) -> None:
     if affinity.get(REQUIRED) is not None:
-        terms, terms_path = affinity[REQUIRED].get("nodeSelectorTerms"), f"{path}.{REQUIRED}.nodeSelectorTerms"
-        if not terms:
-            context.errors.required(terms_path, "must have at least one node selector term")
-        for term, item_path in indexed(terms, terms_path):
-            _validate_term(context, term, item_path, context.gates.has("values of required node affinity are checked"))
+        check_values = context.gates.has("values of required node affinity are checked")
+        validate_node_selector(context, affinity[REQUIRED], f"{path}.{REQUIRED}", check_values)
     for term, item_path in indexed(affinity.get(PREFERRED), f"{path}.{PREFERRED}"):
         validate_weight(context, term, item_path)
         _validate_term(context, term.get("preference") or {}, f"{item_path}.preference", check_values=False)
+
+
+def validate_node_selector(context: ValidationContext, selector: Object, path: str, check_values: bool) -> None:
+    terms, path = selector.get("nodeSelectorTerms"), f"{path}.nodeSelectorTerms"
+    if not terms:
+        context.errors.required(path, "must have at least one node selector term")
+    for term, item_path in indexed(terms, path):
+        _validate_term(context, term, item_path, check_values)
 
 
 def validate_weight(context: ValidationContext, term: Object, path: str) -> None:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from ...api.names import dns1123_label_errors, dns1123_subdomain_errors
 from ..context import ValidationContext
-from ..field import FormatCheck, go_quote
+from ..field import FormatCheck, Messages, go_quote
 
 _MAX_DOMAIN_BYTES = 253
 _MAX_NAME_BYTES = 571
@@ -45,13 +45,14 @@ def _validate_dns_labels(context: ValidationContext, name: str, check: FormatChe
 
 def trust_bundle_name_errors(name: str) -> Sequence[str]:
     """Check the name of a ClusterTrustBundle, which starts with that of its signer, with colons for slashes."""
-    signer, colon, rest = name.rpartition(":")
-    if not colon:
-        return dns1123_subdomain_errors(name)
-    if not signer:
+    return signed_bundle_name_errors(name, name.rpartition(":")[0].replace(":", "/"))
+
+
+def signed_bundle_name_errors(name: str, signer: str) -> Messages:
+    """Check the name of a ClusterTrustBundle against the name of its signer, which may be empty."""
+    prefix = signer.replace("/", ":") + ":"
+    if not signer and ":" in name:
         return ('ClusterTrustBundle without signer name must not have ":" in its name',)
-    if "/" in signer:
-        prefix = signer.replace("/", ":") + ":"
-        signer = signer.replace(":", "/")
+    if signer and not name.startswith(prefix):
         return (f"ClusterTrustBundle for signerName {signer} must be named with prefix {prefix}",)
-    return dns1123_subdomain_errors(rest)
+    return dns1123_subdomain_errors(name.removeprefix(prefix))

@@ -8,6 +8,7 @@ Upstream: kubernetes `pkg/apis/core/validation/validation.go` ValidatePersistent
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from ...api.names import dns1123_label_errors, dns1123_subdomain_errors
@@ -34,16 +35,28 @@ _FORBIDDEN_METADATA = (
     "finalizers",
     "managedFields",
 )
+_NULLABLE_METADATA = ("deletionGracePeriodSeconds", "ownerReferences", "finalizers", "managedFields")
 
 
 def validate_claim_template(context: ValidationContext, template: Object, path: str) -> None:
-    metadata = template.get("metadata") or {}
-    validate_annotations(context, metadata.get("annotations") or {}, f"{path}.metadata.annotations")
-    validate_labels(context, metadata.get("labels") or {}, f"{path}.metadata.labels")
-    for name in _FORBIDDEN_METADATA:
-        if metadata.get(name):
-            context.errors.forbidden(f"{path}.metadata.{name}", "cannot be set")
+    validate_template_meta(context, template.get("metadata") or {}, f"{path}.metadata")
     validate_claim_spec(context, template.get("spec") or {}, f"{path}.spec")
+
+
+def validate_template_meta(context: ValidationContext, metadata: Object, path: str) -> None:
+    """Validate the metadata of a claim template, which may have only labels and annotations."""
+    validate_annotations(context, metadata.get("annotations"), f"{path}.annotations")
+    validate_labels(context, metadata.get("labels"), f"{path}.labels")
+    for name in _FORBIDDEN_METADATA:
+        if metadata.get(name) is not None if name in _NULLABLE_METADATA else metadata.get(name):
+            context.errors.forbidden(f"{path}.{name}", "cannot be set")
+
+
+def validate_access_modes(context: ValidationContext, modes: Sequence[str], path: str) -> None:
+    for mode in modes:
+        context.errors.enum(path, mode, _ACCESS_MODES)
+    if "ReadWriteOncePod" in modes and any(mode in _ACCESS_MODES[:3] for mode in modes):
+        context.errors.forbidden(path, "may not use ReadWriteOncePod with other access modes")
 
 
 def validate_claim_spec(context: ValidationContext, spec: Object, path: str) -> None:
@@ -51,10 +64,7 @@ def validate_claim_spec(context: ValidationContext, spec: Object, path: str) -> 
     if not modes:
         context.errors.required(f"{path}.accessModes", "at least 1 access mode is required")
     validate_label_selector(context, spec.get("selector"), f"{path}.selector")
-    for mode in modes:
-        context.errors.enum(f"{path}.accessModes", mode, _ACCESS_MODES)
-    if "ReadWriteOncePod" in modes and any(mode in _ACCESS_MODES[:3] for mode in modes):
-        context.errors.forbidden(f"{path}.accessModes", "may not use ReadWriteOncePod with other access modes")
+    validate_access_modes(context, modes, f"{path}.accessModes")
     _validate_storage(context, ((spec.get("resources") or {}).get("requests") or {}), f"{path}.resources[storage]")
     context.errors.optional_format(f"{path}.storageClassName", spec.get("storageClassName"), dns1123_subdomain_errors)
     context.errors.enum(f"{path}.volumeMode", spec.get("volumeMode"), ("Block", "Filesystem"))

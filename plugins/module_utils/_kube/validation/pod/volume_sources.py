@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import re
 from functools import partial
+from typing import Optional
 
-from ...api.names import dns1123_label_errors, dns1123_subdomain_errors
+from ...api.names import byte_length, dns1123_label_errors, dns1123_subdomain_errors
 from ...api.objects import Object
 from ...api.quantity import parse_quantity
 from ..context import FieldValidator, ValidationContext
+from ..field import Messages
 from ..formats import backstep_errors, descending_path_errors
 from .containers import PULL_POLICIES
 from .projected_volumes import validate_downward_api, validate_key_volume, validate_projected
@@ -63,26 +65,31 @@ def _validate_nfs(context: ValidationContext, source: Object, path: str) -> None
         context.errors.invalid(f"{path}.path", export, "must be an absolute path")
 
 
-def _validate_iscsi(context: ValidationContext, source: Object, path: str) -> None:
-    context.errors.required_fields(path, source, "targetPortal", "iqn")
-    if source.get("iqn"):
-        _validate_iscsi_name(context, source["iqn"], f"{path}.iqn")
-    lun = source.get("lun") or 0
-    if not 0 <= lun <= 255:
-        context.errors.invalid(f"{path}.lun", lun, _LUN_RANGE)
+def validate_iscsi(
+    context: ValidationContext, source: Object, path: str, persistent_name: Optional[str] = None
+) -> None:
+    """Validate the source of a pod's volume, or of the PersistentVolume with this name."""
+    errors, portal, initiator = context.errors, source.get("targetPortal") or "", source.get("initiatorName")
+    in_pod = persistent_name is None
+    check_name = partial(_iscsi_name_errors, hint=" starting with iqn, eui, or naa" if in_pod else "")
+    errors.required_fields(path, source, "targetPortal")
+    if not in_pod and initiator is not None and byte_length(f"{persistent_name}:{portal}") > 64:
+        limit = "Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters"
+        errors.invalid(f"{path}.targetportal", portal, f"{limit} if iscsi.initiatorName is specified.")
+    errors.required_format(f"{path}.iqn", source.get("iqn"), check_name)
+    errors.between(f"{path}.lun", source.get("lun"), (0, 255), _LUN_RANGE)
     if (source.get("chapAuthDiscovery") or source.get("chapAuthSession")) and source.get("secretRef") is None:
-        context.errors.required(f"{path}.secretRef")
-    if source.get("initiatorName") is not None:
-        _validate_iscsi_name(context, source["initiatorName"], f"{path}.initiatorname")
+        errors.required(f"{path}.secretRef")
+    if not in_pod:
+        _validate_secret_ref(context, source, path)
+    errors.check_format(f"{path}.initiatorname", initiator, check_name)
 
 
-def _validate_iscsi_name(context: ValidationContext, name: str, path: str) -> None:
-    for prefix, pattern in (("iqn", _IQN), ("eui", _EUI), ("naa", _NAA)):
-        if name.startswith(prefix):
-            if not pattern.search(name):
-                context.errors.invalid(path, name, "must be valid format")
-            return
-    context.errors.invalid(path, name, "must be valid format starting with iqn, eui, or naa")
+def _iscsi_name_errors(name: str, hint: str) -> Messages:
+    pattern = {"iqn": _IQN, "eui": _EUI, "naa": _NAA}.get(name[:3])
+    if pattern is None:
+        return (f"must be valid format{hint}",)
+    return () if pattern.search(name) else ("must be valid format",)
 
 
 def _validate_flocker(context: ValidationContext, source: Object, path: str) -> None:
@@ -167,12 +174,18 @@ def _validate_storage_os(context: ValidationContext, source: Object, path: str) 
     _validate_secret_ref(context, source, path)
 
 
-def _validate_csi(context: ValidationContext, source: Object, path: str) -> None:
-    driver, secret = source.get("driver") or "", source.get("nodePublishSecretRef")
-    context.errors.required_fields(path, source, "driver")
+def validate_driver_name(context: ValidationContext, driver: str, path: str) -> None:
+    """Validate the name of a CSI or device driver."""
+    if not driver:
+        context.errors.required(path)
     if driver or not context.gates.has("unnamed drivers are reported once"):
-        context.errors.max_bytes(f"{path}.driver", driver, 63)
-        context.errors.invalid_each(f"{path}.driver", driver, dns1123_subdomain_errors(driver.lower()))
+        context.errors.max_bytes(path, driver, 63)
+        context.errors.invalid_each(path, driver, dns1123_subdomain_errors(driver.lower()))
+
+
+def _validate_csi(context: ValidationContext, source: Object, path: str) -> None:
+    validate_driver_name(context, source.get("driver") or "", f"{path}.driver")
+    secret = source.get("nodePublishSecretRef")
     if secret is not None:
         context.errors.required_fields(f"{path}.nodePublishSecretRef", secret, "name")
         context.errors.optional_format(f"{path}.name", secret.get("name"), dns1123_subdomain_errors)
@@ -201,7 +214,7 @@ VOLUME_SOURCES: dict[str, FieldValidator] = {
     "awsElasticBlockStore": partial(_validate_disk, id_field="volumeID"),
     "secret": partial(validate_key_volume, name_field="secretName"),
     "nfs": _validate_nfs,
-    "iscsi": _validate_iscsi,
+    "iscsi": validate_iscsi,
     "glusterfs": _requires("endpoints", "path"),
     "flocker": _validate_flocker,
     "persistentVolumeClaim": _requires("claimName"),

@@ -7,7 +7,8 @@ kube-apiserver rejects a wrong type while it decodes the request (apimachinery `
 any validation. Its messages are about Go structs, so the gate has its own.
 
 The tables use these type codes: `s` string, `b` boolean, `i` int32, `l` int64, `q` quantity, `x` integer or string,
-`t` time, `y` base64, `j` anything, `[T` list of T, `{T` map of strings to T, and the capitalized name of a struct.
+`t` time, `m` time with microseconds, `y` base64, `j` anything, `[T` list of T, `{T` map of strings to T, and the
+capitalized name of a struct.
 """
 
 from __future__ import annotations
@@ -18,14 +19,20 @@ from functools import cache
 from typing import Any
 
 from ...api.quantity import QuantityError, parse_quantity
+from ...api.versions import NEWEST_MINOR
 from ..field import OMITTED, ErrorList, FormattedValue, format_value
-from . import object_fields, pod_fields, volume_fields
+from . import access_fields, network_fields, object_fields, pod_fields, storage_fields, volume_fields
+from .added_fields import ADDED_IN
 from .scalar_types import CHECKS, EXPECTED, TypeCheck, is_string
 
-_STRUCTS: Mapping[str, str] = {**object_fields.FIELDS, **pod_fields.FIELDS, **volume_fields.FIELDS}
+_STRUCTS: Mapping[str, str] = {
+    name: fields
+    for table in (access_fields, network_fields, object_fields, pod_fields, storage_fields, volume_fields)
+    for name, fields in table.FIELDS.items()
+}
 _MAX_VALUE_LENGTH = 80
 _MAX_DEPTH = 64
-_MAYBE_SECRET = re.compile(r"\.(env|httpHeaders)(\[\d+\](\.value)?)?$")
+_MAYBE_SECRET = re.compile(r"\.(env|httpHeaders)(\[\d+\](\.value)?)?$|^(data|stringData)\b")
 
 
 @cache
@@ -34,11 +41,11 @@ def fields_of(type_name: str) -> dict[str, str]:
     return dict(field.split(":", 1) for field in _STRUCTS[type_name].split())
 
 
-def schema_errors(value: Any, type_name: str, errors: ErrorList) -> bool:
-    """Add an error for each field with a wrong type, and return whether there are unknown fields."""
+def schema_errors(value: Any, type_name: str, errors: ErrorList, path: str = "") -> bool:
+    """Add an error for each field with a wrong type, and return whether any version finds unknown fields."""
     unknown: list[bool] = []
     if not _type_check(type_name)(value, unknown):
-        _explain(value, type_name, "", errors, 0)
+        _explain(value, type_name, path, errors, 0)
     return bool(unknown)
 
 
@@ -58,19 +65,19 @@ class SchemaCache:
         return self._results[key][:2]
 
 
-def unknown_fields(value: Any, type_code: str, path: str = "") -> list[str]:
-    """Return the paths of all unknown fields. The API server drops them, and strict clients reject them."""
+def unknown_fields(value: Any, type_code: str, path: str = "", minor: int = NEWEST_MINOR) -> list[str]:
+    """Return the paths of the fields that version 1.`minor` does not have: it drops them, and kubectl fails."""
     paths = []
     if type_code[0] == "[" and isinstance(value, list):
         for index, item in enumerate(value):
-            paths += unknown_fields(item, type_code[1:], f"{path}[{index}]")
+            paths += unknown_fields(item, type_code[1:], f"{path}[{index}]", minor)
     elif type_code in _STRUCTS and isinstance(value, dict):
         fields = fields_of(type_code)
         for name, item in value.items():
-            if name not in fields:
+            if name not in fields or ADDED_IN.get(f"{type_code}.{name}", 0) > minor:
                 paths.append(_child_path(path, name))
             elif fields[name] not in CHECKS:
-                paths += unknown_fields(item, fields[name], _child_path(path, name))
+                paths += unknown_fields(item, fields[name], _child_path(path, name), minor)
     return paths
 
 
@@ -101,7 +108,7 @@ def _struct_check(type_name: str) -> TypeCheck:
         if not isinstance(value, dict):
             return False
         if not checks:
-            checks.update((name, _type_check(type_code)) for name, type_code in fields_of(type_name).items())
+            checks.update((name, _field_check(type_name, name)) for name in fields_of(type_name))
         for name, item in value.items():
             check = checks.get(name)
             if check is is_string and item.__class__ is str:  # most values by far
@@ -115,6 +122,16 @@ def _struct_check(type_name: str) -> TypeCheck:
         return True
 
     return matches
+
+
+def _field_check(type_name: str, name: str) -> TypeCheck:
+    check = _type_check(fields_of(type_name)[name])
+
+    def matches_added_field(value: Any, unknown: list[bool]) -> bool:
+        unknown.append(True)
+        return check(value, unknown)
+
+    return matches_added_field if f"{type_name}.{name}" in ADDED_IN else check
 
 
 def _list_check(type_code: str) -> TypeCheck:
@@ -179,7 +196,7 @@ def _child_path(path: str, name: Any) -> str:
 
 
 def _bad_value(value: Any, path: str) -> Any:
-    """Omit the values of environment variables and headers: they can be secret, and the API server shows none."""
+    """Omit the values of environment variables, headers, Secrets and ConfigMaps; the API server shows none either."""
     return OMITTED if _MAYBE_SECRET.search(path) else _truncate(value)
 
 

@@ -8,9 +8,11 @@ from __future__ import annotations
 FIELDS = {
     "AttachedVolume": "devicePath:s name:s",
     "ClientIPConfig": "timeoutSeconds:i",
+    "ConfigMap": "apiVersion:s binaryData:{y data:{s immutable:b kind:s metadata:ObjectMeta",
     "ConfigMapNodeConfigSource": "kubeletConfigKey:s name:s namespace:s resourceVersion:s uid:s",
     "ContainerExtendedResourceRequest": "containerName:s requestName:s resourceName:s",
     "ContainerImage": "names:[s sizeBytes:l",
+    "ContainerResourceMetricSource": "container:s name:s target:MetricTarget",
     "ContainerState": "running:ContainerStateRunning terminated:ContainerStateTerminated waiting:ContainerStateWaiting",
     "ContainerStateRunning": "startedAt:t",
     "ContainerStateTerminated": "containerID:s exitCode:i finishedAt:t message:s reason:s signal:i startedAt:t",
@@ -27,6 +29,7 @@ FIELDS = {
         "startingDeadlineSeconds:l successfulJobsHistoryLimit:i suspend:b timeZone:s"
     ),
     "CronJobStatus": "active:[ObjectReference lastScheduleTime:t lastSuccessfulTime:t",
+    "CrossVersionObjectReference": "apiVersion:s kind:s name:s",
     "DaemonEndpoint": "Port:i",
     "DaemonSet": "apiVersion:s kind:s metadata:ObjectMeta spec:DaemonSetSpec status:DaemonSetStatus",
     "DaemonSetCondition": "lastTransitionTime:t message:s reason:s status:s type:s",
@@ -51,6 +54,16 @@ FIELDS = {
         "readyReplicas:i replicas:i terminatingReplicas:i unavailableReplicas:i updatedReplicas:i"
     ),
     "DeploymentStrategy": "rollingUpdate:RollingUpdateDeployment type:s",
+    "ExternalMetricSource": "metric:MetricIdentifier target:MetricTarget",
+    "GroupResource": "group:s resource:s",
+    "HPAScalingPolicy": "periodSeconds:i type:s value:i",
+    "HPAScalingRules": "policies:[HPAScalingPolicy selectPolicy:s stabilizationWindowSeconds:i tolerance:q",
+    "HorizontalPodAutoscaler": "apiVersion:s kind:s metadata:ObjectMeta spec:HorizontalPodAutoscalerSpec status:{j",
+    "HorizontalPodAutoscalerBehavior": "scaleDown:HPAScalingRules scaleUp:HPAScalingRules",
+    "HorizontalPodAutoscalerSpec": (
+        "behavior:HorizontalPodAutoscalerBehavior maxReplicas:i metrics:[MetricSpec minReplicas:i "
+        "scaleTargetRef:CrossVersionObjectReference"
+    ),
     "HostIP": "ip:s",
     "ImageVolumeStatus": "imageRef:s",
     "Job": "apiVersion:s kind:s metadata:ObjectMeta spec:JobSpec status:JobStatus",
@@ -71,11 +84,24 @@ FIELDS = {
         "startTime:t succeeded:i terminating:i uncountedTerminatedPods:UncountedTerminatedPods"
     ),
     "JobTemplateSpec": "metadata:ObjectMeta spec:JobSpec",
+    "Lease": "apiVersion:s kind:s metadata:ObjectMeta spec:LeaseSpec",
+    "LeaseSpec": (
+        "acquireTime:m holderIdentity:s leaseDurationSeconds:i leaseTransitions:i preferredHolder:s renewTime:m "
+        "strategy:s"
+    ),
     "LimitRange": "apiVersion:s kind:s metadata:ObjectMeta spec:LimitRangeSpec",
     "LimitRangeItem": "default:{q defaultRequest:{q max:{q maxLimitRequestRatio:{q min:{q type:s",
     "LimitRangeSpec": "limits:[LimitRangeItem",
     "LinuxContainerUser": "gid:l supplementalGroups:[l uid:l",
     "ManagedFieldsEntry": "apiVersion:s fieldsType:s fieldsV1:j manager:s operation:s subresource:s time:t",
+    "MetricIdentifier": "name:s selector:LabelSelector",
+    "MetricSpec": (
+        "containerResource:ContainerResourceMetricSource external:ExternalMetricSource object:ObjectMetricSource "
+        "pods:PodsMetricSource resource:ResourceMetricSource type:s"
+    ),
+    "MetricTarget": "averageUtilization:i averageValue:q type:s value:q",
+    "Namespace": "apiVersion:s kind:s metadata:ObjectMeta spec:NamespaceSpec status:{j",
+    "NamespaceSpec": "finalizers:[s",
     "Node": "apiVersion:s kind:s metadata:ObjectMeta spec:NodeSpec status:NodeStatus",
     "NodeAddress": "address:s type:s",
     "NodeAllocatableMappedResources": "name:s quantity:q",
@@ -112,13 +138,14 @@ FIELDS = {
         "generateName:s generation:l labels:{s managedFields:[ManagedFieldsEntry name:s namespace:s "
         "ownerReferences:[OwnerReference resourceVersion:s selfLink:s uid:s"
     ),
+    "ObjectMetricSource": "describedObject:CrossVersionObjectReference metric:MetricIdentifier target:MetricTarget",
     "ObjectReference": "apiVersion:s fieldPath:s kind:s name:s namespace:s resourceVersion:s uid:s",
     "Overhead": "podFixed:{q",
     "OwnerReference": "apiVersion:s blockOwnerDeletion:b controller:b kind:s name:s uid:s",
     "PartialObjectMetadata": "apiVersion:s kind:s metadata:ObjectMeta",
     "Pod": "apiVersion:s kind:s metadata:ObjectMeta spec:PodSpec status:PodStatus",
     "PodCondition": "lastProbeTime:t lastTransitionTime:t message:s observedGeneration:l reason:s status:s type:s",
-    "PodDisruptionBudget": "apiVersion:s kind:s metadata:ObjectMeta spec:PodDisruptionBudgetSpec",
+    "PodDisruptionBudget": "apiVersion:s kind:s metadata:ObjectMeta spec:PodDisruptionBudgetSpec status:{j",
     "PodDisruptionBudgetSpec": "maxUnavailable:x minAvailable:x selector:LabelSelector unhealthyPodEvictionPolicy:s",
     "PodExtendedResourceClaimStatus": "requestMappings:[ContainerExtendedResourceRequest resourceClaimName:s",
     "PodFailurePolicy": "rules:[PodFailurePolicyRule",
@@ -142,6 +169,7 @@ FIELDS = {
     "PodTemplate": "apiVersion:s kind:s metadata:ObjectMeta template:PodTemplateSpec",
     "PodTemplateSpec": "metadata:ObjectMeta spec:PodSpec",
     "PodVolumeHealth": "healthConditions:[VolumeHealthCondition lastTransitionTime:t name:s",
+    "PodsMetricSource": "metric:MetricIdentifier target:MetricTarget",
     "PriorityClass": (
         "apiVersion:s description:s globalDefault:b kind:s metadata:ObjectMeta preemptionPolicy:s value:i"
     ),
@@ -162,17 +190,19 @@ FIELDS = {
         "observedGeneration:l readyReplicas:i replicas:i"
     ),
     "ResourceHealth": "health:s message:s resourceID:s",
-    "ResourceQuota": "apiVersion:s kind:s metadata:ObjectMeta spec:ResourceQuotaSpec",
+    "ResourceMetricSource": "name:s target:MetricTarget",
+    "ResourceQuota": "apiVersion:s kind:s metadata:ObjectMeta spec:ResourceQuotaSpec status:{j",
     "ResourceQuotaSpec": "hard:{q scopeSelector:ScopeSelector scopes:[s",
     "ResourceStatus": "name:s resources:[ResourceHealth",
     "RollingUpdateDaemonSet": "maxSurge:x maxUnavailable:x",
     "RollingUpdateDeployment": "maxSurge:x maxUnavailable:x",
     "RollingUpdateStatefulSetStrategy": "maxUnavailable:x partition:i",
     "RuntimeClass": "apiVersion:s handler:s kind:s metadata:ObjectMeta overhead:Overhead scheduling:Scheduling",
+    "Scheduling": "nodeSelector:{s tolerations:[Toleration",
     "ScopeSelector": "matchExpressions:[ScopedResourceSelectorRequirement",
     "ScopedResourceSelectorRequirement": "operator:s scopeName:s values:[s",
-    "Scheduling": "nodeSelector:{s tolerations:[Toleration",
-    "Service": "apiVersion:s kind:s metadata:ObjectMeta spec:ServiceSpec",
+    "Secret": "apiVersion:s data:{y immutable:b kind:s metadata:ObjectMeta stringData:{s type:s",
+    "Service": "apiVersion:s kind:s metadata:ObjectMeta spec:ServiceSpec status:{j",
     "ServicePort": "appProtocol:s name:s nodePort:i port:i protocol:s targetPort:x",
     "ServiceSpec": (
         "allocateLoadBalancerNodePorts:b clusterIP:s clusterIPs:[s externalIPs:[s externalName:s "
@@ -198,11 +228,17 @@ FIELDS = {
         "currentRevision:s observedGeneration:l readyReplicas:i replicas:i updateRevision:s updatedReplicas:i"
     ),
     "StatefulSetUpdateStrategy": "rollingUpdate:RollingUpdateStatefulSetStrategy type:s",
+    "StorageVersionMigration": "apiVersion:s kind:s metadata:ObjectMeta spec:StorageVersionMigrationSpec status:{j",
+    "StorageVersionMigrationSpec": "resource:GroupResource",
     "SuccessPolicy": "rules:[SuccessPolicyRule",
     "SuccessPolicyRule": "succeededCount:i succeededIndexes:s",
     "Taint": "effect:s key:s timeAdded:t value:s",
     "TopologyConstraint": "key:s",
     "UncountedTerminatedPods": "failed:[s succeeded:[s",
+    "V1HorizontalPodAutoscaler": "apiVersion:s kind:s metadata:ObjectMeta spec:V1HorizontalPodAutoscalerSpec status:{j",
+    "V1HorizontalPodAutoscalerSpec": (
+        "maxReplicas:i minReplicas:i scaleTargetRef:CrossVersionObjectReference targetCPUUtilizationPercentage:i"
+    ),
     "VolumeHealthCondition": "message:s reason:s status:s",
     "VolumeHealthStatus": "healthConditions:[VolumeHealthCondition lastTransitionTime:t",
     "VolumeMountStatus": "mountPath:s name:s readOnly:b recursiveReadOnly:s volumeStatus:VolumeStatus",

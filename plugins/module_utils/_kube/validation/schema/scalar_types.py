@@ -42,17 +42,26 @@ def _is_quantity(value: Any, _unknown: Any = None) -> bool:
 
 
 def _is_time(value: Any, _unknown: Any = None) -> bool:
-    return isinstance(value, str) and (not value or _TIME.fullmatch(value) is not None)
+    return isinstance(value, str) and _TIME.fullmatch(value) is not None
+
+
+def _is_micro_time(value: Any, _unknown: Any = None) -> bool:
+    return _is_time(value) and re.search(r"[.,]\d{6}\D", value) is not None
 
 
 def _is_base64(value: Any, _unknown: Any = None) -> bool:
+    """Follow Go's encoding/json, which ignores line breaks, and also accepts a list of bytes."""
+    if isinstance(value, list):
+        return all(item is None or integer(item) in range(256) for item in value)
     if not isinstance(value, str):
         return False
-    try:
-        base64.b64decode(value, validate=True)
-    except ValueError:
-        return False
-    return True
+    joined = value.replace("\r", "").replace("\n", "")
+    return len(joined) % 4 == 0 and re.fullmatch(r"[A-Za-z0-9+/]*={0,2}", joined) is not None
+
+
+def decode_bytes(value: Any) -> bytes:
+    """Return the content of a field that has passed the check for base64."""
+    return base64.b64decode(value) if isinstance(value, str) else bytes(int(item or 0) for item in value or ())
 
 
 _is_int32 = _integer_check(1 << 31)
@@ -62,6 +71,7 @@ CHECKS: Mapping[str, TypeCheck] = {
     "i": _is_int32,
     "j": lambda _value, _unknown: True,
     "l": _integer_check(1 << 63),
+    "m": _is_micro_time,
     "q": _is_quantity,
     "s": is_string,
     "t": _is_time,
@@ -73,6 +83,7 @@ EXPECTED: Mapping[str, str] = {
     "i": "an integer of 32 bits",
     "j": "anything",
     "l": "an integer of 64 bits",
+    "m": "a time such as 2026-01-31T12:00:00.000000Z",
     "q": "a quantity",
     "s": "a string",
     "t": "a time such as 2026-01-31T12:00:00Z",

@@ -71,7 +71,7 @@ def test_no_scheduling_without_a_cluster():
 
     assert [] == rules(result)
     assert not result.has_errors
-    assert ([], [], {"ConfigMap": 1}) == tuple(result.as_dict()[name] for name in ("results", "nodes", "skipped_kinds"))
+    assert ([], [], {}) == tuple(result.as_dict()[name] for name in ("results", "nodes", "skipped_kinds"))
     assert {
         "errors": 0,
         "warnings": 0,
@@ -154,7 +154,7 @@ DELEGATED = {
     "apiVersion": "apiregistration.k8s.io/v1",
     "kind": "APIService",
     "metadata": {"name": "v1beta1.policy"},
-    "spec": {"group": "policy", "version": "v1beta1"},
+    "spec": {"group": "policy", "version": "v1beta1", "groupPriorityMinimum": 1, "versionPriority": 1},
 }
 STOPPED = {**DEFINITION, "spec": {**DEFINITION["spec"], "versions": [{"name": "v1beta1", "served": False}]}}
 

@@ -49,7 +49,7 @@ def removal_errors(version: str, kind: str, since: str) -> list[str]:
 
 
 CASES = {
-    "a name": ([], manifest("networking.k8s.io/v1", "Ingress")),
+    "a name": ([], manifest("networking.k8s.io/v1", "NetworkPolicy")),
     "a generated name": ([], manifest("v1", "ConfigMap", metadata={"generateName": "a-"})),
     "no metadata": ([NAMELESS], {"apiVersion": "v1", "kind": "ConfigMap"}),
     "metadata that is null": ([NAMELESS], manifest("v1", "ConfigMap", metadata=None)),
@@ -78,7 +78,7 @@ CASES = {
         ['metadata.name: Invalid value: "a.b": must not contain dots'],
         manifest("v1", "Namespace", metadata={"name": "a.b"}),
     ),
-    "a volume with a dot": ([], manifest("v1", "PersistentVolume", metadata={"name": "a.b"})),
+    "an account with a dot": ([], manifest("v1", "ServiceAccount", metadata={"name": "a.b"})),
     "a role with a colon": ([], manifest("rbac.authorization.k8s.io/v1", "Role", metadata={"name": "system:Node"})),
     "keys and values that are invalid": (
         [
@@ -130,6 +130,11 @@ def test_an_object_of_any_kind(expected: list[str], value: dict[str, Any]) -> No
 
 
 PSP = "gone since 1.25: use the labels of Pod Security admission on namespaces"
+REQUIRED_FIELDS: dict[str, dict[str, Any]] = {
+    "FlowSchema": {"spec": {"priorityLevelConfiguration": {"name": "a"}}},
+    "Ingress": {"spec": {"rules": [{"host": "a"}]}},
+    "VolumeAttributesClass": {"driverName": "a", "parameters": {"a": "b"}},
+}
 REMOVED = [
     ("policy/v1beta1", "PodDisruptionBudget", "1.37", "gone since 1.25: use policy/v1"),
     ("policy/v1beta1", "PodSecurityPolicy", "1.28", PSP),
@@ -155,7 +160,7 @@ REMOVED = [
 
 @pytest.mark.parametrize(("version", "kind", "kubernetes_version", "since"), REMOVED)
 def test_a_removed_api_version(version: str, kind: str, kubernetes_version: str, since: str) -> None:
-    value = manifest(version, kind)
+    value = manifest(version, kind, **REQUIRED_FIELDS.get(kind, {}))
 
     assert (removal_errors(version, kind, since) if since else []) == texts(value, kubernetes_version)
     assert [] == texts(value, kubernetes_version, served=True)

@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The API versions and kinds that Kubernetes serves (`api/openapi-spec`, 1.28 to 1.37)."""
+
+from __future__ import annotations
+
+from difflib import get_close_matches
+
+from ...api.versions import FeatureGates
+from .removed_apis import removal_hint
+
+# Columns: API version, first supported minor version with it, kinds. removed_apis.py has the last one.
+_TABLE = """
+admissionregistration.k8s.io/v1 28 MutatingWebhookConfiguration ValidatingWebhookConfiguration
+admissionregistration.k8s.io/v1 30 ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding
+admissionregistration.k8s.io/v1 36 MutatingAdmissionPolicy MutatingAdmissionPolicyBinding
+admissionregistration.k8s.io/v1alpha1 28 ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding
+admissionregistration.k8s.io/v1alpha1 32 MutatingAdmissionPolicy MutatingAdmissionPolicyBinding
+admissionregistration.k8s.io/v1beta1 28 ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding
+admissionregistration.k8s.io/v1beta1 34 MutatingAdmissionPolicy MutatingAdmissionPolicyBinding
+apiextensions.k8s.io/v1 28 CustomResourceDefinition
+apiregistration.k8s.io/v1 28 APIService
+apps/v1 28 ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet
+authentication.k8s.io/v1 28 SelfSubjectReview TokenReview
+authentication.k8s.io/v1alpha1 28 SelfSubjectReview
+authentication.k8s.io/v1beta1 28 SelfSubjectReview
+authorization.k8s.io/v1 28 LocalSubjectAccessReview SelfSubjectAccessReview SelfSubjectRulesReview SubjectAccessReview
+autoscaling/v1 28 HorizontalPodAutoscaler
+autoscaling/v2 28 HorizontalPodAutoscaler
+batch/v1 28 CronJob Job
+certificates.k8s.io/v1 28 CertificateSigningRequest
+certificates.k8s.io/v1 37 ClusterTrustBundle PodCertificateRequest
+certificates.k8s.io/v1alpha1 28 ClusterTrustBundle
+certificates.k8s.io/v1alpha1 34 PodCertificateRequest
+certificates.k8s.io/v1beta1 33 ClusterTrustBundle
+certificates.k8s.io/v1beta1 35 PodCertificateRequest
+coordination.k8s.io/v1 28 Lease
+coordination.k8s.io/v1alpha1 31 LeaseCandidate
+coordination.k8s.io/v1alpha2 32 LeaseCandidate
+coordination.k8s.io/v1beta1 33 LeaseCandidate
+discovery.k8s.io/v1 28 EndpointSlice
+events.k8s.io/v1 28 Event
+flowcontrol.apiserver.k8s.io/v1 29 FlowSchema PriorityLevelConfiguration
+flowcontrol.apiserver.k8s.io/v1beta2 28 FlowSchema PriorityLevelConfiguration
+flowcontrol.apiserver.k8s.io/v1beta3 28 FlowSchema PriorityLevelConfiguration
+internal.apiserver.k8s.io/v1alpha1 28 StorageVersion
+lifecycle.k8s.io/v1alpha1 37 Eviction EvictionRequest
+networking.k8s.io/v1 28 Ingress IngressClass NetworkPolicy
+networking.k8s.io/v1 33 IPAddress ServiceCIDR
+networking.k8s.io/v1alpha1 28 ClusterCIDR IPAddress
+networking.k8s.io/v1alpha1 29 ServiceCIDR
+networking.k8s.io/v1beta1 31 IPAddress ServiceCIDR
+node.k8s.io/v1 28 RuntimeClass
+policy/v1 28 PodDisruptionBudget
+rbac.authorization.k8s.io/v1 28 ClusterRole ClusterRoleBinding Role RoleBinding
+resource.k8s.io/v1 34 DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice
+resource.k8s.io/v1 37 DeviceTaintRule
+resource.k8s.io/v1alpha2 28 PodSchedulingContext ResourceClaim ResourceClaimTemplate ResourceClass
+resource.k8s.io/v1alpha2 30 ResourceClaimParameters ResourceClassParameters ResourceSlice
+resource.k8s.io/v1alpha3 31 DeviceClass PodSchedulingContext ResourceClaim ResourceClaimTemplate ResourceSlice
+resource.k8s.io/v1alpha3 33 DeviceTaintRule
+resource.k8s.io/v1alpha3 36 ResourcePoolStatusRequest
+resource.k8s.io/v1beta1 32 DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice
+resource.k8s.io/v1beta2 33 DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice
+resource.k8s.io/v1beta2 36 DeviceTaintRule
+scheduling.k8s.io/v1 28 PriorityClass
+scheduling.k8s.io/v1alpha1 35 Workload
+scheduling.k8s.io/v1alpha2 36 PodGroup Workload
+scheduling.k8s.io/v1alpha3 37 CompositePodGroup PodGroup Workload
+scheduling.k8s.io/v1beta1 37 PodGroup Workload
+storage.k8s.io/v1 28 CSIDriver CSINode CSIStorageCapacity StorageClass VolumeAttachment
+storage.k8s.io/v1 34 VolumeAttributesClass
+storage.k8s.io/v1alpha1 29 VolumeAttributesClass
+storage.k8s.io/v1beta1 31 VolumeAttributesClass
+storagemigration.k8s.io/v1 37 StorageVersionMigration
+storagemigration.k8s.io/v1alpha1 30 StorageVersionMigration
+storagemigration.k8s.io/v1beta1 35 StorageVersionMigration
+v1 28 Binding ComponentStatus ConfigMap Endpoints Event LimitRange Namespace Node PersistentVolume PersistentVolumeClaim
+v1 28 Pod PodTemplate ReplicationController ResourceQuota Secret Service ServiceAccount
+"""
+_SINCE = {
+    (version, kind): int(minor)
+    for version, minor, *kinds in map(str.split, _TABLE.strip().splitlines())
+    for kind in kinds
+}
+_GROUPS = frozenset(version.rpartition("/")[0] for version, _kind in _SINCE)
+
+
+def is_built_in_group(group: str) -> bool:
+    """Return whether the API group belongs to Kubernetes. The group of a CRD needs a dot."""
+    return group in _GROUPS or "." not in group
+
+
+def is_built_in(version: str, kind: str, gates: FeatureGates) -> bool:
+    """Return whether this Kubernetes version has the kind in this API version, enabled or not."""
+    since = _SINCE.get((version, kind))
+    return since is not None and since <= gates.version.minor and not removal_hint(version, kind, gates)
+
+
+def is_enabled_by_default(version: str) -> bool:
+    """Return whether a built-in API version needs no `--runtime-config` (`pkg/controlplane/instance.go`)."""
+    return version.rpartition("v")[2].isdigit() or version.startswith("flowcontrol.")
+
+
+def not_served_hint(version: str, kind: str, gates: FeatureGates) -> str:
+    """Return what to use instead of a kind that is not served in this API version, or an empty string."""
+    if hint := removal_hint(version, kind, gates):
+        return hint
+    if (version, kind) in _SINCE:
+        return f"it is served from 1.{_SINCE[version, kind]}"
+    served = [key for key in _SINCE if is_built_in(*key, gates)]
+    if versions := [other for other, name in served if name == kind]:
+        return f"it is served in {max(filter(is_enabled_by_default, versions), default=versions[-1])}"
+    similar = get_close_matches(kind, [name for other, name in served if other == version], n=1, cutoff=0.75)
+    return f"did you mean {similar[0]}?" if similar else ""

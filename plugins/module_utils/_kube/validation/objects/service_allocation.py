@@ -1,0 +1,115 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check the cluster IPs and node ports of a Service, which the API server allocates before it validates anything else.
+
+Upstream: kubernetes 1.37 `pkg/registry/core/service/storage/alloc.go`, and ValidateServiceClusterIPsRelatedFields.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ...api.objects import Object
+from ..context import ValidationContext
+from ..field import indexed, strings
+from ..formats import ip_family, port_number_errors
+
+_DEFAULT_NODE_PORTS = range(30000, 32768)
+_FAMILIES = ("IPv4", "IPv6")
+_POLICIES = ("PreferDualStack", "RequireDualStack", "SingleStack")
+
+
+def cluster_ips(spec: Object) -> list[str]:
+    """Return `clusterIPs`, which defaults to `clusterIP`."""
+    return strings(spec.get("clusterIPs")) or ([spec["clusterIP"]] if spec.get("clusterIP") else [])
+
+
+def validate_allocation(context: ValidationContext, spec: Object) -> None:
+    """Add the errors of the first step that fails."""
+    for step in (_validate_families, _validate_policy, _validate_node_ports):
+        if not context.errors and spec.get("type") != "ExternalName":
+            step(context, spec)
+
+
+def _validate_families(context: ValidationContext, spec: Object) -> None:
+    errors, addresses, families = context.errors, cluster_ips(spec), strings(spec.get("ipFamilies"))
+    if addresses and not spec.get("clusterIP"):
+        errors.invalid("spec.clusterIPs", addresses, "must be empty when `clusterIP` is not specified")
+    elif addresses and addresses[0] != spec["clusterIP"]:
+        errors.invalid("spec.clusterIPs", addresses, "first value must match `clusterIP`")
+    errors.enum_set("spec.ipFamilies", families, _FAMILIES)
+    errors.enum("spec.ipFamilyPolicy", spec.get("ipFamilyPolicy"), _POLICIES)
+    if addresses != ["None"]:
+        _validate_addresses(context, addresses, families)
+
+
+def _validate_addresses(context: ValidationContext, addresses: Sequence[str], families: Sequence[str]) -> None:
+    errors, path = context.errors, "spec.clusterIPs"
+    for index, address in enumerate(addresses):
+        if index == 0 and address == "None":
+            errors.invalid(path, addresses, "'None' must be the first and only value")
+        else:
+            errors.check_format(f"{path}[{index}]", address, context.options.ip_errors)
+    if len(addresses) > 2:
+        errors.invalid(path, addresses, "may only hold up to 2 values")
+    if any(map(context.options.ip_errors, addresses)):
+        return
+    if len(addresses) > 1 and len(set(map(ip_family, addresses))) == 1:
+        errors.invalid(path, addresses, "may specify no more than one IP for each IP family")
+    for index, (address, family) in enumerate(zip(addresses, families)):
+        if family in _FAMILIES and family != ip_family(address):
+            errors.invalid(
+                f"{path}[{index}]", address, f"expected an {family} value as indicated by `ipFamilies[{index}]`"
+            )
+
+
+def _validate_policy(context: ValidationContext, spec: Object) -> None:
+    addresses, families = cluster_ips(spec), strings(spec.get("ipFamilies"))
+    allows_any_family = addresses == ["None"] and not spec.get("selector")
+    policy = spec.get("ipFamilyPolicy") or ("RequireDualStack" if allows_any_family else "SingleStack")
+    for name, values in (("cluster IPs", addresses), ("IP families", families)):
+        if policy == "SingleStack" and len(values) == 2:
+            detail = f"must be 'RequireDualStack' or 'PreferDualStack' when multiple {name} are specified"
+            context.errors.invalid("spec.ipFamilyPolicy", policy, detail)
+    depends_on_cluster = {
+        "clusterIPs": addresses not in ([], ["None"]),
+        "ipFamilies": "IPv6" in families,
+        "ipFamilyPolicy": policy == "RequireDualStack",
+    }
+    for name, depends in depends_on_cluster.items():
+        if depends and not allows_any_family:
+            context.errors.skip(f"spec.{name}", "the gate does not know the Service IP ranges of the cluster")
+
+
+def node_ports(spec: Object) -> list[int]:
+    """Return the node port of each port, or 0 if it is unknown. Ports with the same number share a requested one."""
+    ports = [port or {} for port in spec.get("ports") or ()]
+    allocates = spec.get("type") == "NodePort" or (
+        spec.get("type") == "LoadBalancer" and spec.get("allocateLoadBalancerNodePorts") is not False
+    )
+    shared = {port.get("port") or 0: port["nodePort"] for port in reversed(ports) if allocates and port.get("nodePort")}
+    return [int(port.get("nodePort") or shared.get(port.get("port") or 0, 0)) for port in ports]
+
+
+def _validate_node_ports(context: ValidationContext, spec: Object) -> None:
+    if spec.get("type") not in ("NodePort", "LoadBalancer"):
+        return
+    first: dict[int, int] = {}
+    allocated = set()
+    for (port, path), node_port in zip(indexed(spec.get("ports"), "spec.ports"), node_ports(spec)):
+        number = port.get("port") or 0
+        if not node_port or first.get(number) == node_port:
+            continue
+        if node_port in allocated:
+            context.errors.invalid(f"{path}.nodePort", node_port, "provided port is already allocated")
+            return
+        if port_number_errors(node_port):
+            detail = "provided port is not in the valid range. The range of valid ports is 30000-32767"
+            context.errors.invalid(f"{path}.nodePort", node_port, detail)
+            return
+        if node_port not in _DEFAULT_NODE_PORTS:
+            reason = "the API server rejects a port outside 30000-32767, unless --service-node-port-range includes it"
+            context.errors.skip(f"{path}.nodePort", reason, fails_by_default=True)
+        first.setdefault(number, node_port)
+        allocated.add(node_port)
