@@ -23,6 +23,8 @@ _NODE_AMOUNTS = ("status.capacity.", "status.allocatable.")
 # Errors that upstream finds while it iterates over a map have no defined order.
 _UNORDERED = re.compile(
     r"(labels|annotations|nodeSelector|matchLabels|options|limits|requests|selector|overhead|resources)(\[.*\])?(\.\w+)?$"
+    r"|^(data|binaryData|spec\.(hard|capacity|limits))\[|^spec\.metrics\[\d+\]\.\w+$",
+    re.DOTALL,
 )
 
 
@@ -48,6 +50,11 @@ def compare(response: Response, validator: Validator, manifest: dict[str, Any]) 
     actual = server_lines(response)
     if not predicted:
         return _listed("the gate accepts it, the server reports", actual)
+    return line_difference(predicted, actual)
+
+
+def line_difference(predicted: Sequence[str], actual: Sequence[str]) -> str:
+    """Describe how two lists of errors differ in content or order, or return an empty string."""
     if Counter(predicted) != Counter(actual):
         missing, extra = Counter(actual) - Counter(predicted), Counter(predicted) - Counter(actual)
         return _listed("only the server reports", list(missing.elements())) + _listed(

@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.tests.kubernetes import totals
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries, BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
+from ansible_collections.quorum.kube.tests.kubernetes.discovery import Discovery
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -47,6 +48,11 @@ def control_plane(binaries: Binaries) -> Iterator[ControlPlane]:
 @pytest.fixture(scope="session")
 def client(control_plane: ControlPlane) -> Client:
     return control_plane.client
+
+
+@pytest.fixture(scope="session")
+def discovery(client: Client) -> Discovery:
+    return Discovery(client)
 
 
 @pytest.fixture(scope="session")

@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import KINDS
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 
-SPECIAL = {"Quantity": "q", "IntOrString": "x", "Time": "t", "MicroTime": "t", "FieldsV1": "j"}
+SPECIAL = {"Quantity": "q", "IntOrString": "x", "Time": "t", "MicroTime": "m", "FieldsV1": "j"}
 SCALARS = {"boolean": "b", "number": "f"}
 
 

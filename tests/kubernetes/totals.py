@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 
 VALIDITY, CLASSES, DECISIONS = "objects for validity", "pods for their class and defaults", "scheduling decisions"
+MUTATIONS = "mutated manifests of all built-in kinds"
 TOTALS: Counter[str] = Counter()
 DIFFERENCES: Counter[str] = Counter()
 

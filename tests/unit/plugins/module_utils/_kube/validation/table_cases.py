@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.field import ErrorList
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.any_object import validate_any_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
@@ -31,16 +32,16 @@ class Case(NamedTuple):
         return f"{self.theme}: {self.title}"
 
 
-def lines(value: dict[str, Any], gates: FeatureGates) -> list[str]:
+def errors_of(value: dict[str, Any], gates: FeatureGates) -> ErrorList:
     """Return the errors of an object of any kind."""
     validator = Validator(gates)
-    is_supported = validator.supports(value)
-    errors = (
-        validator.validate(value)
-        if is_supported
-        else validate_any_object(validator.options, SchemaCache(), value, lambda _version, _kind: True)
-    )
-    return [error.text for error in errors]
+    if validator.supports(value):
+        return validator.validate(value)
+    return validate_any_object(validator.options, SchemaCache(), value, lambda _version, _kind: True)
+
+
+def lines(value: dict[str, Any], gates: FeatureGates) -> list[str]:
+    return [error.text for error in errors_of(value, gates)]
 
 
 def cases() -> list[Case]:
