@@ -84,10 +84,10 @@ HOSTILE = (
 
 def repeated() -> GateResult:
     """A hundred pods with the same finding, and names as long as those of Helm charts."""
-    spec = {"containers": [container("c", {})], "tolerations": [{"operator": "Exists"}]}
+    spec = {"containers": [{"name": "c", "image": "c"}], "tolerations": [{"operator": "Exists"}]}
     names = (f"monitoring-kube-prometheus-stack-admission-webhook-{number}" for number in range(100))
     pods = [{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec} for name in names]
-    return check(None, pods, cluster_objects=[node(number) for number in range(3)])
+    return check(None, pods, cluster=[node(number) for number in range(3)])
 
 
 def hostile() -> GateResult:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._kube.api.findings import ERROR, IMPOSSIBLE, Finding, Subject
 from ...module_utils._kube.lint.engine import to_finding
@@ -48,7 +48,20 @@ def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
     findings = [*scheduling_findings(workloads, result.rollouts), *lint]
     traps = {to_finding(rule, found): rule.id for each in result.objects for rule, found in each.warnings if rule.group}
     kept = [each for each in findings if (each.object, traps.get(each, each.rule)) not in redundant]
-    return result._replace(workloads=workloads, findings=[*result.findings, *kept])
+    return result._replace(workloads=workloads, findings=_without_follow_ups([*result.findings, *kept], traps))
+
+
+def _without_follow_ups(findings: Sequence[Finding], traps: Mapping[Finding, str]) -> list[Finding]:
+    """Drop the findings that disappear when another finding of the same object is fixed."""
+    invalid = {(each.object, each.field) for each in findings if each.rule == "invalid"}
+    with_host_port = {each.object for each in findings if traps.get(each) == "host-port"}
+
+    def follows(each: Finding) -> bool:
+        if each.rule == "rollout-needs-free-domain" and each.field.endswith(".containers"):
+            return each.object in with_host_port
+        return each.rule != "invalid" and (each.object, each.field) in invalid
+
+    return [each for each in findings if not follows(each)]
 
 
 def _redundant_rules(workload: WorkloadReport, errors: set[str]) -> Iterator[str]:

@@ -14,6 +14,8 @@ from ...module_utils._kube.results.workload import WorkloadReport
 
 Cell = tuple[str, str]  # A key of GLYPHS in page/matrix.js, and the tooltip.
 FITS: Cell = ("fits", "fits")
+_NO_POD: Cell = ("NodeAffinity", "the DaemonSet creates no pod for this node")
+_NO_PLUGIN = "refused"
 _WORST_FIRST = (NO, WAITING, UNKNOWN, YES)
 
 
@@ -60,7 +62,7 @@ def _cells(placement: Placement) -> dict[str, Cell]:
     cells = dict.fromkeys(placement.feasible, FITS)
     for node, reasons in placement.reasons.items():
         plugin, lacks = placement.details.get(node, ("", ()))
-        cells[node] = plugin or "refused", "\n".join("; ".join(line) for line in (reasons, lacks) if line)
+        cells[node] = plugin or _NO_PLUGIN, "\n".join("; ".join(line) for line in (reasons, lacks) if line)
     if placement.preemption and placement.node:
         cells[placement.node] = FITS
     return cells
@@ -70,7 +72,11 @@ def _daemon_set_cells(placements: Iterable[Placement]) -> dict[str, Cell]:
     """Return each node's result for the pod that is pinned to it. NodeAffinity rejects all other pods."""
     cells: dict[str, Cell] = {}
     for placement in placements:
-        for node, cell in _cells(placement).items():
-            if node not in cells or cell == FITS or cells[node][0] == "NodeAffinity":
+        own = _cells(placement)
+        was_filtered = any(kind != _NO_PLUGIN for kind, _tooltip in own.values())
+        for node, cell in own.items():
+            if was_filtered and cell[0] in (_NO_PLUGIN, "NodeAffinity"):
+                cells.setdefault(node, _NO_POD)
+            else:
                 cells[node] = cell
     return cells

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import CASES, run_case, run_default
+from ansible_collections.quorum.kube.plugins.plugin_utils.reports.placement import pod_rows
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import CASES, gated, run_case, run_default
 
 
 def rules(result):
@@ -90,7 +91,7 @@ def test_gh2_29_two_host_ports_of_a_deployment_are_at_most_one_finding(spec, exp
     workload["spec"] |= spec
     workload["spec"]["template"]["spec"]["containers"][0]["ports"].append({"containerPort": 1, "hostPort": 1})
 
-    assert expected == rules(run_default(definition=workload)).count(("warning", "trap"))
+    assert [("warning", "trap")] * expected == rules(run_default(definition=workload))
 
 
 @pytest.mark.parametrize(
@@ -100,3 +101,15 @@ def test_f9_m9_a_network_policy_has_no_effect_in_the_routed_network(network, exp
     policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}"
 
     assert expected == rules(run_default(definition=policy, pod_network=network))
+
+
+def test_an_invalid_field_gets_no_lint_finding():
+    workload = manifests("gh2-11")[0] | {"metadata": {"name": "x" * 64}}
+
+    assert [("error", "invalid")] == rules(run_default(definition=workload))
+
+
+def test_the_page_shows_no_failure_on_the_nodes_that_a_daemon_set_skips():
+    (row,) = pod_rows(gated(definition=manifests("gh2-29")).workloads)
+
+    assert {"fits", "NodeAffinity"} == {kind for kind, _tooltip in row.cells.values()}
