@@ -41,7 +41,9 @@
 
     - name: "S5: verify that each host has a different key"
       ansible.builtin.assert:
-        that: ansible_play_hosts | map('extract', hostvars) | map(attribute='key_files.stdout_lines') | map('last') | unique | length == ansible_play_hosts | length
+        that: >-
+          ansible_play_hosts | map('extract', hostvars) | map(attribute='key_files.stdout_lines') | map('last')
+          | unique | length == ansible_play_hosts | length
         quiet: true
       run_once: true
 

@@ -115,7 +115,8 @@ class LocalMember:
     def failure(self, message: str) -> dict[str, Any]:
         """Return a failed module result with the cause that etcd has logged, or else the end of the journal."""
         log, cause = self.service.journal(20), failure_cause(self.service.last_run())
-        return {"failed": True, "msg": f"{message}: {cause}" if cause else "\n".join([message, *log]), "log": log}
+        text = f"{message}; etcd logged: {cause}" if cause else "\n".join([message, *log])
+        return {"failed": True, "msg": text, "log": log}
 
     def _sync_error(self) -> str:
         cluster = self.client.read_cluster()

@@ -10,10 +10,11 @@
   quorum.kube.etcd_backup_info:
   register: __etcd_backup
 
-# A failure must not stop the setup of the cluster. The playbook status reports it.
+# A backup that you did not ask for must not stop the setup of the cluster. The playbook status reports its failure.
 - name: Run a backup that is missing, failed or overdue
   ansible.builtin.systemd_service:
     name: etcd-backup.service
     state: restarted
   when: __etcd_backup.due
-  failed_when: false
+  register: __etcd_result
+  failed_when: __etcd_result is failed and etcd_backup_now | bool

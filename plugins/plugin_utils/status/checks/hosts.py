@@ -94,10 +94,10 @@ def certificates(context: StatusContext) -> Iterator[str]:
 
 
 def logins(context: StatusContext) -> Iterator[str]:
-    """Report the SSH logins that fail, and those that should."""
+    """Report the SSH logins that fail, and those that the mesh excludes."""
     for host in context.hosts:
         errors = ((result, target) for target, result in host.logins.items() if result != "ok")
         for error, names in group_by_error(errors):
             yield f"{host.name} cannot log in to {names}: {error}"
         if names := ", ".join(host.unexpected_logins):
-            yield f"{host.name} accepts SSH logins from {names}, unlike ssh_trust_mesh; run quorum.kube.ssh_trust"
+            yield f"{host.name} accepts SSH logins from {names}, which the mesh excludes; run quorum.kube.ssh_trust"

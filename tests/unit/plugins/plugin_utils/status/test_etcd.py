@@ -74,6 +74,6 @@ def test_H4_F10_shows_the_newest_backup_and_each_failing_one():
 
 
 def test_C2_shows_the_keys_of_a_previous_mesh():
-    expected = ["m1 accepts SSH logins from n1, unlike ssh_trust_mesh; run quorum.kube.ssh_trust"]
+    expected = ["m1 accepts SSH logins from n1, which the mesh excludes; run quorum.kube.ssh_trust"]
 
     assert expected == list(hosts.logins(context("logins", {"unexpected_sources": ["n1"]})))
