@@ -17,6 +17,7 @@ action_groups:
     - config_files
     - container_images
     - container_runtime_info
+    - container_runtime_test
     - control_plane_pods
     - endpoint_downtime
     - endpoint_probe

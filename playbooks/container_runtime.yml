@@ -1,13 +1,21 @@
 ---
-# A host that fails does not stop the others.
+# New hosts are set up in parallel, and one that fails does not stop the others.
+# Nodes of a running cluster change in the second play, which stops at the first failure.
 - name: Set up the container runtime
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false
   become: true
   any_errors_fatal: false
+  vars: &values
+    container_runtime_source: "{{ __topology.source }}"
+    container_runtime_source_dir: "{{ __topology.source_dir }}"
+    container_runtime_source_remote: "{{ __topology.source_remote }}"
+    container_runtime_ipv6: "{{ ':' in __topology.pod_subnet }}"
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [container_runtime]
 
   tasks:
     - name: Set up containerd
@@ -16,9 +24,31 @@
         apply:
           tags: container_runtime
       vars:
-        container_runtime_source: "{{ __topology.source }}"
-        container_runtime_source_dir: "{{ __topology.source_dir }}"
-        container_runtime_source_remote: "{{ __topology.source_remote }}"
-        container_runtime_ipv6: "{{ ':' in __topology.pod_subnet }}"
+        container_runtime_defer_changes: true
       when: __topology.bootstrap == 'kubeadm'
+      tags: always
+
+    - name: Get the nodes on which containerd changes
+      ansible.builtin.group_by:
+        key: __runtime_pending
+      changed_when: false
+      when: container_runtime_pending | default(false)
+      tags: always
+
+- name: Update the container runtime of running nodes
+  hosts: "{{ groups | quorum.kube.cluster_hosts | select('in', groups.get('__runtime_pending', [])) or '!all' }}"
+  gather_facts: false
+  become: true
+  max_fail_percentage: 0
+  # Each control plane node, then one worker node, then batches.
+  serial: >-
+    {{ [1] * groups.get('__runtime_pending', []) | intersect(groups.get('kube_control_plane', [])) | length
+       + [1, '25%'] }}
+  vars: *values
+  tasks:
+    - name: Update containerd
+      ansible.builtin.include_role:
+        name: quorum.kube.container_runtime
+        apply:
+          tags: container_runtime
       tags: always

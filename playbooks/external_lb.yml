@@ -23,6 +23,8 @@
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [haproxy, external_lb]
 
     - name: Set up the needed roles and remove the others
       ansible.builtin.include_tasks: steps/external_lb.yml

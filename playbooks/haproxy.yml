@@ -7,6 +7,8 @@
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [haproxy, keepalived, external_lb]
 
 - name: Set up haproxy
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"

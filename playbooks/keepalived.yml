@@ -7,6 +7,19 @@
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [keepalived]
+
+    - name: Warn about excluded load balancers
+      ansible.builtin.debug:
+        msg: >-
+          --limit excludes the load balancers {{ __excluded | join(', ') }}, which keep their settings. With different
+          VRRP settings, two hosts can hold the VIP. After a change, run: ansible-playbook quorum.kube.load_balancer
+      vars:
+        __excluded: "{{ __topology.load_balancers | reject('in', ansible_play_hosts_all) }}"
+      run_once: true
+      when: __topology.mode == 'keepalived' and __excluded | length > 0
+      tags: keepalived
 
 # They go first: once the others ignore their advertisements, they would hold the VIP, too.
 - name: Remove keepalived from former load balancers

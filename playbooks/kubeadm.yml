@@ -34,6 +34,10 @@
     kubeadm_service_subnet: "{{ __topology.service_subnet }}"
     kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"
 
+    # Only the host that can run init needs the states, and reading those of all hosts is slow.
+    __peers: "{{ __topology.control_plane + __topology.nodes if inventory_hostname == __control_plane.0.name else [] }}"
+    kubeadm_host_states: >-
+      {{ dict(__peers | zip(__peers | map('extract', hostvars) | map(attribute='kubeadm_state.state', default=''))) }}
     kubeadm_control_plane_host: "{{ kubeadm_state.api_servers | map(attribute='name') | select | first | default('') }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
     kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
@@ -45,6 +49,8 @@
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [kubeadm]
 
   tasks:
     - name: Set up the node

@@ -14,6 +14,8 @@
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [node_labels]
 
   tasks:
     - name: Fail if labels are declared but the kubeconfig is missing

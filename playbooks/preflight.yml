@@ -14,6 +14,7 @@
 
     - name: Get the state of the host
       quorum.kube.host_info:
+        roles: "{{ __preflight_options[inventory_hostname].roles }}"
         neighbors: "{{ __preflight_options[inventory_hostname].neighbors }}"
         vrrp_seconds: "{{ __preflight_options[inventory_hostname].vrrp_seconds }}"
         vrrp_router: "{{ __preflight_options[inventory_hostname].vrrp_router | default(omit) }}"

@@ -8,6 +8,8 @@
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [ssh_trust]
 
   roles:
     - role: quorum.kube.ssh_trust

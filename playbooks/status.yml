@@ -8,6 +8,7 @@
   any_errors_fatal: false
   tags: [always, status]
   vars:
+    __read_only: true
     __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
   pre_tasks:
     - name: Load the topology

@@ -26,4 +26,5 @@ scenario:
     - side_effect faults.yml
     - side_effect scale.yml
     - verify
+    - side_effect safeguards.yml
     - destroy

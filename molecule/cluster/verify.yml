@@ -82,6 +82,24 @@
       retries: 15
       delay: 1
 
+- name: Verify the protections of a node
+  hosts: master-1
+  gather_facts: false
+  become: true
+  tags: protections
+  tasks:
+    - name: "L1, L6, M6: the lock is private, super-admin.conf has moved, and containerd is held"
+      ansible.builtin.shell:
+        cmd: |
+          set -ex
+          test ! -e /run/lock/quorum.kube-kubeadm
+          runuser -u daemon -- flock /run/quorum.kube/kubeadm.lock true && exit 1
+          test ! -e /etc/kubernetes/super-admin.conf
+          test {{ kube_source }} != packages || test "$(apt-mark showhold containerd.io)" = containerd.io
+      register: checks
+      changed_when: false
+      failed_when: checks.rc != 0 or 'super-admin' not in lookup('ansible.builtin.file', kubeadm_super_admin_kubeconfig)
+
 - name: Verify which API server each kubelet uses
   hosts: all
   gather_facts: false

@@ -14,6 +14,7 @@
     fault: ""
     repair: ""
     rows: []
+    texts: []
     arguments: []
     add_vip: ip address add {{ endpoint }}/24 dev eth0
     delete_vip: ip address delete {{ endpoint }}/24 dev eth0
@@ -46,14 +47,6 @@
           - error inventory kube_ha_prot
           - error inventory etcd_version
 
-    - name: "K15: a worker has the VIP"
-      ansible.builtin.include_tasks: steps/case.yml
-      vars:
-        case: "K15"
-        fault: "{{ add_vip }}"
-        repair: "{{ delete_vip }}"
-        rows: [error node-1 kube_ha_address]
-
     - name: "K15: an excluded worker has the VIP"
       ansible.builtin.include_tasks: steps/case.yml
       vars:
@@ -72,7 +65,7 @@
         repair: "{{ delete_vip }}"
         arguments: [--limit=master-2]
 
-    - name: "K11: two load balancers have the VIP"
+    - name: "K11, F10: two load balancers have the VIP, which was added by hand"
       ansible.builtin.include_tasks: steps/case.yml
       vars:
         case: "K11"
@@ -80,6 +73,7 @@
         fault: "{{ add_vip }}"
         repair: "{{ delete_vip }}"
         rows: [error inventory kube_ha_address]
+        texts: [ip address del]
 
     - name: "K13: an unmanaged keepalived has the same router ID"
       ansible.builtin.include_tasks: steps/case.yml
@@ -108,6 +102,7 @@
         rows:
           - error master-2 kube_ha_port
           - error master-2 kube_control_plane
+          - error master-1 kubeadm_init_confirm  # H5: it could be an API server without a quorum
 
     - name: "R7: a firewall allows only SSH and VRRP"
       ansible.builtin.include_tasks: steps/case.yml
@@ -126,38 +121,73 @@
           - error master-2 etcd
           - error master-2 kube_bootstrap
 
-    - name: "H10: localhost resolves to another host"
+    - name: "K15, H10, S9, F6, M1, H5, F7, F10: a worker has many faults"
       ansible.builtin.include_tasks: steps/case.yml
       vars:
-        case: "H10"
-        fault: cp /etc/hosts /root/hosts.right && sed 's/.*localhost.*//; 1i192.0.2.9 localhost' /root/hosts.right >/etc/hosts
-        repair: cat /root/hosts.right >/etc/hosts
-        rows: [warning node-1 /etc/hosts]
-
-    - name: "S9: sshd rejects root"
-      ansible.builtin.include_tasks: steps/case.yml
-      vars:
-        case: "S9"
-        fault: echo 'PermitRootLogin no' >/etc/ssh/sshd_config.d/00-preflight.conf
-        repair: rm /etc/ssh/sshd_config.d/00-preflight.conf
-        rows: [error node-1 ssh_trust_user]
-
-    - name: "L15: the VIP is outside all subnets"
-      ansible.builtin.include_tasks: steps/case.yml
-      vars:
-        case: "L15"
-        arguments: [--extra-vars=kube_ha_address=192.0.2.100]
+        case: "K15, H10, S9, F6, M1, H5, F7, F10"
+        fault: >-
+          {{ add_vip }}; cp /etc/hosts /etc/fstab /root/;
+          printf '192.0.2.9 localhost\n192.0.2.99 master-2 other-name\n' >/etc/hosts;
+          echo '/swapfile none swap sw 0 0' >>/etc/fstab;
+          echo 'PermitRootLogin no' >/etc/ssh/sshd_config.d/00-preflight.conf;
+          printf '#!/bin/sh\necho Kubernetes v1.34.0\n' >/usr/local/bin/kubelet; chmod +x /usr/local/bin/kubelet;
+          mkdir -p /etc/kubernetes/pki; touch /etc/kubernetes/kubelet.conf;
+          echo {{ lookup('pipe', certificate) | b64encode }} | base64 --decode >/etc/kubernetes/pki/ca.crt
+        certificate: openssl req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=ca -days 9 2>/dev/null
+        repair: >-
+          {{ delete_vip }}; cp /root/hosts /root/fstab /etc/;
+          rm -r /etc/ssh/sshd_config.d/00-preflight.conf /usr/local/bin/kubelet /etc/kubernetes
+        texts: [hosts_conflicts, /swapfile]
         rows:
-          - error master-1 kube_ha_address
-          - error master-2 kube_ha_address
-          - error master-3 kube_ha_address
+          - error node-1 kube_ha_address
+          - error node-1 /etc/hosts:2
+          - error node-1 kube_bootstrap
+          - error node-1 kube_version
+          - error master-1 kubeadm_init_confirm
+          - error node-1 ssh_trust_user
+          - error node-1 swap
+          - warning node-1 certificates
+          - warning node-1 /etc/hosts
 
-    - name: "R6: a host has too little memory"
+    - name: "L15, R6, F4, L2: the VIP is outside all subnets, and other invalid settings"
       ansible.builtin.include_tasks: steps/case.yml
       vars:
-        case: "R6"
-        arguments: [--extra-vars=kube_preflight_memory_mib=9999999, --limit=node-1]
-        rows: [error node-1 kube_preflight_memory_mib]
+        case: "L15, R6, F4, L2"
+        arguments:
+          - --limit=master-2
+          - --extra-vars=kube_ha_address=192.0.2.100 kube_preflight_memory_mib=9999999
+          - --extra-vars=etcd_cert_sans=etcd.example.com ansible_pipelining=false ansible_ssh_pipelining=false
+        rows:
+          - error inventory etcd_cert_sans
+          - error master-2 kube_ha_address
+          - error master-2 kube_preflight_memory_mib
+          - warning master-2 ansible_pipelining
+
+    - name: "F10: the node addresses are in a network that connects nothing"
+      ansible.builtin.include_tasks: steps/case.yml
+      vars:
+        case: "F10"
+        target: kube_control_plane
+        fault: >-
+          ip link add island up type veth peer name shore; ip link set shore up;
+          ip address add 10.88.0.$(hostname --short | cut -d- -f2)/24 dev island
+        repair: ip link delete island
+        arguments: ["--inventory={{ playbook_dir }}/steps/islands.yml", --limit=kube_control_plane]
+        rows: [error inventory kube_node_ip]
+
+    - name: "F6: run site while master-1 cannot write its hosts file"
+      ansible.builtin.include_tasks: ../site/steps/run.yml
+      vars:
+        arguments: [quorum.kube.site, "--inventory={{ playbook_dir }}/steps/unwritable.yml", "--limit=master-1,node-1"]
+
+    - name: "F6: verify that site stops after that play"
+      ansible.builtin.assert:
+        that:
+          - ran.rc != 0
+          - ran.stdout is search('The run stops before .*SSH trust.* the control plane. master-1')
+          - ran.stdout is not search('TASK .quorum.kube.ssh_trust|PLAY .Set up the container runtime')
+        fail_msg: "{{ ran.stdout }}"
+        quiet: true
 
     - name: "N9: kill a host"
       ansible.builtin.command: "{{ lab }} kill node-2"
@@ -173,7 +203,7 @@
       ansible.builtin.command: "{{ lab }} start node-2"
       changed_when: true
 
-    - name: "R1, L19: blank hosts have no findings, in check mode too"
+    - name: "R1, L19: blank hosts have no other findings, in check mode too"
       ansible.builtin.include_tasks: steps/case.yml
       vars:
         case: "R1, L19"

@@ -43,7 +43,13 @@
         prefix: [env, "ANSIBLE_COLLECTIONS_PATH={{ directory.path }}/installed"]
         arguments: [quorum.kube.site, --limit, "{{ item }}"]
         unchanged: true
-      loop: [master-1, node-2]
+      loop: [node-2, master-1]
+
+    - name: "F10: verify that the run names the excluded load balancers"
+      ansible.builtin.assert:
+        that: ran.stdout is search('excludes the load balancers master-2, master-3')
+        fail_msg: "{{ ran.stdout }}"
+        quiet: true
 
     - name: Run a single role by its tag
       ansible.builtin.include_tasks: steps/run.yml

@@ -7,3 +7,18 @@
   run_once: true
   when: ansible_play_hosts | map('extract', hostvars) | selectattr('__topology', 'undefined') | length > 0
   tags: always
+
+# Only in site, which begins with preflight. The status at its end is always shown.
+- name: Check why control plane nodes have left the run
+  ansible.builtin.include_tasks:
+    file: lost_hosts.yml
+    apply:
+      run_once: true
+      tags: always
+  vars:
+    __lost: >-
+      {{ __topology.control_plane | select('in', ansible_play_hosts_all) | reject('in', ansible_play_hosts)
+         | reject('in', __unreachable | default([])) }}
+  run_once: true
+  when: __preflight is defined and not __read_only | default(false) and __lost | length > 0
+  tags: always

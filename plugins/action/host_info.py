@@ -27,4 +27,5 @@ class ActionModule(ActionBase):
         except AnsibleError as error:
             result.update(failed=True, msg=str(error))
         result["controller_clock"] = {"started": started, "ended": time.time()}
+        result["pipelining"] = bool(self._is_pipelining_enabled("new"))
         return result

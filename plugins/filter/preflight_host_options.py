@@ -39,10 +39,11 @@ from typing import Any
 
 from ..plugin_utils.inventory.hostvars import read_inventory
 from ..plugin_utils.preflight.probes import host_options
+from ..plugin_utils.preflight.role_options import role_options
 
 
 def preflight_host_options(hostvars: dict[str, Any], groups: dict[str, list[str]]) -> dict[str, dict[str, Any]]:
-    return host_options(read_inventory(hostvars, groups))
+    return host_options(read_inventory(hostvars, groups, extra=role_options()))
 
 
 class FilterModule:

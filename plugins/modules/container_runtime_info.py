@@ -15,6 +15,8 @@ options:
   cni_plugins: {type: list, elements: str, default: [], description: Names of the CNI plugins.}
   oci_runtime: {type: str, default: runc, description: Name or path of the OCI runtime.}
   paths: {type: list, elements: path, default: [], description: Paths to test for existence.}
+  version: {type: str, description: Desired version of containerd. The module fails if the host cannot get it.}
+  source: {type: str, default: urls, description: Source of containerd.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -34,19 +36,21 @@ plugins: {type: dict, returned: always, description: Version of each CNI plugin 
 oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
 oci_runtime_version: {type: str, returned: always, description: Version of the OCI runtime., sample: 1.1.15}
 paths: {type: list, elements: str, returned: always, description: The O(paths) that exist.}
-architecture: {type: str, returned: always, description: Output of C(uname -m)., sample: x86_64}
+architecture: {type: str, returned: always, description: CPU architecture in the spelling of Go., sample: amd64}
+package: {type: str, returned: always, description: The Debian package that owns containerd. Can be empty.}
+is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
 """
 
 import os
-import re
 
+from ..module_utils._cluster.runtime import ARCHITECTURES, runtime_problems
 from ..module_utils._host.host import Host
+from ..module_utils._host.runtime import find_oci_runtime, read_runtime_state, read_version
+from ..module_utils._host.services import Service
+from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 
 BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
-VERSION = re.compile(r"(?:^|[\s:])v?(\d+\.\d+\.\d+\S*)")
-# crun's version can have two parts, and both runtimes also print the version of the specification.
-OCI_VERSION = re.compile(r"version v?(\d+(?:\.\d+)+)")
 
 ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
@@ -54,25 +58,28 @@ ARGUMENT_SPEC = {
     "cni_plugins": {"type": "list", "elements": "str", "default": []},
     "oci_runtime": {"type": "str", "default": "runc"},
     "paths": {"type": "list", "elements": "path", "default": []},
+    "version": {"type": "str"},
+    "source": {"type": "str", "default": "urls"},
 }
 
 
-def read_version(host: Host, *argv: str, pattern: re.Pattern[str] = VERSION) -> str:
-    """Return the version that a command prints, or "". A CNI plugin prints it to stderr if CNI_COMMAND is unset."""
-    result = host.run(argv)
-    match = pattern.search(result.stdout + result.stderr)
-    return match[1] if match else ""
-
-
 def work(host: Host, params: Params) -> Result:
-    oci_runtime = host.which(params["oci_runtime"], prefer=["/usr/sbin", "/usr/local/sbin"]) or ""
+    state = read_runtime_state(host, params["oci_runtime"])
+    if params["version"] is not None and (
+        problems := list(runtime_problems(state, params["version"], params["source"]))
+    ):
+        raise InputError(problems)
+    owner = host.run(["dpkg-query", "--search", "/usr/bin/containerd"]).stdout if params["source"] == "packages" else ""
     return {
         "binaries": {name: read_version(host, f"{params['bin_dir']}/{name}", "-v") for name in BINARIES},
         "plugins": {name: read_version(host, f"{params['cni_bin_dir']}/{name}") for name in params["cni_plugins"]},
-        "oci_runtime": oci_runtime,
-        "oci_runtime_version": oci_runtime and read_version(host, oci_runtime, "--version", pattern=OCI_VERSION),
+        "oci_runtime": find_oci_runtime(host, params["oci_runtime"]),
+        "oci_runtime_version": state.oci_version,
         "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
-        "architecture": os.uname().machine,
+        "architecture": ARCHITECTURES.get(state.architecture, state.architecture),
+        "package": owner.partition(":")[0],
+        # A kubelet that keeps crashing counts, because a broken containerd causes that.
+        "is_node": host.exists("/etc/kubernetes/kubelet.conf") and Service(host, "kubelet").show().active != "inactive",
     }
 
 

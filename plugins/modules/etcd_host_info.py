@@ -50,17 +50,14 @@ data_owner: {type: str, returned: with O(version), description: Member and clust
 """
 
 import os
-import re
 
-from ..module_utils._etcd.certificates import trusts_other_ca
 from ..module_utils._etcd.declared import member_problems, version_problems
 from ..module_utils._etcd.flags import build_flags
-from ..module_utils._etcd.host_problems import DesiredMember, EtcdHostState, host_problems
+from ..module_utils._etcd.host_problems import DesiredMember, host_problems
 from ..module_utils._etcd.install import BINARIES, Source, package_names, plan_install, source_problems
-from ..module_utils._etcd.paths import BACKUP_SCRIPTS, CA_CERT, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
-from ..module_utils._host.etcd_data import read_data_owner
+from ..module_utils._etcd.paths import BACKUP_SCRIPTS, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
+from ..module_utils._host.etcd_state import PACKAGED, read_state, read_version
 from ..module_utils._host.host import Host
-from ..module_utils._host.info import listening
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
@@ -77,38 +74,6 @@ ARGUMENT_SPEC = {
     "wal_dir": {"type": "str", "default": ""},
     "client_dir": {"type": "path", "default": "/etc/kubernetes/etcd"},
 }
-PACKAGED = "/usr/bin/etcd"
-
-
-def read_version(host: Host, binary: str) -> str:
-    """Return the version of a binary, or "" if it reports none."""
-    result = host.run([binary, "--version" if binary.endswith("etcd") else "version"])
-    match = re.search(r"version: *v?(\d+\.\d+\.\d+)", result.stdout, re.IGNORECASE)
-    return match[1] if match and not result.rc else ""
-
-
-def read_state(host: Host, desired: DesiredMember, version: str, packaged: bool, ca_cert: str) -> EtcdHostState:
-    """Return the state of a host on which `version` is installed."""
-    properties = host.run(["systemctl", "show", "etcd", "--property=FragmentPath,MainPID"]).stdout
-    unit = dict(line.partition("=")[::2] for line in properties.splitlines())
-    wal_flag = re.search(r'"--wal-dir=([^"]+)"', host.read(UNIT))
-    data_dir = host.path(desired.data_dir)
-    entries = os.listdir(data_dir) if os.path.isdir(data_dir) else []
-    return EtcdHostState(
-        managed=host.exists(INITIAL_ENV),
-        packaged=packaged,
-        unit_path=unit.get("FragmentPath", ""),
-        unit_pid=int(unit.get("MainPID") or 0),
-        # On a mount point, the role moves old data into hidden directories.
-        data=sorted(name for name in entries if name != "lost+found" and not name.startswith(".")),
-        data_owner=str(read_data_owner(host, desired.data_dir, desired.wal_dir) or ""),
-        has_separate_wal=bool(desired.wal_dir and host.glob(f"{desired.wal_dir}/*.wal")),
-        unit_wal_dir=wal_flag[1] if wal_flag else "",
-        other_binaries={PACKAGED: read_version(host, PACKAGED)} if host.which(PACKAGED) and not packaged else {},
-        listening=listening(host),
-        version=version,
-        other_ca=trusts_other_ca(host.read(CA_CERT), ca_cert),
-    )
 
 
 def read_holds(host: Host, source: Source) -> dict[str, list[str]]:

@@ -39,6 +39,7 @@ from ..module_utils._clients.endpoint import is_local
 from ..module_utils._cluster.health import HostHealth, as_data
 from ..module_utils._host import health, info, resilience, swap
 from ..module_utils._host.host import Host
+from ..module_utils._host.services import keepalived_stands_by
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
@@ -52,6 +53,7 @@ def work(host: Host, params: Params) -> Result:
     started = host.clock.time()
     state = HostHealth(
         holds_vip=is_local(params["address"]),
+        keepalived_stands_by=keepalived_stands_by(host),
         units=tuple(health.units(host)),
         components=tuple(health.components(host)),
         control_plane_stopped=info.control_plane_stopped(host),

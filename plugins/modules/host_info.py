@@ -18,6 +18,7 @@ extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
 options:
+  roles: {type: dict, default: {}, description: "Internal: the variables of the roles whose rules to apply."}
   neighbors:
     description: IP addresses to look up with ARP or Neighbor Discovery. Addresses in other subnets are skipped.
     type: list
@@ -31,32 +32,17 @@ options:
     description: The cluster's VRRP router. If the host already runs it, its time replaces O(vrrp_seconds).
     type: dict
     suboptions:
-      vrid:
-        description: Router ID.
-        type: int
-        required: true
-      address:
-        description: Virtual IP.
-        type: str
-        required: true
-      seconds:
-        description: Seconds to listen.
-        type: float
-        required: true
+      vrid: {type: int, required: true, description: Router ID.}
+      address: {type: str, required: true, description: Virtual IP.}
+      seconds: {type: float, required: true, description: Seconds to listen.}
   connect:
     description: TCP ports to test.
     type: list
     elements: dict
     default: []
     suboptions:
-      address:
-        description: IPv4 or IPv6 address.
-        type: str
-        required: true
-      port:
-        description: Port number.
-        type: int
-        required: true
+      address: {type: str, required: true, description: IPv4 or IPv6 address.}
+      port: {type: int, required: true, description: Port number.}
   connect_seconds:
     description: Connection timeout in seconds.
     type: float
@@ -81,6 +67,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+roles: {type: dict, returned: success, description: "Internal: what each of O(roles) would reject."}
+certificates: {type: list, elements: dict, returned: success, description: C(path) and C(seconds_left) of each.}
+disconnected: {type: list, elements: str, returned: success, description: Addresses of O(connect) where even SSH fails.}
+keepalived_stands_by: {type: bool, returned: success, description: Whether keepalived certainly does not claim the VIP.}
+pipelining: {type: bool, returned: always, description: Whether Ansible runs modules without writing them to files.}
+swap_at_boot: {type: list, elements: str, returned: success, description: What enables swap at the next boot.}
 hostname:
   description: Hostname.
   returned: success
@@ -208,7 +200,10 @@ import threading
 from typing import Any
 
 from ..module_utils._host import info, network_probe
+from ..module_utils._host.health import certificates
 from ..module_utils._host.host import Host
+from ..module_utils._host.role_checks import check_role
+from ..module_utils._host.services import keepalived_stands_by
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net import host_facts
@@ -223,6 +218,7 @@ ROUTER = {
 TARGET = {"address": {"type": "str", "required": True}, "port": {"type": "int", "required": True}}
 
 ARGUMENT_SPEC = {
+    "roles": {"type": "dict", "default": {}},
     "neighbors": {"type": "list", "elements": "str", "default": []},
     "vrrp_seconds": {"type": "float", "default": 0},
     "vrrp_router": {"type": "dict", "options": ROUTER},
@@ -268,7 +264,12 @@ def work(host: Host, params: Params) -> Result:
         "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_configs(host)),
         "neighbors": network_probe.probe_neighbors(params["neighbors"], interfaces),
         "connections": network_probe.probe_ports(params["connect"], params["connect_seconds"]),
+        "certificates": [certificate._asdict() for certificate in certificates(host)],
+        "keepalived_stands_by": keepalived_stands_by(host),
+        "roles": {role: check_role(host, role, values) for role, values in params["roles"].items()},
     }
+    ssh_ports = result["sshd"]["ports"] if result["sshd"] else [22]
+    result["disconnected"] = network_probe.disconnected(result["connections"], ssh_ports, params["connect_seconds"])
     if seconds > 0:
         listener.join()
     clock = {"started": started, "ended": host.clock.time(), "synchronized": info.clock_synchronized()}

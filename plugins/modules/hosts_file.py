@@ -12,7 +12,7 @@ description:
   - Writes a line for each address of each entry, with the canonical name first.
   - An unmanaged line conflicts if it maps a name of the block to another address. The module either fails before
     it changes anything, or removes the name and saves the line as a comment, which O(state=absent) restores.
-  - Always removes the names of O(hostname) from loopback lines.
+  - Always removes the names of O(hostname) from loopback lines. With O(hostname), adds a missing C(localhost).
 options:
   path: {type: path, default: /etc/hosts, description: Path of the hosts file. A symbolic link is followed.}
   state: {type: str, choices: [present, absent], default: present, description: Whether the block exists.}
@@ -130,7 +130,8 @@ def work(host: Host, params: Params) -> Result:
     result: dict[str, Any] = {"changed_lines": []}
     if params["state"] == "present":
         entries = with_system_name(parse_entries(params["entries"], params["domain"]), hostname, socket.gethostname())
-        file = with_block(text or "", marker, entries, hostname, path, comment=params["conflicts"] == "comment")
+        comment = params["conflicts"] == "comment"
+        file = with_block(text or "", marker, entries, hostname, path, comment=comment, localhost=bool(hostname))
         result["changed_lines"] = [line._asdict() for line in file.changed_lines]
         for warning in file.warnings:
             host.warn(warning)

@@ -22,6 +22,14 @@ options:
   endpoint: {type: str, description: Name or address of the API endpoint. Required unless O(command=reset).}
   endpoint_port: {type: int, default: 6443, description: Port of the API endpoint.}
   endpoint_required: {type: bool, default: false, description: Whether C(init) fails if no load balancer listens.}
+  existing_cluster:
+    description: Where to look for an existing cluster. If there are signs of one, the first C(init) fails.
+    type: dict
+    suboptions:
+      states: {type: dict, required: true, description: State of each host by name. Empty if it is unknown.}
+      addresses: {type: list, elements: str, required: true, description: Addresses of the other API servers.}
+      port: {type: int, required: true, description: Port of the API servers.}
+      kubeconfig: {type: str, required: true, description: The admin kubeconfig on the controller if it exists.}
   pod_network:
     description: The routed pod network. A reset removes it.
     type: dict
@@ -76,7 +84,15 @@ import secrets
 from typing import Any
 
 from ..module_utils._cluster.kubeadm_config import with_secrets
-from ..module_utils._host.cluster_state import RECORD, host_lock, read_record, record_start, record_success
+from ..module_utils._cluster.next_step import second_cluster_problems
+from ..module_utils._host.cluster_state import (
+    RECORD,
+    host_lock,
+    listening_addresses,
+    read_record,
+    record_start,
+    record_success,
+)
 from ..module_utils._host.host import Host
 from ..module_utils._host.kubeadm import Kubeadm, reset_host
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -90,6 +106,15 @@ ARGUMENT_SPEC = {
     "endpoint": {"type": "str"},
     "endpoint_port": {"type": "int", "default": 6443},
     "endpoint_required": {"type": "bool", "default": False},
+    "existing_cluster": {
+        "type": "dict",
+        "options": {
+            "states": {"type": "dict", "required": True},
+            "addresses": {"type": "list", "elements": "str", "required": True},
+            "port": {"type": "int", "required": True},
+            "kubeconfig": {"type": "str", "required": True},
+        },
+    },
     "pod_network": {
         "type": "dict",
         "options": {
@@ -151,6 +176,10 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
     command, config, ignored_checks = params["command"], params["config"], list(params["ignore_preflight_errors"])
     kubeadm = Kubeadm(host, binary, params["endpoint"], params["endpoint_port"])
     if command == "init":
+        if not resume and (existing := params["existing_cluster"]):
+            listening = listening_addresses(existing["addresses"], existing["port"])
+            if problems := second_cluster_problems(existing["states"], listening, existing["kubeconfig"]):
+                raise InputError(problems)
         kubeadm.check_init(config, endpoint_required=params["endpoint_required"], resume=resume)
         if resume:
             ignored_checks += kubeadm.leftover_checks(config, ignored_checks)

@@ -27,7 +27,7 @@ options:
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the Kubernetes binaries.}
   version: {type: str, description: Desired Kubernetes version.}
   kubelet_configuration: {type: dict, default: {}, description: Fields that replace those of RV(kubelet_drop_in).}
-  wait: {type: int, default: 0, description: Seconds to wait for an API server if the host can only join.}
+  wait: {type: int, default: 0, description: Seconds to wait for an API server unless the host runs C(init).}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
@@ -75,7 +75,7 @@ import sys
 
 from ..module_utils._cluster.next_step import ENDPOINT, ApiServer, NextStep, next_step
 from ..module_utils._cluster.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
-from ..module_utils._cluster.versions import parse_version, skew_problems
+from ..module_utils._cluster.versions import FIX, parse_version, skew_problems
 from ..module_utils._cluster.x509 import alternative_names
 from ..module_utils._host.cluster_state import PKI, read_host_state, ready_api_servers
 from ..module_utils._host.host import Host
@@ -116,7 +116,11 @@ def work(host: Host, params: Params) -> Result:
         state, servers = read_host_state(host), ready_api_servers(targets)
         return next_step(hostname, control_plane, state, servers), servers
 
-    step, servers = host.poll(inspect, lambda result: result[0].next_step != "wait", params["wait"], interval=1)
+    def is_final(result: tuple[NextStep, list[ApiServer]]) -> bool:
+        step, servers = result
+        return bool(servers) if step.next_step == "none" else step.next_step != "wait"
+
+    step, servers = host.poll(inspect, is_final, params["wait"], interval=1)
     binaries = {name: installed_version(host, params["bin_dir"], name) for name in VERSION_ARGS}
     desired = parse_version(params["version"] or "")
     running = servers[0].version if servers else ""
@@ -133,7 +137,7 @@ def work(host: Host, params: Params) -> Result:
         "architecture": os.uname().machine,
         "debian": host.exists("/etc/debian_version"),
         "nftables": host.which("/usr/sbin/nft") is not None,
-        "problems": [str(problem) for problem in problems],
+        "problems": [f"{problem}; {FIX}" for problem in problems],
     }
 
 

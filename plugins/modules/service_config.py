@@ -25,6 +25,12 @@ options:
       content: {type: str, required: true, description: Text of the file.}
       mode: {type: str, default: "0644", description: Permissions in octal digits.}
       validate: {type: str, description: Command that must accept changed content. V(%s) is a temporary copy.}
+  environment_file:
+    description: A file that only root may read, and whose content is never logged. Empty content removes it.
+    type: dict
+    suboptions:
+      path: {type: path, required: true, description: Path of the file.}
+      content: {type: str, required: true, description: Text of the file.}
   drop_ins: {type: list, elements: path, default: [], description: Drop-ins that systemd must load if they exist.}
   apply: {type: str, choices: [reload, restart], default: reload, description: How to apply changed files.}
   timeout: {type: int, default: 30, description: Seconds to wait until the unit is active.}
@@ -64,6 +70,13 @@ ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},
     "files": {"type": "list", "elements": "path", "default": []},
     "config": {"type": "list", "elements": "dict", "default": [], "options": FILE_OPTIONS},
+    "environment_file": {
+        "type": "dict",
+        "options": {
+            "path": {"type": "path", "required": True},
+            "content": {"type": "str", "required": True, "no_log": True},
+        },
+    },
     "drop_ins": {"type": "list", "elements": "path", "default": []},
     "apply": {"type": "str", "choices": ["reload", "restart"], "default": "reload"},
     "timeout": {"type": "int", "default": 30},
@@ -99,12 +112,19 @@ def converge(host: Host, params: Params) -> Result:
         service.save_fingerprint("")  # if this run is interrupted, the next one reloads again
     result = apply_verbs(host, service, verbs, params["timeout"])
     if on_disk and not result.get("failed"):
-        service.save_fingerprint(on_disk)
+        service.save_fingerprint(
+            on_disk, [file["path"] for file in params["config"] if file["path"] in params["files"]]
+        )
     return result
 
 
 def work(host: Host, params: Params) -> Result:
-    config = write_config_files(host, params["config"]) if params["config"] else {}
+    files, environment = params["config"], params["environment_file"]
+    if environment and environment["content"]:
+        files = [{**environment, "mode": "0600", "validate": None}, *files]
+    config = write_config_files(host, files) if files else {}
+    if environment and not environment["content"] and not host.check_mode:
+        host.remove(environment["path"])
     result = converge(host, params)
     return {**config, **result, "changed": bool(config.get("changed") or result["steps"])}
 

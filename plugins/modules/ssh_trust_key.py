@@ -49,7 +49,14 @@ import pwd
 from ..module_utils._host.files import acting_as, read_exact, set_permissions
 from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_keygen import new_key
-from ..module_utils._host.ssh_trust import NEXT_SUFFIX, OPTIONS, TrustOptions, parse_options, sshd_settings
+from ..module_utils._host.ssh_trust import (
+    NEXT_SUFFIX,
+    OPTIONS,
+    TrustOptions,
+    check_key_size,
+    parse_options,
+    sshd_settings,
+)
 from ..module_utils._hosts.ssh_lines import key_owner, parse_key
 from ..module_utils._hosts.sshd import Settings, login_problems, port
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -150,8 +157,7 @@ def work(host: Host, params: Params) -> Result:
         with acting_as(user):
             return {"changed": remove_pairs(host, options)}
     key_type, bits, stage = params["type"], params["bits"], params["stage"]
-    if key_type == "rsa" and bits < 3072:
-        raise InputError([Problem("bits", str(bits), "3072 or more")])
+    check_key_size(key_type, bits)
     settings = sshd_settings(host, user.pw_name)
     if trust.sources and (problems := login_problems(settings, user.pw_name)):
         raise InputError(problems)

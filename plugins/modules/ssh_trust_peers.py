@@ -54,8 +54,8 @@ from ..module_utils._host.ssh_trust import (
 )
 from ..module_utils._hosts import ssh_lines
 from ..module_utils._hosts.managed_block import SplitFile, insert_block, join_lines
-from ..module_utils._hosts.sshd import authorized_keys_path
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._hosts.sshd import authorized_keys_path, key_file_problems
+from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 
 KNOWN_HOSTS = "/etc/ssh/ssh_known_hosts"
@@ -101,11 +101,9 @@ def work(host: Host, params: Params) -> Result:
     key_options, from_addresses = params["authorized_options"], params["authorized_from_addresses"]
     ssh_lines.check_options(key_options)
     settings = sshd_settings(host, user.pw_name)
-    path = authorized_keys_path(settings, user.pw_name, user.pw_dir)
-    if path is None and trust and trust.sources:
-        expected = f"a file in the home directory of {user.pw_name}"
-        raise InputError([Problem("sshd: AuthorizedKeysFile", " ".join(settings["authorizedkeysfile"]), expected)])
-    path = path or f"{user.pw_dir}/.ssh/authorized_keys"
+    if trust and trust.sources and (problems := key_file_problems(settings, user.pw_name, user.pw_dir)):
+        raise InputError(problems)
+    path = authorized_keys_path(settings, user.pw_name, user.pw_dir) or f"{user.pw_dir}/.ssh/authorized_keys"
     system, home = stage_client_files(host, options, from_addresses), FileChanges(host)
     with acting_as(user):
         file = read_block(host, path)

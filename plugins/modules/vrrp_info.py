@@ -37,6 +37,7 @@ RETURN = r"""
 holds_vip: {type: bool, returned: success, description: Whether this host holds the VIP.}
 other_holders: {type: list, elements: str, returned: success, description: Addresses of other hosts that advertise it.}
 service: {type: str, returned: success, description: State of the keepalived unit., sample: active}
+stray: {type: bool, returned: success, description: Whether the host has a duplicate of the VIP without keepalived.}
 problems: {type: list, elements: str, returned: success, description: Empty if keepalived runs and one host is active.}
 """
 
@@ -49,7 +50,7 @@ from collections.abc import Iterator
 
 from ..module_utils._host.host import Host
 from ..module_utils._host.info import interfaces
-from ..module_utils._host.services import Service
+from ..module_utils._host.services import Service, keepalived_stands_by
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.keepalived import VipState, active_routers, vip_problems
@@ -98,7 +99,9 @@ def work(host: Host, params: Params) -> Result:
     def read_state() -> VipState:
         others = active_routers(capture(params["interface"], 6 if ":" in vip else 4, params["listen"]), params["vrid"])
         local = [parse_address(entry["address"]) for interface in interfaces() for entry in interface["addresses"]]
-        return VipState(Service(host, "keepalived").show().active, parse_address(vip) in local, others)
+        holds_vip = parse_address(vip) in local
+        stray = holds_vip and bool(others) and keepalived_stands_by(host)
+        return VipState(Service(host, "keepalived").show().active, holds_vip, others, stray)
 
     state = host.poll(read_state, lambda state: not vip_problems(vip, state), params["wait"], interval=0)
     return {**state._asdict(), "problems": vip_problems(vip, state)}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from textwrap import shorten
 from typing import Any
@@ -12,6 +13,8 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 MAX_SHOWN_LENGTH = 120
+# The texts that mean the same in a configuration file, in a module and after the filters bool, int and float.
+_SPELLINGS = {"bool": "true|false|yes|no|on|off|1|0", "float": r"-?\d+(\.\d+)?", "int": r"-?\d+"}
 _TYPE_NAMES = {
     "bool": "true or false",
     "dict": "a mapping",
@@ -23,21 +26,24 @@ _TYPE_NAMES = {
 }
 
 
-def value_errors(name: str, spec: Mapping[str, Any], value: Any) -> Iterator[tuple[str, str]]:
-    """Yield what was found and what is expected, for an invalid value or each invalid item of a list."""
+def value_errors(name: str, spec: Mapping[str, Any], value: Any, *, raw: bool = False) -> Iterator[tuple[str, str]]:
+    """Yield what was found and what is expected, for an invalid value or each invalid item of a list.
+
+    With `raw`, the value must be usable as it is: Ansible validates the variables of a role, but never converts them.
+    """
     if spec.get("type") == "list" and isinstance(value, list):
         item_spec = _item_spec(spec)
         for index, item in enumerate(value):
-            if reason := _validate(name, item_spec, item):
+            if reason := _validate(name, item_spec, item, raw):
                 yield f"[{index}]: {reason}", _expected(item_spec)
-    elif reason := _validate(name, spec, value):
+    elif reason := _validate(name, spec, value, raw):
         yield reason, _expected(spec)
 
 
-def _validate(name: str, spec: Mapping[str, Any], value: Any) -> str:
+def _validate(name: str, spec: Mapping[str, Any], value: Any, raw: bool) -> str:
     """Return a description of an invalid value, or "" if it is valid."""
     reasons = ArgumentSpecValidator({name: spec}).validate({name: value}).error_messages
-    if not reasons and not _has_non_scalar_string(spec, value):
+    if not reasons and not _has_wrong_type(spec, value, raw):
         return ""
     if spec.get("no_log"):
         return "a secret value"
@@ -45,14 +51,18 @@ def _validate(name: str, spec: Mapping[str, Any], value: Any) -> str:
     return shorten(shown, MAX_SHOWN_LENGTH, placeholder=" ...")
 
 
-def _has_non_scalar_string(spec: Mapping[str, Any], value: Any) -> bool:
-    """Return whether a string option has a list or mapping, which Ansible's validator would silently convert."""
+def _has_wrong_type(spec: Mapping[str, Any], value: Any, raw: bool) -> bool:
+    """Return whether any part has a wrong type that Ansible's validator accepts, because it could convert it."""
     kind = spec.get("type", "str")
     if kind == "list" and isinstance(value, list):
-        return any(_has_non_scalar_string(_item_spec(spec), item) for item in value)
+        return any(_has_wrong_type(_item_spec(spec), item, raw) for item in value)
     if kind == "dict" and isinstance(value, Mapping):
         options = spec.get("options") or {}
-        return any(_has_non_scalar_string(options[key], item) for key, item in value.items() if key in options)
+        return any(_has_wrong_type(options[key], item, raw) for key, item in value.items() if key in options)
+    if raw and kind in ("list", "dict"):
+        return True
+    if raw and kind in _SPELLINGS and value is not None:
+        return not re.fullmatch(_SPELLINGS[kind], str(value), re.IGNORECASE)
     return kind in ("str", "path") and isinstance(value, (list, Mapping))
 
 

@@ -92,17 +92,13 @@ def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:
     """Return the hosts in the formats that the roles take."""
     hosts = {host.name: _host(topology, host) for host in topology.hosts}
     targets = [{"name": name, "address": host["address"]} for name, host in hosts.items()]
-    entries = [{"name": name, "addresses": host["addresses"]} for name, host in hosts.items()]
-    if topology.settings["kube_ha_mode"] == "keepalived":  # Otherwise the role external_lb maps the endpoint's name.
-        address = str(topology.settings["kube_ha_address"])
-        entries.append({"name": topology.settings["kube_ha_name"], "addresses": [address], "type": "endpoint"})
     members = topology.control_plane if topology.etcd_mode == "stacked" else topology.etcd
     return {
         "hosts": list(hosts.values()),
         "api_servers": [target for target in targets if target["name"] in topology.control_plane],
         "load_balancer_hosts": [target for target in targets if target["name"] in topology.load_balancers],
         "etcd_members": [_etcd_member(hosts[name]) for name in members],
-        "hosts_entries": entries,
+        "hosts_entries": topology.hosts_entries(),
         "ssh_trust_hosts": [_ssh_trust_host(host, name in topology.control_plane) for name, host in hosts.items()],
     }
 

@@ -6,21 +6,32 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from .health import Certificate
 
 DAY = 86400
+_SERVING = "/etc/kubernetes/pki/apiserver.crt"
 
 
-def expiring(certificates: Iterable[Certificate]) -> Iterator[tuple[str, str]]:
-    """Yield what was found and the fix, once for all certificates of a host that are renewed in the same way."""
+class Expiry(NamedTuple):
+    """Certificates that are due. `blocks_site` is true if the control plane is down until they are renewed by hand."""
+
+    found: str
+    fix: str
+    blocks_site: bool
+
+
+def expiring(certificates: Iterable[Certificate]) -> Iterator[Expiry]:
+    """Yield one entry for all certificates of a host that are renewed in the same way."""
     due: dict[str, list[Certificate]] = {}
     for certificate in sorted(certificates, key=lambda certificate: certificate.seconds_left):
         warn_seconds, fix = _renewal(certificate)
         if certificate.seconds_left < warn_seconds:
             due.setdefault(fix, []).append(certificate)
     for fix, (first, *others) in due.items():
-        yield f"{first.path} {describe(first)}" + (f" ({len(others)} more due)" if others else ""), fix
+        found = f"{first.path} {describe(first)}" + (f" ({len(others)} more due)" if others else "")
+        yield Expiry(found, fix, any(entry.path == _SERVING and entry.seconds_left <= 0 for entry in (first, *others)))
 
 
 def _renewal(certificate: Certificate) -> tuple[float, str]:

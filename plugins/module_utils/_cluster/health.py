@@ -17,6 +17,7 @@ class UnitHealth(NamedTuple):
     enabled: bool = True
     permanent: bool = True  # It has an [Install] section, unlike a service that a timer starts.
     suspended: bool = False  # by SIGSTOP, which systemd does not notice
+    edited_files: tuple[str, ...] = ()
 
 
 class Component(NamedTuple):
@@ -80,6 +81,7 @@ class HostHealth(NamedTuple):
     """The state of a host. The defaults describe a host about which nothing is known."""
 
     holds_vip: bool = False
+    keepalived_stands_by: bool = False
     units: tuple[UnitHealth, ...] = ()
     components: tuple[Component, ...] = ()
     control_plane_stopped: bool = False  # by a playbook that has moved the manifests aside

@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal, NamedTuple, Optional
 
+from .._kube.api.errors import Problem
+
 State = Literal["clean", "incomplete", "joined", "foreign"]
 
 # The name of the ApiServer that responds at the API endpoint. Its host is unknown.
@@ -59,6 +61,27 @@ def next_step(hostname: str, control_plane: Sequence[str], host: HostState, serv
     if state == "clean" and not servers and hostname == control_plane[0]:
         return NextStep("init", state, "is the first control plane node, and no API server is ready")
     return NextStep("wait", state, f"finds no ready API server on {', '.join(control_plane)}")
+
+
+def second_cluster_problems(states: Mapping[str, str], listening: Sequence[str], kubeconfig: str) -> list[Problem]:
+    """Return a problem if a cluster exists although no API server is ready, for example because it has no quorum.
+
+    Args:
+        states: The State of each host of the cluster, or "" if it is excluded or unreachable.
+        listening: The API servers that accept connections.
+        kubeconfig: The admin kubeconfig on the controller, or "". It is obsolete if all hosts are known to be clean.
+    """
+    signs = [f"{address} accepts connections" for address in listening]
+    if nodes := [name for name, state in states.items() if state not in ("", "clean")]:
+        signs.append(f"there are files of a node on {', '.join(nodes)}")
+    if kubeconfig and (unknown := [name for name, state in states.items() if not state]):
+        signs.append(f"{kubeconfig} exists, and the state of {', '.join(unknown)} is unknown")
+    found = f"false, and kubeadm init would create a second cluster: {'; '.join(signs)}"
+    expected = (
+        "a ready API server to join; start the other control plane nodes or restore etcd. "
+        "To give up that cluster, run quorum.kube.reset on all hosts, or set this variable to true"
+    )
+    return [Problem("kubeadm_init_confirm", found, expected)] if signs else []
 
 
 def _state(host: HostState, servers: Sequence[ApiServer]) -> State:

@@ -13,6 +13,8 @@ from .._kube.api.errors import Problem
 OLDEST = (1, 34)
 NEWEST = (1, 37)
 
+FIX = "set kube_version to that version; no playbook upgrades a cluster yet, so run kubeadm upgrade first"
+
 _VERSION = re.compile(r"v?(\d+)\.(\d+)\.(\d+)(?:[-+].*)?")
 
 

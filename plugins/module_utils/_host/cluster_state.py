@@ -8,6 +8,7 @@ from __future__ import annotations
 import base64
 import fcntl
 import json
+import os
 import re
 import socket
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,11 +19,13 @@ from typing import Any, Optional
 from .._clients.https import HttpClient, tls_context
 from .._cluster.next_step import ApiServer, HostState
 from .._cluster.x509 import public_key_hash
+from .._kube.api.errors import InputError, Problem
 from .._net.urls import host_port
 from .files import read_exact
 from .host import Host
 
-LOCK = "/run/lock/quorum.kube-kubeadm"
+LOCK = "/run/quorum.kube/kubeadm.lock"
+LOCK_SECONDS = 900
 RECORD = "/var/lib/quorum.kube/kubeadm.json"
 PKI = "/etc/kubernetes/pki"
 
@@ -36,22 +39,38 @@ _TIMEOUT_SECONDS = 2.0
 
 @contextmanager
 def host_lock(host: Host) -> Iterator[None]:
-    """Wait until no other run uses kubeadm on this host, and lock others out."""
-    with open(host.path(LOCK), "w", encoding="ascii") as file:
-        fcntl.flock(file, fcntl.LOCK_EX)
+    """Wait until no other run uses kubeadm on this host, and lock others out. Raise InputError after LOCK_SECONDS."""
+    # Every user who can open the file can lock it.
+    os.makedirs(os.path.dirname(host.path(LOCK)), mode=0o700, exist_ok=True)
+    descriptor = os.open(host.path(LOCK), os.O_CREAT | os.O_WRONLY, 0o600)
+    try:
+        if not host.poll(lambda: _try_lock(descriptor), bool, LOCK_SECONDS, interval=0.2):
+            expected = "no other run on this host; find the process with lslocks"
+            raise InputError([Problem(LOCK, f"still locked after {LOCK_SECONDS} s", expected)])
         yield
+    finally:
+        os.close(descriptor)
+
+
+def _try_lock(descriptor: int) -> bool:
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        return False
+    return True
 
 
 def read_host_state(host: Host) -> HostState:
     """Return the state on disk. kubeadm outlives an interrupted run, so wait until it has ended."""
-    state = _read_state(host)
+    state = peek_host_state(host)
     if state.record is None or state.record.get("done"):
         return state
     with host_lock(host):
-        return _read_state(host)
+        return peek_host_state(host)
 
 
-def _read_state(host: Host) -> HostState:
+def peek_host_state(host: Host) -> HostState:
+    """Return the state on disk without waiting."""
     paths = [f"/etc/kubernetes/{name}" for name in _KUBEADM_FILES]
     return HostState(list(filter(host.exists, paths)), ca_cert_hash(host), read_record(host))
 
@@ -127,8 +146,15 @@ def connection_error(address: str, port: int) -> str:
         return f"{host_port(address, port)}: {error.strerror or error}"
 
 
-def etcd_contains_cluster(host: Host, etcd: Mapping[str, Any]) -> bool:
-    """Return whether kubeadm's `etcd.external` contains Kubernetes objects; False if no member responds."""
+def listening_addresses(addresses: Sequence[str], port: int) -> list[str]:
+    """Return `address:port` for each address that accepts a TCP connection."""
+    with ThreadPoolExecutor() as pool:
+        errors = pool.map(lambda address: connection_error(address, port), addresses)
+        return [host_port(address, port) for address, error in zip(addresses, errors) if not error]
+
+
+def etcd_contains_cluster(host: Host, etcd: Mapping[str, Any]) -> Optional[bool]:
+    """Return whether kubeadm's `etcd.external` contains Kubernetes objects; None if no member responds."""
     context = tls_context(*(host.path(etcd[name]) for name in ("caFile", "certFile", "keyFile")))
     key, end = (base64.b64encode(text).decode() for text in (b"/registry/", b"/registry0"))
     query = json.dumps({"key": key, "range_end": end, "limit": 1, "keys_only": True})
@@ -137,4 +163,4 @@ def etcd_contains_cluster(host: Host, etcd: Mapping[str, Any]) -> bool:
         response = _request(HttpClient(address.strip("[]"), int(port), context), "/v3/kv/range", query)
         if response is not None:
             return bool(json.loads(response).get("kvs"))
-    return False
+    return None

@@ -19,7 +19,7 @@ from .._cluster.api_health import cluster_health
 from .._cluster.health import Certificate, ClusterHealth, Component, FileSystem, UnitHealth
 from .._cluster.x509 import validity
 from .._net.host_facts import memory_bytes
-from .host import Host
+from .host import CommandResult, Host
 from .services import Service
 
 ADMIN_CONF = "/etc/kubernetes/admin.conf"
@@ -51,10 +51,12 @@ def units(host: Host) -> Iterator[UnitHealth]:
     """Yield the units of the cluster's programs, and those named quorum-kube-*, if they exist and are not masked."""
     paths = (path for path in host.glob("/etc/systemd/system/quorum-kube-*") if not os.path.isdir(host.path(path)))
     for name in (*_UNITS, *(os.path.basename(path).removesuffix(".service") for path in paths)):
-        unit = Service(host, name).show()
+        service = Service(host, name)
+        unit = service.show()
         if unit.loaded:
             permanent = any("[Install]" in host.read(path) for path in unit.paths)
-            yield UnitHealth(name, unit.active, str(unit), unit.enabled, permanent, _is_suspended(host, unit.pid))
+            suspended, edited = _is_suspended(host, unit.pid), tuple(service.edited_files())
+            yield UnitHealth(name, unit.active, str(unit), unit.enabled, permanent, suspended, edited)
 
 
 def _is_suspended(host: Host, pid: int) -> bool:
@@ -128,15 +130,19 @@ def certificates(host: Host) -> Iterator[Certificate]:
         yield Certificate(path, not_after - host.clock.time(), not_after - not_before)
 
 
+def kubectl(host: Host, kubeconfig: str, *args: str) -> CommandResult:
+    """Run kubectl for at most 20 seconds."""
+    options = [f"--kubeconfig={kubeconfig}", "--cache-dir=/run/quorum-kube-kubectl", "--request-timeout=10s"]
+    return host.run([host.which("kubectl", prefer=["/usr/local/bin"]) or "kubectl", *options, *args], timeout=20)
+
+
 def cluster(host: Host) -> Optional[ClusterHealth]:
     """Query the API with the admin kubeconfig of the host. Return None if it has none."""
     if not host.exists(ADMIN_CONF):
         return None
-    kubectl = host.which("kubectl", prefer=["/usr/local/bin"]) or "kubectl"
-    options = [f"--kubeconfig={ADMIN_CONF}", "--cache-dir=/run/quorum-kube-kubectl", "--request-timeout=10s"]
     now, objects = host.clock.time(), []
     for query in _QUERIES:
-        result = host.run([kubectl, *options, "get", *query, "--output=json"], timeout=20)
+        result = kubectl(host, ADMIN_CONF, "get", *query, "--output=json")
         if result.rc:
             return ClusterHealth(error=result.error.splitlines()[-1])
         objects += json.loads(result.stdout)["items"]

@@ -20,6 +20,7 @@ from .._cluster.stopped import STOPPED_MANIFESTS
 from .._net import host_facts, netlink
 from .._net.listeners import Listener, listeners
 from .._net.vrrp import is_configured
+from . import swap
 from .host import Host
 
 _ROLE_UNIT_FILES = {
@@ -62,7 +63,8 @@ def system(host: Host) -> dict[str, Any]:
         "python": platform.python_version(),
         "memory_bytes": host_facts.memory_bytes(host.read("/proc/meminfo")),
         "processors": len(os.sched_getaffinity(0)),
-        "swap": len(host.read("/proc/swaps").splitlines()) > 1,
+        "swap": swap.is_on(host),
+        "swap_at_boot": swap.at_boot(host),
         "nftables_flush": _nftables_flush(host),
         "cgroup": host_facts.cgroup_version(host.read("/proc/mounts")),
         "cgroup_controllers": host.read("/sys/fs/cgroup/cgroup.controllers").split(),

@@ -61,9 +61,8 @@ class Kubeadm(NamedTuple):
             expected = "a load balancer that accepts connections; set it up, or fix kube_ha_address and kube_ha_name"
             problems.append(Problem("API endpoint", error, expected))
         etcd = external_etcd(config)
-        if etcd and not resume and etcd_contains_cluster(self.host, etcd):
-            expected = "an empty etcd or a ready API server; restore that cluster, or delete its data if it is obsolete"
-            problems.append(Problem("etcd", "contains the objects of an existing cluster", expected))
+        if etcd and not resume:
+            problems += _etcd_problems(self.host, etcd)
         if problems:
             raise InputError(problems)
 
@@ -82,6 +81,15 @@ class Kubeadm(NamedTuple):
             endpoint_error=connection_error(self.endpoint, self.endpoint_port),
         )
         return diagnose(evidence)
+
+
+def _etcd_problems(host: Host, etcd: Mapping[str, Any]) -> list[Problem]:
+    has_objects = host.poll(lambda: etcd_contains_cluster(host, etcd), lambda found: found is not None, 20, interval=2)
+    if has_objects is None:
+        found = f"no response from {', '.join(etcd['endpoints'])}, so it may contain a cluster"
+        return [Problem("etcd", found, "a healthy etcd; see quorum.kube.etcd_status")]
+    expected = "an empty etcd or a ready API server; restore that cluster, or delete its data if it is obsolete"
+    return [Problem("etcd", "contains the objects of an existing cluster", expected)] if has_objects else []
 
 
 def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]], cri_socket: str = "") -> str:

@@ -144,3 +144,14 @@ def probe_ports(targets: Sequence[Mapping[str, Any]], seconds: float) -> list[di
                 codes[pending.pop(client)] = client.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR)
                 client.close()
     return [{**target, "result": _CONNECT_RESULTS.get(code, "unreachable")} for target, code in zip(targets, codes)]
+
+
+def disconnected(connections: Sequence[Mapping[str, Any]], ssh_ports: Sequence[int], seconds: float) -> list[str]:
+    """Return the addresses of a `probe_ports` result that respond on no port, not even SSH, which firewalls allow."""
+
+    def silent(results: Sequence[Mapping[str, Any]]) -> list[str]:
+        responding = {entry["address"] for entry in results if entry["result"] in ("open", "refused")}
+        return sorted({entry["address"] for entry in results} - responding)
+
+    targets = [{"address": address, "port": port} for address in silent(connections) for port in ssh_ports]
+    return silent(probe_ports(targets, seconds))

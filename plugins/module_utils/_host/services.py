@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from .._net.unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit
+from .config_files import checksums
 from .host import Host
 
 
@@ -45,14 +46,28 @@ class Service:
 
     def loaded_fingerprint(self) -> str:
         """Return the fingerprint of the files that the service has loaded, or "" if it is unknown."""
-        return self._host.read(self._record)
+        return self._host.read(self._record).partition("\n")[0]
 
-    def save_fingerprint(self, value: str) -> None:
-        """Record the fingerprint of the loaded files; "" deletes the record."""
+    def save_fingerprint(self, value: str, managed: Sequence[str] = ()) -> None:
+        """Record the fingerprint of the loaded files, and a checksum of each managed one; "" deletes the record."""
         if value:
-            self._host.write(self._record, value)
+            lines = map(" ".join, zip(checksums(self._host, managed), managed))
+            self._host.write(self._record, "\n".join([value, *lines]))
         else:
             self._host.remove(self._record)
+
+    def edited_files(self) -> list[str]:
+        """Return the managed files that have changed or disappeared since a run made the service load them."""
+        records = (line.partition(" ")[::2] for line in self._host.read(self._record).splitlines()[1:])
+        return [path for checksum, path in records if [checksum] != checksums(self._host, [path])]
+
+
+def keepalived_stands_by(host: Host) -> bool:
+    """Return whether keepalived certainly does not claim the VIP. It publishes its state only in its journal."""
+    if Service(host, "keepalived").show().active != "active":
+        return True
+    last = host.run(["journalctl", "-q", "-b", "-r", "-n", "1", "-u", "keepalived", "--grep", r"Entering \w+ STATE"])
+    return not {"BACKUP", "FAULT"}.isdisjoint(last.stdout.split())
 
 
 def fingerprint_files(host: Host, paths: Iterable[str]) -> str:

@@ -100,3 +100,9 @@ def sshd_settings(host: Host, user: str) -> Settings:
         host.warn(f"cannot get the sshd settings: {result.error}")
         return {}
     return parse_settings(result.stdout)
+
+
+def check_key_size(key_type: str, bits: int) -> None:
+    """Raise InputError for a weak key."""
+    if key_type == "rsa" and bits < 3072:
+        raise InputError([Problem("bits", str(bits), "3072 or more")])

@@ -54,12 +54,14 @@ def with_block(
     *,
     comment: bool = False,
     placeholders: Sequence[str] = (),
+    localhost: bool = False,
 ) -> HostsFile:
     """Return the file with a block of `entries`.
 
     Raise InputError for lines that map one of their names to another address; with `comment`, remove those names.
     Always remove the names of `hostname` (in a template: `placeholders`) from loopback lines, because the kubelet
     and kubeadm use the address that the hostname resolves to (kubernetes/kubeadm#1987).
+    With `localhost`, the block also defines that name unless another line does.
     """
     outside, old_position = _restore_lines(remove_block(text, marker, path), marker)
     addresses = {name: entry.addresses for entry in entries for name in entry.names}
@@ -83,6 +85,8 @@ def with_block(
     if problems:
         raise InputError(problems)
     content = [row for entry in entries for row in entry.lines()]
+    if localhost and not any("localhost" in record.names for record in records.values()):
+        content = ["127.0.0.1 localhost", "::1 localhost", *content]
     text = insert_block(lines, marker, content, _block_position(lines, position, addresses))
     return HostsFile(text, changed, list(_warnings(lines, addresses, path)))
 

@@ -51,6 +51,14 @@ def authorized_keys_path(settings: Settings, user: str, home: str) -> Optional[s
     return None
 
 
+def key_file_problems(settings: Settings, user: str, home: str) -> list[Problem]:
+    """Return a problem if sshd reads no authorized keys in the home directory."""
+    if authorized_keys_path(settings, user, home):
+        return []
+    expected = f"a file in the home directory of {user}"
+    return [Problem("sshd: AuthorizedKeysFile", " ".join(settings["authorizedkeysfile"]), expected)]
+
+
 def port(settings: Settings) -> Optional[int]:
     """Return the first port that sshd listens on."""
     value = _first(settings, "port")

@@ -12,6 +12,9 @@ from .._kube.api.errors import InputError, Problem
 from .parameters import not_addresses
 from .vrrp import Advertisement, default_vrid, priorities
 
+STRAY_VIP = "keepalived does not claim it, so it was added by hand or left by a crash"
+STRAY_VIP_FIX = "remove it there with ip address del"
+
 
 def vrrp_instance(
     hosts: Sequence[Mapping[str, str]], hostname: str, vip: str, vrid: str, cluster: str
@@ -43,6 +46,7 @@ class VipState(NamedTuple):
     service: str
     holds_vip: bool
     other_holders: list[str]
+    stray: bool = False  # the host has the VIP, but not from keepalived
 
 
 def active_routers(advertisements: Iterable[Advertisement], vrid: int) -> list[str]:
@@ -54,7 +58,9 @@ def vip_problems(vip: str, state: VipState) -> list[str]:
     """Return messages with the likely cause, unless keepalived runs and exactly one host holds the VIP."""
     problems = [] if state.service == "active" else [f"keepalived is {state.service} (expected active)"]
     others, blocked = " and ".join(state.other_holders), "IP protocol 112 blocked"
-    if state.holds_vip and others:
+    if state.stray:
+        problems.append(f"{vip} is on this host, but {STRAY_VIP}; {STRAY_VIP_FIX}")
+    elif state.holds_vip and others:
         problems.append(f"{vip} is held here and also by {others}: {blocked} by a firewall on one of these hosts")
     elif len(state.other_holders) > 1:
         problems.append(f"{vip} is held by {others} at once: {blocked} between them by a firewall")

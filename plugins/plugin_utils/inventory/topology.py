@@ -115,6 +115,12 @@ class Topology(NamedTuple):
         """Return the first address of each host that has one."""
         return {host.name: str(host.addresses[0]) for host in self.hosts if host.addresses}
 
+    def hosts_entries(self) -> list[dict[str, Any]]:
+        """Return the variable `hosts_entries`. Without a VIP, the role external_lb maps the endpoint's name."""
+        entries = [{"name": host.name, "addresses": list(map(str, host.addresses))} for host in self.hosts]
+        endpoint = {"name": self.settings["kube_ha_name"], "addresses": [self.vip], "type": "endpoint"}
+        return [*entries, endpoint] if self.vip else entries
+
     def address_owners(self) -> dict[str, str]:
         """Return the host name of each address."""
         return {str(address): host.name for host in self.hosts for address in host.addresses}

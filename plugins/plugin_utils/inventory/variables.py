@@ -140,12 +140,9 @@ def _subnet(value: Any) -> Any:
 
 
 def _string_map(value: Any) -> dict[str, str]:
-    """Check only the types; `nodes.parse_declaration` validates the keys and values."""
+    """Check only the type; `nodes.parse_declaration` validates the keys and values."""
     if not isinstance(value, Mapping):
         raise InvalidValueError(repr(value), "a mapping of keys to strings")
-    invalid = [f"{key}: {text!r}" for key, text in value.items() if not isinstance(text, str)]
-    if invalid:
-        raise InvalidValueError(", ".join(invalid), "strings; numbers, true and false need quotes")
     return dict(value)
 
 

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from ..inventory.findings import ERROR, WARNING, PreflightFinding
 from ..inventory.hostvars import Inventory
 from ..inventory.topology import Topology, parse_topology
-from .checks import addresses, cluster, connection, endpoint, etcd, groups, names, ports, system, variables, vip
+from .checks import addresses, cluster, connection, endpoint, etcd, groups, names, ports, roles, system, variables, vip
 from .context import IGNORABLE_CHECKS, HostInfo, PreflightContext
 
 INVENTORY_CHECKS = (
@@ -29,6 +29,7 @@ INVENTORY_CHECKS = (
     endpoint.external_lb_settings,
     cluster.source_directory,
     cluster.network_manifests,
+    cluster.network_policy,
     cluster.subnets,
     cluster.node_declarations,
     names.duplicate_node_names,
@@ -45,13 +46,21 @@ HOST_CHECKS = (
     connection.unreachable_hosts,
     connection.failed_hosts,
     addresses.unassigned_addresses,
+    addresses.default_in_another_network,
     vip.interface,
     endpoint.external_address_on_host,
     vip.address_taken,
     vip.split_brain,
     vip.conflicting_routers,
     ports.taken,
+    ports.disconnected,
     ports.blocked,
+    roles.hosts_files,
+    roles.ssh_logins,
+    roles.rejections,
+    roles.second_cluster,
+    roles.pipelining,
+    cluster.certificates,
     system.distribution,
     system.memory,
     system.processors,

@@ -16,13 +16,16 @@ HostInfo = Mapping[str, Any]
 """The result of the module host_info."""
 
 IGNORABLE_CHECKS = (
+    "certificates",
     "cgroup",
     "clock",
     "even-members",
     "local-names",
     "machine",
     "memory",
+    "network-policy",
     "nftables",
+    "pipelining",
     "port-blocked",
     "port-taken",
     "processors",

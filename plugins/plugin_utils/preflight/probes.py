@@ -13,6 +13,7 @@ from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.external_lb import plan
 from ..inventory.hostvars import Inventory
 from ..inventory.topology import API_PORT, Topology, parse_topology
+from .role_settings import role_settings
 
 KUBELET_PORT = 10250
 MAX_NEIGHBORS = 64
@@ -45,7 +46,8 @@ def host_options(inventory: Inventory) -> dict[str, dict[str, Any]]:
     topology = parse_topology(inventory)[0]
     addresses = topology.primary_addresses()
     options: dict[str, dict[str, Any]] = {
-        host.name: {"neighbors": [], "vrrp_seconds": 0, "connect": []} for host in topology.hosts
+        host.name: {"neighbors": [], "vrrp_seconds": 0, "connect": [], "roles": role_settings(topology, host)}
+        for host in topology.hosts
     }
     for flow in required_flows(topology):
         if flow.target in addresses:

@@ -20,6 +20,7 @@ CHECKS = (
     hosts.swap,
     hosts.clock_skew,
     hosts.certificates,
+    hosts.configuration,
     hosts.units,
     etcd.members,
     etcd.backups,

@@ -23,7 +23,7 @@ container_runtime_url: "https://github.com/containerd/containerd/releases/downlo
 # Base URL of the release archives of the CNI plugins.
 container_runtime_cni_url: "https://github.com/containernetworking/plugins/releases/download"
 
-# Checksums (sha256:HEX) to use instead of the published ones. Keys are containerd and cni-plugins.
+# Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
 container_runtime_checksums: {}
 
 # Name of the containerd package, if the source is packages.
@@ -50,8 +50,14 @@ container_runtime_systemd_cgroup: true
 # Settings to merge into containerd's config.toml (version 3).
 container_runtime_settings: {}
 
-# Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY.
+# Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY. Only root can read them.
 container_runtime_environment: {}
+
+# Whether to leave a node unchanged and only set container_runtime_pending, for a play with serial.
+container_runtime_defer_changes: false
+
+# How long a node may need to start a test pod after a change. With 0, it is not tested.
+container_runtime_verify_seconds: 120
 
 # Image archives on the host to import into containerd. Paths can contain wildcards.
 container_runtime_image_archives: []

@@ -34,7 +34,7 @@ argument_specs:
         type: str
         default: https://github.com/containernetworking/plugins/releases/download
       container_runtime_checksums:
-        description: Checksums (sha256:HEX) to use instead of the published ones. Keys are containerd and cni-plugins.
+        description: Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
         type: dict
         default: {}
       container_runtime_package:
@@ -72,9 +72,18 @@ argument_specs:
         type: dict
         default: {}
       container_runtime_environment:
-        description: Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY.
+        description: Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY. Only root can read them.
         type: dict
         default: {}
+        no_log: true
+      container_runtime_defer_changes:
+        description: Whether to leave a node unchanged and only set container_runtime_pending, for a play with serial.
+        type: bool
+        default: false
+      container_runtime_verify_seconds:
+        description: How long a node may need to start a test pod after a change. With 0, it is not tested.
+        type: int
+        default: 120
       container_runtime_image_archives:
         description: Image archives on the host to import into containerd. Paths can contain wildcards.
         type: list

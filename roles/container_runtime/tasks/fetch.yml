@@ -10,6 +10,7 @@
     url: "{{ __container_runtime_url }}"
     checksum: >-
       {{ container_runtime_checksums[item]
+         | default(__container_runtime_pinned_checksums[__container_runtime_archives[item]])
          | default('sha256:' ~ __container_runtime_url ~ '.' ~ __container_runtime_downloads[item].checksum_suffix) }}
     dest: "{{ __container_runtime_staging_dir }}/"
     mode: "0644"

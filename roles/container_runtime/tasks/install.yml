@@ -1,4 +1,9 @@
 ---
+- name: Fail if a local source has no directory
+  ansible.builtin.fail:
+    msg: "container_runtime_source_dir: '' (expected a directory, because container_runtime_source is local)"
+  when: container_runtime_source == 'local' and container_runtime_source_dir | length == 0
+
 # Download first, so that a wrong checksum leaves the host unchanged.
 - name: Install the missing packages and binaries
   block:
@@ -38,7 +43,7 @@
 - name: Verify the installation
   ansible.builtin.assert:
     that:
-      - __container_runtime_host.binaries.containerd is version('2.0', '>=')
+      - __container_runtime_host.binaries.containerd | default('0', true) is version('2.0', '>=')
       - __container_runtime_host.oci_runtime | length > 0
       - __container_runtime_host.plugins.values() is all
     fail_msg: >-

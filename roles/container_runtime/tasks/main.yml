@@ -1,6 +1,6 @@
 ---
 - name: Check the variables and the host
-  ansible.builtin.import_tasks: preflight.yml
+  ansible.builtin.import_tasks: inspect.yml
   tags:
     - container_runtime
     - container_runtime_preflight
@@ -9,34 +9,27 @@
     - container_runtime_run
     - container_runtime_images
 
-# The file is unmanaged only if neither the drop-in nor a record of the containerd package exists.
-# Copy it before the installation, because a package creates its default configuration.
-- name: Save the unmanaged containerd configuration
-  ansible.builtin.command:
-    argv: [cp, --archive, --no-clobber, "{{ __container_runtime_config }}", "{{ __container_runtime_backup }}"]
-  changed_when: true
-  when: __container_runtime_host.paths == [__container_runtime_config]
-  tags: [container_runtime, container_runtime_install, container_runtime_configure]
+- name: Check whether containerd changes on a node
+  when: __container_runtime_host.is_node and not ansible_check_mode
+  tags: [container_runtime, container_runtime_install, container_runtime_configure, container_runtime_run]
+  block:
+    - name: Get the pending changes of the service
+      quorum.kube.service_config:
+        name: containerd
+      module_defaults:
+        quorum.kube.service_config: "{{ __container_runtime_service }}"
+      check_mode: true
+      diff: false
+      changed_when: false
+      when: not __container_runtime_incomplete
+      register: __container_runtime_plan
 
-- name: Install containerd and the CNI plugins
-  ansible.builtin.include_tasks:
-    file: install.yml
-    apply:
-      tags: [container_runtime, container_runtime_install]
-  when: __container_runtime_missing_releases | length > 0 or __container_runtime_missing_packages | length > 0
-  tags: [container_runtime, container_runtime_install]
+    - name: Save whether the change can break pods
+      ansible.builtin.set_fact:
+        container_runtime_pending: >-
+          {{ __container_runtime_incomplete or __container_runtime_unverified in __container_runtime_host.paths
+             or __container_runtime_plan.written | length > 0 or 'restart' in __container_runtime_plan.steps }}
 
-- name: Configure the kernel
-  ansible.builtin.import_tasks: configure.yml
-  tags: [container_runtime, container_runtime_configure]
-
-- name: Set up the containerd service
-  ansible.builtin.import_tasks: run.yml
-  tags: [container_runtime, container_runtime_configure, container_runtime_run]
-
-- name: Import the missing images
-  quorum.kube.container_images:
-    archives: "{{ container_runtime_image_archives }}"
-    ctr: "{{ __container_runtime_bin_dir }}/ctr"
-  when: container_runtime_image_archives | length > 0
-  tags: [container_runtime, container_runtime_images]
+- name: Set up containerd
+  ansible.builtin.import_tasks: set_up.yml
+  when: not (container_runtime_defer_changes | bool and container_runtime_pending | default(false))

@@ -20,6 +20,12 @@
     removes: "{{ __container_runtime_bin_dir }}/ctr"
   changed_when: true
 
+- name: Remove the hold on the containerd package
+  ansible.builtin.dpkg_selections:
+    name: "{{ __container_runtime_host.package }}"
+    selection: install
+  when: __container_runtime_host.package | length > 0
+
 - name: Get the packages that the role installed
   quorum.kube.package_record:
     path: "{{ __container_runtime_package_record }}"
@@ -79,6 +85,7 @@
          + container_runtime_cni_plugins | map('regex_replace', '^', container_runtime_cni_bin_dir ~ '/') }}
     __container_runtime_managed_files:
       - /run/containerd
+      - "{{ __container_runtime_environment_file }}"
       - /var/lib/quorum.kube/containerd.taken
       - "{{ __container_runtime_state_dir }}"
       - "{{ __container_runtime_staging_dir }}"

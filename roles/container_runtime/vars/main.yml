@@ -1,24 +1,23 @@
 ---
 __container_runtime_bin_dir: "{{ '/usr/bin' if container_runtime_source == 'packages' else '/usr/local/bin' }}"
 __container_runtime_binaries: [containerd, containerd-shim-runc-v2, ctr]
-__container_runtime_architectures: {x86_64: amd64, aarch64: arm64, ppc64le: ppc64le, riscv64: riscv64, s390x: s390x}
 
 __container_runtime_config: /etc/containerd/config.toml
 __container_runtime_backup: "{{ __container_runtime_config }}.before-quorum.kube"
 __container_runtime_unit: /etc/systemd/system/containerd.service
 __container_runtime_drop_in: /etc/systemd/system/containerd.service.d/quorum-kube.conf
+__container_runtime_environment_file: /etc/containerd/quorum-kube.env
 __container_runtime_kernel_file: 90-quorum-kube-container_runtime
 __container_runtime_state_dir: /var/lib/quorum.kube/container_runtime
 __container_runtime_staging_dir: /var/lib/quorum.kube/container_runtime-release
 __container_runtime_package_record: "{{ __container_runtime_state_dir }}/packages"
+# Exists from before a change on a node until a pod has started, so a repeated run stops at the same node.
+__container_runtime_unverified: "{{ __container_runtime_state_dir }}/unverified"
 
 # kubeadm's preflight checks require both.
 __container_runtime_ipv6_sysctls:
   net.ipv6.conf.all.forwarding: 1
   net.ipv6.conf.default.forwarding: 1
-
-# Older versions reject version 1.2 of the OCI runtime specification, which containerd 2 uses.
-__container_runtime_min_oci_versions: {crun: 1.14.3, runc: 1.0.0}
 
 # A containerd package either depends on runc, or contains it and conflicts with the distribution's package.
 __container_runtime_from_packages: "{{ container_runtime_source == 'packages' }}"
@@ -35,6 +34,8 @@ __container_runtime_missing_releases: >-
      (['containerd'] if __container_runtime_host.binaries.values() | unique != [container_runtime_version] else [])
      + (['cni-plugins']
         if __container_runtime_host.plugins.values() | unique != [container_runtime_cni_version] else []) }}
+__container_runtime_incomplete: >-
+  {{ (__container_runtime_missing_releases + __container_runtime_missing_packages) | length > 0 }}
 
 __container_runtime_source_on_host: >-
   {{ container_runtime_source == 'local' and container_runtime_source_remote | bool }}
@@ -42,7 +43,7 @@ __container_runtime_release_dir: >-
   {{ container_runtime_source_dir if __container_runtime_source_on_host else __container_runtime_staging_dir }}
 
 # A release is a local directory, or the archive that its project publishes.
-__container_runtime_arch: "{{ __container_runtime_architectures[__container_runtime_host.architecture] }}"
+__container_runtime_arch: "{{ __container_runtime_host.architecture }}"
 __container_runtime_local_dirs:
   containerd: containerd-v{{ container_runtime_version }}
   cni-plugins: cni-plugins-v{{ container_runtime_cni_version }}
@@ -52,6 +53,12 @@ __container_runtime_archives:
 __container_runtime_downloads:
   containerd: {url: "{{ container_runtime_url }}/v{{ container_runtime_version }}", checksum_suffix: sha256sum}
   cni-plugins: {url: "{{ container_runtime_cni_url }}/v{{ container_runtime_cni_version }}", checksum_suffix: sha256}
+# A published checksum only reveals a damaged download. A pinned one also reveals a forged download.
+__container_runtime_pinned_checksums:
+  containerd-2.4.2-linux-amd64.tar.gz: sha256:35880c1dd4627e8ce56526bfabb39c144e83458ffdb197ce6f05d17d94d7d91e
+  containerd-2.4.2-linux-arm64.tar.gz: sha256:fdfab81a86192ddb8165d72f116ec985485c9e12505e323c4f4579c48020f276
+  cni-plugins-linux-amd64-v1.10.0.tgz: sha256:ce8603d6a1bd448efba5bd6dc44f38dce349f821aa57e1bb354b52628ebf1853
+  cni-plugins-linux-arm64-v1.10.0.tgz: sha256:4f25d7f136be368746185fba6557d799cf3e1890f7556d450744ea20d300d68c
 __container_runtime_release_names: >-
   {{ __container_runtime_local_dirs if container_runtime_source == 'local' else __container_runtime_archives }}
 __container_runtime_releases:
@@ -86,3 +93,36 @@ __container_runtime_base_config:
             options: >-
               {{ {'SystemdCgroup': container_runtime_systemd_cgroup | bool} | combine(
                  {} if container_runtime_oci_runtime == 'runc' else {'BinaryName': container_runtime_oci_runtime}) }}
+
+__container_runtime_unit_file:
+  path: "{{ __container_runtime_unit }}"
+  content: "{{ lookup('ansible.builtin.template', 'containerd.service.j2') }}"
+# containerd only warns about an unknown key, so a misspelled setting would have no effect.
+__container_runtime_validate: >-
+  log=$({{ __container_runtime_bin_dir }}/containerd --config "$0" config dump 2>&1 >/dev/null)
+  || { echo "$log"; exit 1; }; ! echo "$log" | grep "unknown key"
+__container_runtime_config_files:
+  - path: "{{ __container_runtime_config }}"
+    content: "{{ lookup('ansible.builtin.template', 'config.toml.j2') }}"
+    validate: sh -c {{ __container_runtime_validate | quote }} %s
+  - path: "{{ __container_runtime_drop_in }}"
+    content: "{{ lookup('ansible.builtin.template', 'quorum-kube.conf.j2') }}"
+    mode: "0600"
+__container_runtime_service:
+  # In check mode, a clean host has no containerd that could validate the files.
+  config: >-
+    {{ [] if ansible_check_mode and not __container_runtime_host.binaries.containerd else
+       ([] if __container_runtime_from_packages else [__container_runtime_unit_file])
+       + __container_runtime_config_files }}
+  environment_file:
+    path: "{{ __container_runtime_environment_file }}"
+    content: "{{ lookup('ansible.builtin.template', 'quorum-kube.env.j2') or '' }}"
+  files:
+    - "{{ __container_runtime_environment_file }}"
+    - "{{ __container_runtime_config }}"
+    - "{{ __container_runtime_drop_in }}"
+    - "{{ __container_runtime_unit }}"
+    - "{{ __container_runtime_bin_dir }}/containerd"
+  drop_ins:
+    - "{{ __container_runtime_drop_in }}"
+  apply: restart

@@ -16,7 +16,7 @@ kubeadm_source_remote: false
 # Base URL of the downloads for the source urls.
 kubeadm_url: "https://dl.k8s.io/release"
 
-# Checksum of each download, by binary name. By default, the role uses the published checksums.
+# Checksum of each download, by binary name. The default is the pinned or published checksum.
 kubeadm_checksums: {}
 
 # Name of this host. It is a control plane node if kubeadm_control_plane lists this name.
@@ -86,7 +86,16 @@ kubeadm_phase_timeout_seconds: 120
 # Maximum run time of kubeadm init or kubeadm join.
 kubeadm_timeout_seconds: 300
 
-# How long a host waits for a ready API server before its join fails.
+# The value of kubeadm_state.state on each host of the cluster, or an empty string if it has none.
+kubeadm_host_states: {}
+
+# Whether to create a new cluster despite signs of an existing one. Set it only for one run.
+kubeadm_init_confirm: false
+
+# File on the controller to which super-admin.conf is moved. If empty, it stays on its node.
+kubeadm_super_admin_kubeconfig: ""
+
+# How long a host waits for a ready API server before it fails.
 kubeadm_join_wait_seconds: 60
 
 # Control plane node that runs kubectl and provides the admin kubeconfig. Required.

@@ -29,7 +29,7 @@ argument_specs:
         type: str
         default: https://dl.k8s.io/release
       kubeadm_checksums:
-        description: Checksum of each download, by binary name. By default, the role uses the published checksums.
+        description: Checksum of each download, by binary name. The default is the pinned or published checksum.
         type: dict
         default: {}
       kubeadm_hostname:
@@ -128,8 +128,20 @@ argument_specs:
         description: Maximum run time of C(kubeadm init) or C(kubeadm join).
         type: int
         default: 300
+      kubeadm_host_states:
+        description: The value of C(kubeadm_state.state) on each host of the cluster, or an empty string if it has none.
+        type: dict
+        default: {}
+      kubeadm_init_confirm:
+        description: Whether to create a new cluster despite signs of an existing one. Set it only for one run.
+        type: bool
+        default: false
+      kubeadm_super_admin_kubeconfig:
+        description: File on the controller to which super-admin.conf is moved. If empty, it stays on its node.
+        type: str
+        default: ""
       kubeadm_join_wait_seconds:
-        description: How long a host waits for a ready API server before its join fails.
+        description: How long a host waits for a ready API server before it fails.
         type: int
         default: 60
   nodes:

@@ -9,11 +9,14 @@
   ansible.builtin.get_url:
     url: "{{ __kubeadm_binary_url }}"
     dest: "{{ __kubeadm_release_dir }}/"
-    checksum: "{{ kubeadm_checksums[item] | default('sha256:' ~ __kubeadm_binary_url ~ '.sha256') }}"
+    checksum: >-
+      {{ kubeadm_checksums[item] | default(__kubeadm_pinned_checksums[__kubeadm_binary_path])
+         | default('sha256:' ~ __kubeadm_binary_url ~ '.sha256') }}
     mode: "0755"
   vars:
     __kubeadm_goarch: "{{ __kubeadm_architectures[kubeadm_state.architecture] }}"
-    __kubeadm_binary_url: "{{ kubeadm_url }}/v{{ kubeadm_version }}/bin/linux/{{ __kubeadm_goarch }}/{{ item }}"
+    __kubeadm_binary_path: v{{ kubeadm_version }}/bin/linux/{{ __kubeadm_goarch }}/{{ item }}
+    __kubeadm_binary_url: "{{ kubeadm_url }}/{{ __kubeadm_binary_path }}"
   loop: "{{ __kubeadm_missing_binaries }}"
   when: kubeadm_source == 'urls'
 

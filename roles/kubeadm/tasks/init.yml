@@ -12,7 +12,14 @@
     endpoint: "{{ kubeadm_endpoint }}"
     endpoint_port: "{{ kubeadm_endpoint_port }}"
     endpoint_required: "{{ kubeadm_endpoint_required }}"
+    existing_cluster: "{{ omit if kubeadm_init_confirm | bool else __kubeadm_existing_cluster }}"
     ignore_preflight_errors: "{{ kubeadm_ignore_preflight_errors }}"
     bin_dir: "{{ __kubeadm_bin_dir }}"
     timeout: "{{ kubeadm_timeout_seconds }}"
+  vars:
+    __kubeadm_existing_cluster:
+      states: "{{ kubeadm_host_states }}"
+      addresses: "{{ kubeadm_control_plane[1:] | map(attribute='address') }}"
+      port: "{{ kubeadm_api_port }}"
+      kubeconfig: "{{ kubeadm_kubeconfig if kubeadm_kubeconfig is file else '' }}"
   register: kubeadm_result

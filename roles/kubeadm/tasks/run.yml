@@ -29,3 +29,26 @@
     files: ["{{ __kubeadm_watch_script }}", "{{ __kubeadm_watch_unit }}"]
     apply: restart
   when: not (ansible_check_mode and kubeadm_state.state != 'joined')
+
+- name: Wait for an API server
+  ansible.builtin.include_tasks:
+    file: inspect.yml
+    apply:
+      tags: [kubeadm, kubeadm_run]
+  vars:
+    __kubeadm_wait_seconds: "{{ 0 if ansible_check_mode else kubeadm_join_wait_seconds }}"
+  when: __kubeadm_api_is_down
+
+- name: Fail if no API server is ready
+  ansible.builtin.fail:
+    msg: >-
+      {{ kubeadm_hostname }} has joined the cluster, but no API server is ready on
+      {{ kubeadm_control_plane | map(attribute='name') | join(', ') }} (quorum.kube.status shows the cause)
+  when: __kubeadm_api_is_down
+
+- name: Move super-admin.conf to the controller
+  ansible.builtin.include_tasks:
+    file: super_admin.yml
+    apply:
+      tags: [kubeadm, kubeadm_run]
+  when: kubeadm_super_admin_kubeconfig | length > 0 and __kubeadm_is_control_plane

@@ -2,6 +2,9 @@
 __kubeadm_bin_dir: "{{ '/usr/bin' if kubeadm_source == 'packages' else '/usr/local/bin' }}"
 __kubeadm_binaries: [kubeadm, kubelet, kubectl]
 __kubeadm_architectures: {x86_64: amd64, aarch64: arm64, ppc64le: ppc64le, s390x: s390x}
+__kubeadm_pinned_checksums:
+  v1.37.2/bin/linux/amd64/kubectl: sha256:c04487523e7aa7d1493f7808174c899db93d7a9cf57531420cd76b9bd415f8f4
+  v1.37.2/bin/linux/arm64/kubectl: sha256:fcc16f63186659d9722014b7e02d5fdd2d4e669cb8c0ab66365d7d3b8ba03509
 # Binaries that are not on the host yet are staged there during the installation.
 __kubeadm_source_on_host: "{{ kubeadm_source == 'local' and kubeadm_source_remote | bool }}"
 __kubeadm_staging_dir: /var/lib/quorum.kube/kubeadm-release
@@ -65,6 +68,7 @@ __kubeadm_admin_kubeconfig: >-
   {{ __kubeadm_admin.content | b64decode | regex_replace('server: .*', 'server: ' ~ kubeadm_api_url) }}
 
 __kubeadm_is_control_plane: "{{ kubeadm_hostname in kubeadm_control_plane | map(attribute='name') }}"
+__kubeadm_api_is_down: "{{ kubeadm_state.state == 'joined' and kubeadm_state.api_servers | length == 0 }}"
 __kubeadm_node_role: "{{ 'control_plane' if __kubeadm_is_control_plane else 'worker' }}"
 __kubeadm_missing_binaries: >-
   {{ kubeadm_state.binaries | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key') }}

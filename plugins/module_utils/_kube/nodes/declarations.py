@@ -120,6 +120,7 @@ class DeclarationParser:
                 self.problems.append(Problem(f"{place}[{key}]", f"the key {go_json(key)}", "a string; quote it"))
             elif not isinstance(item, str):
                 self.problems.append(Problem(f"{place}[{key}]", go_json(item), "a string; quote it"))
+                strings[key] = ""  # The key may be invalid too.
             else:
                 strings[key] = item
         return strings

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+from ipaddress import ip_address, ip_network
+
 from ...inventory.addresses import parse_address, unroutable_reason
-from ...inventory.findings import PreflightFinding, abbreviate
+from ...inventory.findings import WARNING, PreflightFinding, abbreviate
 from ...inventory.topology import Topology
 from ..context import Findings, PreflightContext, assigned_addresses
 
@@ -58,3 +60,20 @@ def unassigned_addresses(context: PreflightContext) -> Findings:
                 expected = "an address on an interface of the host"
                 fix = "correct kube_node_ip; it may differ from ansible_host"
                 yield PreflightFinding("address-on-host", host.name, "kube_node_ip", found, expected, fix)
+
+
+def default_in_another_network(context: PreflightContext) -> Findings:
+    """Warn about a host without kube_node_ip whose ansible_host shares no subnet with the majority that has one."""
+    hosts = context.topology.hosts
+    explicit = [str(host.addresses[0]) for host in hosts if "kube_node_ip" in host.variables and host.addresses]
+    for host, info in context.inspected_hosts():
+        if 2 * len(explicit) < len(hosts) or "kube_node_ip" in host.variables or not host.addresses:
+            continue
+        entries = (entry for interface in info["interfaces"] for entry in interface["addresses"])
+        subnets = {entry["address"]: ip_network((entry["address"], entry["prefix"]), strict=False) for entry in entries}
+        shared = [local for local, subnet in subnets.items() if any(ip_address(peer) in subnet for peer in explicit)]
+        if str(host.addresses[0]) not in shared:
+            found = f"not set, so the host uses its ansible_host {host.addresses[0]}"
+            expected = f"an address in the network of the other hosts ({abbreviate(explicit)})"
+            fix = f"set kube_node_ip: {shared[0]}" if shared else "set kube_node_ip, even if this address is correct"
+            yield PreflightFinding("node-address", host.name, "kube_node_ip", found, expected, fix, WARNING)

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks of the cluster's settings: binaries, pod network, subnets and node labels."""
+"""Checks of the cluster's settings: binaries, pod network, subnets, node labels and certificates."""
 
 from __future__ import annotations
 
@@ -9,12 +9,14 @@ import os
 from collections.abc import Iterator
 from ipaddress import ip_address
 
+from ....module_utils._cluster.expiry import expiring
+from ....module_utils._cluster.health import Certificate
 from ....module_utils._kube.api.versions import default_feature_gates
 from ....module_utils._kube.nodes.declarations import DeclarationParser
-from ...inventory.findings import INVENTORY, PreflightFinding, merge_duplicates
+from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
 from ...inventory.topology import Topology
-from ..context import Findings
+from ..context import Findings, PreflightContext
 
 POD_SUBNET, SERVICE_SUBNET = "kube_pod_subnet", "kube_service_subnet"
 NODE_CIDR_MASK_SIZE = {4: 24, 6: 64}
@@ -41,6 +43,23 @@ def network_manifests(topology: Topology) -> Findings:
             expected = f"files on the controller; relative paths start at {os.getcwd()}"
             fix = "correct the path, or download the manifest first"
             yield PreflightFinding("value", INVENTORY, "kube_network_manifests", found, expected, fix)
+
+
+def network_policy(topology: Topology) -> Findings:
+    """Warn that the routed pod network isolates nothing."""
+    if topology.uses_kubeadm and topology.settings["kube_network"] == "routed":
+        found = "routed, which does not enforce NetworkPolicy"
+        expected = "another pod network, if you need to isolate pods"
+        fix = "use kube_network_manifests, or set kube_preflight_ignore: [network-policy]"
+        yield PreflightFinding("network-policy", INVENTORY, "kube_network", found, expected, fix, WARNING)
+
+
+def certificates(context: PreflightContext) -> Findings:
+    """Warn about certificates that expire soon. An expired one of an API server is an error."""
+    for host, info in context.inspected_hosts():
+        for found, fix, blocks_site in expiring(Certificate(**entry) for entry in info.get("certificates", ())):
+            severity = ERROR if blocks_site else WARNING
+            yield PreflightFinding("certificates", host.name, "certificates", found, "a timely renewal", fix, severity)
 
 
 def subnets(topology: Topology) -> Findings:

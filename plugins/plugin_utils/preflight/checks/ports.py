@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ....module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
-from ...inventory.findings import PreflightFinding, abbreviate
+from ...inventory.findings import INVENTORY, PreflightFinding, abbreviate
 from ...inventory.topology import API_PORT, ClusterHost, Topology
 from ..context import Findings, PreflightContext, assigned_addresses
 from ..probes import KUBELET_PORT, local_proxy_port, required_flows
@@ -61,16 +61,39 @@ def _describe(socket: Mapping[str, Any]) -> str:
     return f"{process} on {socket['address']}"
 
 
+def disconnected(context: PreflightContext) -> Findings:
+    """Report once that running hosts do not reach each other on any port."""
+    owners = _assigned_owners(context)
+    pairs = [
+        f"{host.name} to {owners[address]} ({address})"
+        for host, info in context.inspected_hosts()
+        for address in info.get("disconnected", ())
+        if address in owners
+    ]
+    if pairs:
+        found = f"no connection on any port, not even SSH: {abbreviate(pairs)}"
+        fix = "correct kube_node_ip, or the links, routes and filters of that network"
+        yield PreflightFinding(
+            "port-blocked", INVENTORY, "kube_node_ip", found, "a network that connects the hosts", fix
+        )
+
+
+def _assigned_owners(context: PreflightContext) -> dict[str, str]:
+    """Return the name of each inspected host by its first address, if the host really has it."""
+    first = ((str(address), host, info) for host, info in context.inspected_hosts() for address in host.addresses[:1])
+    return {address: host.name for address, host, info in first if address in assigned_addresses(info)}
+
+
 def blocked(context: PreflightContext) -> Findings:
     """Report a firewall: without one, a running host either accepts a connection or resets it."""
     failed = {
         (host.name, entry["address"], entry["port"])
         for host, info in context.inspected_hosts()
         for entry in info["connections"]
-        if entry["result"] not in ("open", "refused")
+        if entry["result"] not in ("open", "refused") and entry["address"] not in info.get("disconnected", ())
     }
     addresses = context.topology.primary_addresses()
-    up = {host.name for host, info in context.inspected_hosts() if addresses.get(host.name) in assigned_addresses(info)}
+    up = set(_assigned_owners(context).values())
     for flow in required_flows(context.topology):
         sources = [source for source in flow.sources if (source, addresses.get(flow.target), flow.port) in failed]
         if sources and flow.target in up:

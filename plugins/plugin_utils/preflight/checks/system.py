@@ -9,6 +9,7 @@ from ....module_utils._cluster import clocks
 from ....module_utils._cluster.versions import parse_version
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
 from ..context import Findings, PreflightContext
+from ..role_settings import role_values
 
 TESTED_DISTRIBUTIONS = (("debian", "12"), ("debian", "13"))
 MIN_MEMORY_MIB = 512
@@ -73,6 +74,9 @@ def swap(context: PreflightContext) -> Findings:
         if info["swap"]:
             fix = f"run swapoff --all and remove swap from /etc/fstab, or {_kubelet_override('failSwapOn', 'swap')}"
             yield PreflightFinding("swap", host.name, "swap", "on", "off", fix)
+        elif sources := ", ".join(info.get("swap_at_boot", ())):
+            fix = f"remove the line or mask the unit, or {_kubelet_override('failSwapOn', 'swap')}"
+            yield PreflightFinding("swap", host.name, "swap", f"on after the next boot: {sources}", "off", fix)
 
 
 def nftables_flush(context: PreflightContext) -> Findings:
@@ -93,7 +97,8 @@ def cgroups(context: PreflightContext) -> Findings:
             fix = f"boot with systemd.unified_cgroup_hierarchy=1, or {_kubelet_override('failCgroupV1', 'cgroup')}"
             yield PreflightFinding("cgroup", host.name, "kube_version", found, "cgroup v2", fix)
         missing = [name for name in CGROUP_CONTROLLERS if name not in info["cgroup_controllers"]]
-        ignored = {"SystemVerification", "all"}.intersection(host.variable("kubeadm_ignore_preflight_errors") or [])
+        values = role_values(context.topology, host, "kubeadm", "ignore_preflight_errors") or {}
+        ignored = {"SystemVerification", "all"}.intersection(values.get("ignore_preflight_errors", ()))
         if info["cgroup"] == "v2" and missing and not ignored:
             found = f"cgroup v2 without {', '.join(missing)}"
             expected = f"the controllers {', '.join(CGROUP_CONTROLLERS)}"

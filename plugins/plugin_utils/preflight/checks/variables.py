@@ -68,7 +68,7 @@ def role_values(topology: Topology) -> Findings:
             if isinstance(value, Unresolved):
                 errors[key] = [(value.reason, "a valid Jinja template")] if value.is_syntax_error else []
             elif key not in errors:
-                errors[key] = list(value_errors(name, options[name].spec, value))
+                errors[key] = list(value_errors(name, options[name].spec, value, raw=True))
             fix = f"correct {name}; see ansible-doc --type role quorum.kube.{options[name].role}"
             findings += [PreflightFinding("value", host.name, name, *error, fix) for error in errors[key]]
     yield from merge_duplicates(findings, len(topology.hosts))

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from ....module_utils._kube.api.errors import InputError
 from ....module_utils._net.interfaces import interface_for
+from ....module_utils._net.keepalived import STRAY_VIP, STRAY_VIP_FIX
 from ...inventory.findings import INVENTORY, WARNING, PreflightFinding
 from ..context import Findings, HostInfo, PreflightContext, assigned_addresses
 
@@ -56,12 +57,16 @@ def _taken(host: str, found: str) -> PreflightFinding:
 
 
 def split_brain(context: PreflightContext) -> Findings:
-    """Report several load balancers with the VIP: they do not receive each other's advertisements."""
+    """Report several load balancers with the VIP, and why."""
     vip, owners = context.topology.vip, _mac_owners(context)
     active = {host.name for host, info in context.inspected_hosts() if vip in assigned_addresses(info)}
     active |= {owners[mac] for _name, _device, mac in _vip_replies(context) if mac in owners}
     active &= set(context.topology.load_balancers)
-    if len(active) > 1:
+    stray = [host.name for host, info in context.inspected_hosts(active) if info.get("keepalived_stands_by")]
+    if len(active) > 1 and stray:
+        found = f"{', '.join(sorted(active))} hold {vip} at once; on {', '.join(stray)}, {STRAY_VIP}"
+        yield PreflightFinding("two-holders", INVENTORY, "kube_ha_address", found, "one active host", STRAY_VIP_FIX)
+    elif len(active) > 1:
         found = f"{', '.join(sorted(active))} hold {vip} at once: IP protocol 112 is blocked between them"
         fix = "allow IP protocol 112 (VRRP) between the load balancers"
         yield PreflightFinding("two-holders", INVENTORY, "kube_ha_address", found, "one active host", fix)

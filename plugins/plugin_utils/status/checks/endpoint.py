@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ....module_utils._net.keepalived import STRAY_VIP, STRAY_VIP_FIX
 from ..context import EXCLUDED, StatusContext, group_by_error
 
 
@@ -15,11 +16,14 @@ def vip(context: StatusContext) -> Iterator[str]:
     if context.topology["mode"] != "keepalived":
         return
     address, load_balancers = context.topology["address"], context.topology["load_balancers"]
-    holders = [host.name for host in context.hosts if host.health.holds_vip]
-    for name in holders:
-        if name not in load_balancers:
-            yield f"{address} is on {name}, which is not a load balancer; remove it there with ip address del"
-    active = [name for name in holders if name in load_balancers]
+    active = []
+    for holder in (host for host in context.hosts if host.health.holds_vip):
+        if holder.name not in load_balancers:
+            yield f"{address} is on {holder.name}, which is not a load balancer; {STRAY_VIP_FIX}"
+        elif holder.health.keepalived_stands_by:
+            yield f"{address} is on {holder.name}, but {STRAY_VIP}; {STRAY_VIP_FIX}"
+        else:
+            active.append(holder.name)
     hosts = [host for host in context.hosts if host.name in load_balancers]
     unknown = {host.name: host.unknown_reason for host in hosts if host.unknown_reason}
     if len(active) > 1:

@@ -39,6 +39,13 @@ def units(context: StatusContext) -> Iterator[str]:
                 yield f"{unit.name} on {host.name} is disabled and does not start at boot"
 
 
+def configuration(context: StatusContext) -> Iterator[str]:
+    """Report a managed file that was edited or deleted, which may break its service only at the next start."""
+    for host in context.hosts:
+        for path in (path for unit in host.health.units for path in unit.edited_files):
+            yield f"{path} on {host.name} has changed since the last run; quorum.kube.site restores it"
+
+
 def _required_units(context: StatusContext, name: str) -> Iterator[str]:
     topology = context.topology
     if topology["mode"] == "keepalived" and name in topology["load_balancers"]:
@@ -89,8 +96,8 @@ def clock_skew(context: StatusContext) -> Iterator[str]:
 def certificates(context: StatusContext) -> Iterator[str]:
     """Report certificates that have expired or expire soon."""
     for host in context.hosts:
-        for found, fix in expiring(host.health.certificates):
-            yield f"on {host.name}, the certificate {found}; {fix}"
+        for expiry in expiring(host.health.certificates):
+            yield f"on {host.name}, the certificate {expiry.found}; {expiry.fix}"
 
 
 def logins(context: StatusContext) -> Iterator[str]:

@@ -34,7 +34,9 @@ def test_the_version_format_of_each_binary_is_parsed(host):
         "oci_runtime": "/usr/sbin/runc",
         "oci_runtime_version": "1.1.15",
         "paths": ["/bin"],
-        "architecture": os.uname().machine,
+        "architecture": container_runtime_info.ARCHITECTURES[os.uname().machine],
+        "package": "",
+        "is_node": False,
     } == result
 
 
@@ -45,7 +47,7 @@ def test_all_versions_are_empty_on_a_clean_host(host):
     assert ({"bridge": ""}, "", "") == (result["plugins"], result["oci_runtime"], result["oci_runtime_version"])
 
 
-@pytest.mark.parametrize(("printed", "expected"), [("1.21", "1.21"), ("UNKNOWN", "")])
+@pytest.mark.parametrize(("printed", "expected"), [("1.21", "1.21"), ("UNKNOWN", "0")])
 def test_the_version_of_crun_is_not_that_of_the_specification(host, printed, expected):
     host.add_script("crun", f"echo crun version {printed}", "echo commit: 10269840aa07", "echo spec: 1.0.0")
 

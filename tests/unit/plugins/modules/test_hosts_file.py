@@ -118,3 +118,13 @@ def test_h7_cloud_init_is_overridden_and_restored(host: Any, config: str, overri
 
     host.run_module(hosts_file, state="absent")
     assert before == host.files("/etc/cloud")
+
+
+def test_f10_an_empty_file_gets_localhost_until_the_uninstall(host):
+    host.write("/etc/hosts", "")
+    options = {"entries": [{"name": "n1", "addresses": ["10.0.0.1"]}], "hostname": "n1"}
+
+    assert [True, False] == [host.run_module(hosts_file, **options)["changed"] for dummy in range(2)]
+    assert ["127.0.0.1 localhost", "::1 localhost"] == host.read("/etc/hosts").splitlines()[1:3]
+    host.run_module(hosts_file, state="absent")
+    assert "" == host.read("/etc/hosts")

@@ -236,3 +236,37 @@ def test_reset_removes_only_new_cni_files(host: FakeHost) -> None:
 
     removed = [call for call in host.calls if call.startswith("rm")]
     assert ["rm --recursive --force /etc/cni/net.d/20-brought.conflist"] == removed
+
+
+@pytest.mark.parametrize(
+    ("state", "address", "kubeconfig", "sign"),
+    [
+        pytest.param("joined", "127.0.0.2", "", "there are files of a node on m2", id="another node"),
+        pytest.param("", "127.0.0.1", "", "accepts connections", id="an API server without a quorum"),
+        pytest.param("", "127.0.0.2", "a.conf", "a.conf exists, and the state of m2 is unknown", id="all are down"),
+        pytest.param("clean", "127.0.0.2", "a.conf", "", id="all hosts were reset"),
+        pytest.param("", "127.0.0.2", "", "", id="a first run with a host down"),
+    ],
+)
+def test_h5_init_creates_no_second_cluster(host, listening_port, state, address, kubeconfig, sign):
+    existing = {"states": {"m2": state}, "addresses": [address], "port": listening_port, "kubeconfig": kubeconfig}
+
+    result = run(host, command="init", existing_cluster=existing)
+
+    assert sign in result.get("msg", "")
+    assert ([] if sign else [INIT]) == kubeadm_calls(host)
+
+
+def test_h5_an_unreachable_etcd_is_not_empty(host: FakeHost) -> None:
+    add_certificate(host, "/etcd")
+    etcd = {
+        "endpoints": ["https://127.0.0.1:1"],
+        "caFile": "/etcd.crt",
+        "certFile": "/etcd.crt",
+        "keyFile": "/etcd.key",
+    }
+
+    result = run(host, command="init", config=[{"kind": "ClusterConfiguration", "etcd": {"external": etcd}}])
+
+    assert "no response from https://127.0.0.1:1, so it may contain a cluster" == result["problems"][0]["found"]
+    assert [] == kubeadm_calls(host)

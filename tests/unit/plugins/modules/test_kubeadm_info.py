@@ -12,10 +12,12 @@ import json
 import socket
 import ssl
 import threading
+import time
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.versions import FIX
 from ansible_collections.quorum.kube.plugins.module_utils._host import cluster_state
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_info
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -117,6 +119,8 @@ def test_the_module_waits_for_a_running_kubeadm(host: FakeHost, cluster: Cluster
         host.write(RECORD, '{"action": "join", "done": true}')
         work.close()
 
+    host.clock = time
+    host.write(cluster_state.LOCK, "")
     with host.file(cluster_state.LOCK).open("w") as work:
         fcntl.flock(work, fcntl.LOCK_EX)
         threading.Timer(0.2, end).start()
@@ -207,15 +211,15 @@ def test_the_sans_of_the_local_api_server_are_returned(host: FakeHost) -> None:
 def test_version_skew_is_reported(
     host: FakeHost, cluster: Cluster, name: str, version: str, expected: list[str]
 ) -> None:
-    assert [f"kube_version: {problem}" for problem in expected] == run(host, name, version=version, port=cluster.port)[
-        "problems"
-    ]
+    assert [f"kube_version: {problem}; {FIX}" for problem in expected] == run(
+        host, name, version=version, port=cluster.port
+    )["problems"]
 
 
 def test_an_installed_kubelet_is_not_replaced(host: FakeHost) -> None:
     host.add_script("kubelet", "echo Kubernetes v1.36.3")
 
-    expected = ["kube_version: 1.37.2, but kubelet 1.36.3 is installed (expected 1.36.3)"]
+    expected = [f"kube_version: 1.37.2, but kubelet 1.36.3 is installed (expected 1.36.3); {FIX}"]
     assert expected == run(host, version="1.37.2")["problems"]
 
 
@@ -223,3 +227,12 @@ def test_an_empty_control_plane_is_rejected(host: FakeHost) -> None:
     result = run(host, control_plane=[])
 
     assert (True, "control_plane: empty (expected at least one host)") == (result["failed"], result["msg"])
+
+
+def test_l1_the_lock_is_private_and_has_a_timeout(host: FakeHost) -> None:
+    host.write(RECORD, '{"action": "join", "done": false}')
+    lock = host.file(cluster_state.LOCK)
+
+    with cluster_state.host_lock(host):
+        assert (0o700, 0o600) == (lock.parent.stat().st_mode & 0o777, lock.stat().st_mode & 0o777)
+        assert ["still locked after 900 s"] == [problem["found"] for problem in run(host)["problems"]]

@@ -120,3 +120,12 @@ def test_both_names_of_a_unit_share_the_fingerprint(run):
 
 def test_a_restart_can_replace_the_reload(run):
     assert ["restart"] == run(apply="restart")["steps"]
+
+
+def test_l3_the_environment_file_is_private_and_disappears_with_its_content(host, run):
+    result = run(environment_file={"path": "/etc/env", "content": "A=s3cret\n"})
+
+    assert "s3cret" not in str(result)
+    assert 0o600 == host.file("/etc/env").stat().st_mode & 0o777
+    run(environment_file={"path": "/etc/env", "content": ""})
+    assert not host.exists("/etc/env")

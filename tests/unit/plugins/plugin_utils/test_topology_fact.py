@@ -566,18 +566,13 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(kube_node_labels={"rack": 7}),
             GROUPS,
-            ["error value inventory kube_node_labels: rack: 7 (strings; numbers, true and false need quotes)"],
+            ["error node-labels inventory kube_node_labels: [rack]: 7 (a string; quote it)"],
             id="a wrong value of every host",
         ),
         pytest.param(
             changed(["n1", "n2"], kube_node_labels={"rack": 7}),
             GROUPS,
-            [
-                (
-                    "error value n1 kube_node_labels: "
-                    "rack: 7 (also on 1 more) (strings; numbers, true and false need quotes)"
-                )
-            ],
+            ["error node-labels n1 kube_node_labels: [rack]: 7 (also on 1 more) (a string; quote it)"],
             id="a wrong value of a group",
         ),
         pytest.param(

@@ -130,7 +130,6 @@ def test_preflight_reports_every_label_that_the_api_server_rejects():
     found = reported(variables)
 
     assert [
-        ("m1", "kube_node_labels", "gpu: True", "strings; numbers, true and false need quotes"),
         (
             "m1",
             "kube_node_taints",
@@ -138,6 +137,7 @@ def test_preflight_reports_every_label_that_the_api_server_rejects():
             "a list of taints such as dedicated=db:NoSchedule",
         ),
         ("n2", "kube_node_capacity", "cpu: 'four'", "quantities such as 4, 500m or 8Gi"),
+        ("m1", "kube_node_labels", "[gpu]: true", "a string; quote it"),
     ] == found[:3]
     assert [
         ("n1", "kube_node_labels", 'Invalid value: "-a": name part must consist of'),

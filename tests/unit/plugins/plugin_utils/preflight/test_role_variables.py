@@ -221,3 +221,35 @@ def test_three_hundred_hosts_are_checked_quickly():
     check_inventory(inventory)
 
     assert time.process_time() - begun < 5
+
+
+AS_TEXT = {
+    "list": ("a.example.com", "a,b", 5),
+    "dict": ("a=b", '{"a": 1}'),
+    "int": ("1e3", True),
+    "float": ("nan",),
+    "bool": ("y",),
+}
+
+
+@pytest.mark.parametrize(("kind", "value"), [(kind, value) for kind, values in AS_TEXT.items() for value in values])
+def test_f4_every_variable_rejects_a_value_that_only_the_validator_would_convert(kind, value):
+    names = sorted(name for name, option in role_options().items() if option.spec["type"] == kind)
+
+    assert names == [row[2] for row in reported(dict.fromkeys(names, value))]
+
+
+@pytest.mark.parametrize("role", sorted({option.role for option in role_options().values()}))
+def test_f4_the_playbook_of_a_role_checks_its_variables_without_preflight(role):
+    assert re.search(rf"__roles: .*\b{role}\b", (COLLECTION / f"playbooks/{role}.yml").read_text(encoding="utf-8"))
+
+
+def test_f10_all_invalid_labels_are_reported_although_a_value_is_no_string():
+    found = [row[3] for row in reported({"kube_node_labels": {"a b": 1, "c": "d e"}})]
+
+    assert [1, 1, 1] == [sum(part in text for text in found) for part in ("[a b]: 1", '"a b"', '"d e"')]
+
+
+def test_f9_m9_the_routed_network_has_a_warning_until_it_is_accepted():
+    assert ["routed, which does not enforce NetworkPolicy"] == [row[3] for row in reported({"kube_network": "routed"})]
+    assert [] == reported({"kube_network": "routed", "kube_preflight_ignore": ["network-policy"]})

@@ -149,6 +149,22 @@ CASES = {
             "no kube-scheduler is the leader; see the logs of its pods",
         ],
     ),
+    "F10 a VIP that was added by hand": (
+        endpoint.vip,
+        HostHealth(holds_vip=True, keepalived_stands_by=True),
+        [
+            (
+                "10.0.0.100 is on m1, but keepalived does not claim it, so it was added by hand or left by a crash; "
+                "remove it there with ip address del"
+            ),
+            "10.0.0.100 is held by no checked host",
+        ],
+    ),
+    "an edited file": (
+        hosts.configuration,
+        units("haproxy", edited_files=("a.cfg",)),
+        ["a.cfg on m1 has changed since the last run; quorum.kube.site restores it"],
+    ),
     "a deleted key": (
         kubernetes.files,
         units("kubelet")._replace(missing_files=("sa.key",)),

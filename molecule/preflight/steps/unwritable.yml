@@ -1,0 +1,5 @@
+---
+all:
+  hosts:
+    master-1: {hosts_path: /proc/version}
+    node-1: {hosts_path: /run/hosts}

@@ -1,0 +1,35 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the versions of the container runtime."""
+
+from __future__ import annotations
+
+import os
+import re
+
+from .._cluster.runtime import RuntimeState
+from .host import Host
+
+VERSION = re.compile(r"(?:^|[\s:])v?(\d+\.\d+\.\d+\S*)")
+# crun's version can have two parts, and both runtimes also print the version of the specification.
+OCI_VERSION = re.compile(r"version v?(\d+(?:\.\d+)+)")
+
+
+def read_version(host: Host, *argv: str, pattern: re.Pattern[str] = VERSION) -> str:
+    """Return the version that a command prints, or "". A CNI plugin prints it to stderr if CNI_COMMAND is unset."""
+    result = host.run(argv)
+    match = pattern.search(result.stdout + result.stderr)
+    return match[1] if match else ""
+
+
+def find_oci_runtime(host: Host, name: str) -> str:
+    """Return the path of runc or crun, or "" if it is missing."""
+    return host.which(name, prefer=["/usr/sbin", "/usr/local/sbin"]) or ""
+
+
+def read_runtime_state(host: Host, oci_runtime: str) -> RuntimeState:
+    """Return the input of `runtime_problems`. An OCI runtime that prints no version has the version 0."""
+    path = find_oci_runtime(host, oci_runtime)
+    version = path and (read_version(host, path, "--version", pattern=OCI_VERSION) or "0")
+    return RuntimeState(os.uname().machine, oci_runtime, version, read_version(host, "/usr/bin/containerd", "-v"))

@@ -1,0 +1,59 @@
+---
+# The file is unmanaged only if neither the drop-in nor a record of the containerd package exists.
+# Copy it before the installation, because a package creates its default configuration.
+- name: Save the unmanaged containerd configuration
+  ansible.builtin.command:
+    argv: [cp, --archive, --no-clobber, "{{ __container_runtime_config }}", "{{ __container_runtime_backup }}"]
+  changed_when: true
+  when: __container_runtime_host.paths == [__container_runtime_config]
+  tags: [container_runtime, container_runtime_install, container_runtime_configure]
+
+- name: Save that the node must be verified
+  quorum.kube.config_files:
+    files: [{path: "{{ __container_runtime_unverified }}", content: ""}]
+  when: container_runtime_pending | default(false)
+  tags: [container_runtime, container_runtime_install, container_runtime_configure, container_runtime_run]
+
+- name: Install containerd and the CNI plugins
+  ansible.builtin.include_tasks:
+    file: install.yml
+    apply:
+      tags: [container_runtime, container_runtime_install]
+  when: __container_runtime_incomplete
+  tags: [container_runtime, container_runtime_install]
+
+# A system update would restart containerd on all nodes at once.
+- name: Configure a hold on the containerd package
+  ansible.builtin.dpkg_selections:
+    name: "{{ __container_runtime_host.package }}"
+    selection: hold
+  when: __container_runtime_host.package | length > 0
+  tags: [container_runtime, container_runtime_install]
+
+- name: Configure the kernel
+  ansible.builtin.import_tasks: configure.yml
+  tags: [container_runtime, container_runtime_configure]
+
+- name: Configure and start containerd
+  quorum.kube.service_config:
+    name: containerd
+  module_defaults:
+    quorum.kube.service_config: "{{ __container_runtime_service }}"
+  when: container_runtime_pending | default(true) or __container_runtime_plan.steps | default(['start']) | length > 0
+  tags: [container_runtime, container_runtime_configure, container_runtime_run]
+
+- name: Import the missing images
+  quorum.kube.container_images:
+    archives: "{{ container_runtime_image_archives }}"
+    ctr: "{{ __container_runtime_bin_dir }}/ctr"
+  when: container_runtime_image_archives | length > 0
+  tags: [container_runtime, container_runtime_images]
+
+- name: Verify that the node still starts pods
+  quorum.kube.container_runtime_test:
+    image: "{{ container_runtime_sandbox_image }}"
+    ctr: "{{ __container_runtime_bin_dir }}/ctr"
+    marker: "{{ __container_runtime_unverified }}"
+    timeout: "{{ container_runtime_verify_seconds }}"
+  when: container_runtime_pending | default(false)
+  tags: [container_runtime, container_runtime_install, container_runtime_configure, container_runtime_run]

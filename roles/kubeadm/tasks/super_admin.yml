@@ -1,0 +1,25 @@
+---
+# Only the node that ran kubeadm init has the file.
+- name: Get super-admin.conf
+  ansible.builtin.slurp:
+    src: /etc/kubernetes/super-admin.conf
+  register: __kubeadm_super_admin
+  failed_when: false
+  no_log: true
+
+- name: Save super-admin.conf on the controller
+  ansible.builtin.copy:
+    content: "{{ __kubeadm_super_admin.content | b64decode }}"
+    dest: "{{ kubeadm_super_admin_kubeconfig }}"
+    mode: "0600"
+  delegate_to: localhost
+  become: false
+  diff: false
+  no_log: true
+  when: __kubeadm_super_admin.content is defined
+
+- name: Remove super-admin.conf from the node
+  ansible.builtin.file:
+    path: /etc/kubernetes/super-admin.conf
+    state: absent
+  when: __kubeadm_super_admin.content is defined

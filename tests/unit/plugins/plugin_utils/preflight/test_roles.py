@@ -1,0 +1,174 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Preflight and the module of each role look at the same broken host, and must find the same."""
+
+from __future__ import annotations
+
+import json
+import os
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._host.role_checks import check_role
+from ansible_collections.quorum.kube.plugins.modules import (
+    container_runtime_info,
+    etcd_host_info,
+    haproxy_host_info,
+    hosts_file,
+    keepalived_host_info,
+    kubeadm_info,
+    node_labels,
+    ssh_trust_key,
+)
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import run_checks
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.probes import host_options
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.preflight.test_hosts import (
+    ADDRESSES,
+    ENDPOINT,
+    address,
+    healthy,
+    holding,
+    inventory,
+    with_all,
+)
+
+M1 = {"name": "m1", "address": ADDRESSES["m1"]}
+PEERS = [{"name": name, "addresses": [text]} for name, text in ADDRESSES.items()]
+SSH = {"cluster": "guide", "hostname": "m1", "hosts": PEERS, "mesh": "full"}
+PAIRS = [{"source": "m1", "target": "m9"}]
+ETCD = {"version": "3.6.14", "member_name": "m1"}
+KUBEADM = {
+    "hostname": "m1",
+    "control_plane": [{**M1, "address": "127.0.0.1"}],
+    "api_port": 1,
+    "endpoint": "127.0.0.1",
+    "endpoint_port": 1,
+}
+HAPROXY = {
+    "hostname": "m1",
+    "backends": [M1],
+    "bind_addresses": ["*"],
+    "bind_port": 8443,
+    "status_port": 8404,
+    "backend_ca_file": "/ca",
+}
+VRRP = {"hosts": [M1], "hostname": "m1", "vip": ENDPOINT, "vrid": "256", "cluster": "guide"}
+PATHS = {"binary": "/binary", "config": "/config"}
+SH = "#!/bin/sh\necho "
+
+# The role, a text of the problem, the files of the host, the inventory, and the role's module with its options.
+CASES = [
+    ("hosts", "hosts_conflicts", {"/etc/hosts": "10.9.9.9 m2 other\n"}, {}, hosts_file, {"entries": PEERS}),
+    ("hosts", "/etc/hosts:1", {"/etc/hosts": "# BEGIN quorum.kube hosts\n"}, {}, hosts_file, {"entries": PEERS}),
+    (
+        "external_lb",
+        "api.k8s.lan has the address",
+        {"/etc/hosts": "10.9.9.9 api.k8s.lan\n"},
+        {"kube_ha_mode": "external"},
+        hosts_file,
+        {"entries": [{"name": "api.k8s.lan", "addresses": [ENDPOINT]}]},
+    ),
+    ("ssh_trust", "no user 'ghost'", {}, {"ssh_trust_user": "ghost"}, ssh_trust_key, {**SSH, "user": "ghost"}),
+    ("ssh_trust", "Pubkey", {"/usr/sbin/sshd": SH + "pubkeyauthentication no"}, {}, ssh_trust_key, SSH),
+    (
+        "ssh_trust",
+        "'m9'",
+        {},
+        {"ssh_trust_mesh": "pairs", "ssh_trust_pairs": PAIRS},
+        ssh_trust_key,
+        {**SSH, "mesh": "pairs", "pairs": PAIRS},
+    ),
+    ("etcd", "did not create", {"/var/lib/etcd/other": ""}, {}, etcd_host_info, ETCD),
+    ("etcd", "by the distribution", {"/usr/bin/etcd": SH + "Version: 3.4.23"}, {}, etcd_host_info, ETCD),
+    (
+        "haproxy",
+        "does not exist",
+        {},
+        {"haproxy_backend_verify": "required"},
+        haproxy_host_info,
+        {**PATHS, "settings": {**HAPROXY, "backend_verify": "required"}},
+    ),
+    (
+        "keepalived",
+        "from 1 to 255",
+        {"/usr/sbin/getent": SH},
+        {"kube_ha_vrid": 256},
+        keepalived_host_info,
+        {**PATHS, "script_dir": "/", "script_user": "x", "settings": VRRP},
+    ),
+    (
+        "container_runtime",
+        "too old",
+        {"/usr/sbin/runc": SH + "version 0.9"},
+        {},
+        container_runtime_info,
+        {"version": "2.4.2"},
+    ),
+    (
+        "container_runtime",
+        "2.0 or newer",
+        {},
+        {"container_runtime_version": "1.7.0"},
+        container_runtime_info,
+        {"version": "1.7.0"},
+    ),
+    ("kubeadm", "unknown cluster", {"/etc/kubernetes/kubelet.conf": ""}, {}, kubeadm_info, KUBEADM),
+    (
+        "kubeadm",
+        "set kube_version",
+        {"/usr/local/bin/kubelet": SH + "v1.36.3"},
+        {},
+        kubeadm_info,
+        {**KUBEADM, "version": "1.37.2"},
+    ),
+    ("node_labels", "a b", {}, {"kube_node_labels": {"a b": "c"}}, node_labels, {"name": "m1", "labels": {"a b": "c"}}),
+]
+
+
+def preflight(host, role, variables):
+    site = inventory(kube_bootstrap="kubeadm", **variables)
+    roles = host_options(site)["m1"]["roles"]
+    roles["kubeadm"].update(KUBEADM, control_plane=[["m1", "127.0.0.1"]])
+    results = {name: check_role(host, name, values) for name, values in roles.items() if name == role}
+    info = {**healthy("m1"), "pipelining": True, "roles": json.loads(json.dumps(results))}
+    return [" ".join(finding) for finding in run_checks(site, {"m1": info}) if finding.severity == "error"]
+
+
+@pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case[0]}: {case[1]}")
+def test_f6_preflight_reports_what_the_role_rejects(host, case):
+    role, text, files, variables, module, options = case
+    if role == "ssh_trust" and os.geteuid():
+        pytest.skip("its modules need root")
+    host.file("/proc").mkdir()
+    host.add_script("sshd")
+    assert [] == preflight(host, role, {})
+    for path, content in files.items():
+        host.write(path, content, 0o755)
+
+    result = host.run_module(module, check_mode=True, **options)
+
+    assert text in f"{result.get('msg')} {result.get('problems')} {result.get('reason')}"
+    assert [True] == [text in row for row in preflight(host, role, variables)]
+
+
+def test_f6_every_role_has_a_case():
+    assert {option.role for option in role_options().values()} == {case[0] for case in CASES}
+
+
+def test_f10_a_missing_node_address_is_suggested():
+    second = {name: text.replace("10.77.", "10.88.") for name, text in ADDRESSES.items()}
+    site = inventory({name: {"kube_node_ip": text} for name, text in second.items() if name != "n2"})
+
+    findings = run_checks(site, {name: holding(name, address(text)) for name, text in second.items()})
+
+    assert [("n2", "set kube_node_ip: 10.88.0.22")] == [(finding.host, finding.fix) for finding in findings]
+
+
+@pytest.mark.parametrize(("seconds_left", "expected"), [(91 * 86400, []), (120, ["warning"]), (-1, ["error"])])
+def test_f7_the_certificate_of_an_api_server_is_checked(seconds_left, expected):
+    certificate = {"path": "/etc/kubernetes/pki/apiserver.crt", "seconds_left": seconds_left, "lifetime_seconds": 1e8}
+
+    findings = run_checks(inventory(), with_all(m1={**healthy("m1"), "certificates": [certificate]}))
+
+    assert expected == [finding.severity for finding in findings]
