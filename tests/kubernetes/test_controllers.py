@@ -85,6 +85,7 @@ def settle(api: Client, is_done: Callable[[], bool], quiet_seconds: float = QUIE
         elif time.monotonic() - changed >= quiet_seconds:
             return
         time.sleep(0.2)
+    pytest.fail(f"the cluster has not settled within {TIMEOUT_SECONDS} s; unfinished: {sorted(unfinished(api))}")
 
 
 def test_gh2_01_14_42_45_updates_finish_unless_the_gate_rejects_them(api: Client) -> None:
@@ -95,7 +96,6 @@ def test_gh2_01_14_42_45_updates_finish_unless_the_gate_rejects_them(api: Client
     for name, update in UPDATES.items():
         apply(api, isolated(name, update.before))
     settle(api, lambda: not unfinished(api), 1)
-    assert set() == unfinished(api)
     live = [each for kind in ("Node", "Pod", "ResourceQuota") for each in api.list(kind)] + workloads(api)
     releases = {name: isolated(name, update.release) for name, update in UPDATES.items()}
 

@@ -46,6 +46,8 @@ def scheduling_findings(workloads: Iterable[WorkloadReport], rollouts: Iterable[
         else:
             more = len(others) + sum(each.follows_pending for each in workload.placements)
             message = finding.message + (f" (and {more} more of its pods)" if more else "")
+        if first.is_running:
+            message = f"if this or a later release changes the pods: {message}"
         yield finding._replace(message=message, field=workload.template.path)
 
 
@@ -59,7 +61,7 @@ def _finding(workload: WorkloadReport, placement: Placement) -> Finding:
     plugins = {detail.plugin for detail in placement.details.values()}
     certainty = IMPOSSIBLE if plugins and plugins <= _NODE_SELECTION_PLUGINS else BLOCKED
     takes_turns = subject.kind in JOB_KINDS and workload.running
-    if takes_turns or placement.template.replicas == 0:
+    if takes_turns or placement.is_running or placement.template.replicas == 0:
         certainty = FRAGILE
     resize = f" A pending resize of {_names(placement.resizing)} occupies room." if placement.resizing else ""
     fix = _fix(placement) or ("remove other pods, or add capacity" if "NodeResourcesFit" in plugins else "")

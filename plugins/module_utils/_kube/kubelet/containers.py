@@ -9,10 +9,12 @@ import re
 from collections.abc import Iterator
 
 from ..api.objects import Object, integer, items, mapping, mappings, text
+from ..api.quantity import QuantityError, parse_quantity
 from .admission import Rejection
 
 CONFIG_ERROR = "CreateContainerConfigError"
 MAX_FQDN = 64
+MIN_MEMORY_BYTES = 64 << 10  # far below what runc and crun need to start a process
 # The grammar of github.com/distribution/reference 0.6, with the digests that go-digest supports.
 _HOST = r"(?:[a-zA-Z0-9]+(?:(?:-+|\.)[a-zA-Z0-9]+)*|\[[a-fA-F0-9:]+\])(?::[0-9]+)?"
 _PATH = r"[a-z0-9]+(?:(?:[._/]|__|-+)[a-z0-9]+)*"
@@ -27,6 +29,7 @@ def start_failures(spec: Object) -> Iterator[Rejection]:
     for kind in ("initContainers", "containers"):
         for index, container in enumerate(map(mapping, items(spec.get(kind)))):
             yield from _root_user(spec, container, f"{kind}[{index}]")
+            yield from _memory_limit(container, f"{kind}[{index}]")
             yield from _sub_paths(container, f"{kind}[{index}]")
 
 
@@ -61,6 +64,17 @@ def _root_user(spec: Object, container: Object, path: str) -> Iterator[Rejection
             message = f"container's {user} breaks non-root policy{name}"
             fix = "run as another user, or set runAsNonRoot: false in the container's securityContext"
             yield Rejection(CONFIG_ERROR, message, f"{owner}securityContext.{field}", fix)
+
+
+def _memory_limit(container: Object, path: str) -> Iterator[Rejection]:
+    """The kubelet passes any limit to the cgroup, even 512 or 512m for 512Mi. Zero means unlimited."""
+    try:
+        limit = parse_quantity(mapping(mapping(container.get("resources")).get("limits")).get("memory", 0))
+    except QuantityError:  # Validation reports it.
+        return
+    if 0 < limit.value() < MIN_MEMORY_BYTES:
+        message = f"no process fits in a memory limit of {limit} bytes"
+        yield Rejection("OOMKilled", message, f"{path}.resources.limits[memory]", "use the unit Mi or Gi")
 
 
 def _sub_paths(container: Object, path: str) -> Iterator[Rejection]:

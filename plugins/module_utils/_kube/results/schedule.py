@@ -35,7 +35,7 @@ STORAGE_KINDS = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
 OTHER_KINDS = ("LimitRange", "Namespace", "PodDisruptionBudget", "PriorityClass", "RuntimeClass", "Service")
 MAX_DETAILS = 1_000_000  # nodes times pods; above it, the nodes of a pod that fits are only counted
 MAX_PODS = 300_000  # twice what Kubernetes supports in a cluster, so more must be a typo
-_INTERNAL_FIELDS = ("document", "follows_pending", "preemption", "resizing")
+_INTERNAL_FIELDS = ("document", "follows_pending", "is_running", "preemption", "resizing")
 
 Workload = tuple[Document, PodTemplateRef]
 
@@ -82,6 +82,7 @@ class Placement(NamedTuple):
     node: Optional[str] = None  # None unless requested, like `scores`
     scores: Optional[NodeScores] = None
     resizing: Sequence[Pod] = ()  # their pending resize occupies room on the nodes that are too full
+    is_running: bool = False  # The result applies only if the release replaces the running pod.
     follows_pending: bool = False  # It is not created, because an earlier pod of its StatefulSet is not ready.
 
     @property
@@ -181,6 +182,8 @@ def release_report(request: ScheduleRequest) -> ScheduleReport:
         settled = _explain_sequence(scheduler, workloads, release.schedule(with_scores), with_scores)
         if sequence:
             placements = [each._replace(node=each.preemption.node) if each.preemption else each for each in settled]
+        staying = {template.key for template in templates if release.stays_on_cordoned_node(template)}
+        placements = [each._replace(is_running=True) if each.template.key in staying else each for each in placements]
         rollouts = list(release.rollouts(of_new_workloads=rollout))
     return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)
 

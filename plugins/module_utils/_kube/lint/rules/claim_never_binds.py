@@ -18,6 +18,7 @@ from ..support.claims import CLAIM, used_claims
 def check(context: CheckContext) -> Diagnostics:
     used = list(used_claims(context))
     scheduled = {each.claim for each in used if not each.workload.pod_info.node_name}
+    reported = set()
     for workload, field, _volume, claim in used:
         failure = binding_failure(context.storage, claim)
         certainty = BLOCKED if workload.replicas != 0 else FRAGILE
@@ -26,7 +27,8 @@ def check(context: CheckContext) -> Diagnostics:
                 f"class {claim.storage_class} (WaitForFirstConsumer) waits for the scheduler, which nodeName bypasses",
                 f"replace nodeName with nodeSelector: {{{HOSTNAME}: {workload.pod_info.node_name}}}",
             )
-        if failure:
+        if failure and (workload, failure) not in reported:
+            reported.add((workload, failure))
             message = f"claim {claim.name} never binds, so the pod stays Pending: {failure.cause}"
             yield Diagnostic(workload, certainty, field, message, failure.fix)
     in_use = {each.claim for each in used}

@@ -12,6 +12,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import nullcontext
 
 from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
+from ..cluster.node_set import node_set
 from ..cluster.pod import Pod
 from ..cluster.updates import Updates
 from ..results.scheduler import Scheduler, SchedulingResult
@@ -51,6 +52,14 @@ class Release:
                     for pod, number in old_pods:
                         self._restore(pod, number)
                     yield Rollout(self._scheduler, template, old_pods).run()
+
+    def stays_on_cordoned_node(self, template: PodTemplateRef) -> bool:
+        """Return whether all replicas run and look unchanged, while a cordon would keep one from being replaced."""
+        nodes = [number for _pod, number in self._cluster.replaced.get(template.key, ())]
+        is_complete = template.replicas is not None and len(nodes) >= template.replicas
+        return bool(is_complete and node_set(nodes) & self._cluster.cordoned) and self._updates.looks_unchanged(
+            template
+        )
 
     def _order(self) -> Iterator[int]:
         """Postpone the workloads that wait for other pods, because the scheduler tries pending pods again."""

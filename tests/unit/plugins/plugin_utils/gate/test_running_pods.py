@@ -150,6 +150,7 @@ BUDGET = resource(
     "policy/v1", "PodDisruptionBudget", "web", spec={"minAvailable": 1, "selector": {"matchLabels": {"app": "web"}}}
 )
 PRESSURE = {**node("n2"), "spec": {"taints": [{"key": "node.kubernetes.io/disk-pressure", "effect": "NoSchedule"}]}}
+CORDONED = {**node("n1"), "spec": {"unschedulable": True}}
 SYSCTL = {"securityContext": {"sysctls": [{"name": "net.core.somaxconn", "value": "1024"}]}}
 # The release, the cluster, and the errors and warnings.
 VARIANTS = {
@@ -182,6 +183,11 @@ VARIANTS = {
     "gh2-09 affinity to a later manifest": ([app(pod=near("db")), app(name="db")], NODES, []),
     "gh2-09 Jobs take turns": ([job("a", "3"), job("b", "3")], [LINUX], []),
     "gh2-09 the pods of a Job take turns": ([job("a", "3", parallelism=2)], [LINUX], ["warning unschedulable"]),
+    "gh2-17 a memory limit without a unit": (
+        [app(container={"resources": {"limits": {"memory": "512"}}})],
+        [],
+        ["error container-never-starts"],
+    ),
     "gh2-34 one victim for two pods": (
         [app(2, "3", pod=CRITICAL)],
         [node("n1"), *pods_of(old(1, "3", "low"))],
@@ -192,6 +198,8 @@ VARIANTS = {
         [node("n1"), *pods_of(old(1, "2", pod={"priority": 2_000_000_000})), *pods_of(old(1, "2", "low"))],
         ["warning preempts"],
     ),
+    "gh2-40 an update on a cordoned node": ([app()], [CORDONED, *pods_of(old())], ["error unschedulable"]),
+    "gh2-40 no change on a cordoned node": ([app()], [CORDONED, *pods_of(app())], ["warning unschedulable"]),
     "gh2-42 the autoscaler's minimum": ([app(None), autoscaler(5)], [LINUX], ["error unschedulable"]),
     "gh2-42 an autoscaler of the cluster": ([app(None)], [LINUX, autoscaler(5)], ["error unschedulable"]),
     "gh2-42 running pods satisfy a budget": ([app(None), BUDGET], [*NODES, *pods_of(old(3))], []),
