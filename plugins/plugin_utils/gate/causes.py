@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._kube.api.findings import ERROR, IMPOSSIBLE, Finding, Subject
+from ...module_utils._kube.api.objects import mapping
 from ...module_utils._kube.lint.engine import to_finding
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.schedule import NO
@@ -48,7 +49,21 @@ def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
     findings = [*scheduling_findings(workloads, result.rollouts), *lint]
     traps = {to_finding(rule, found): rule.id for each in result.objects for rule, found in each.warnings if rule.group}
     kept = [each for each in findings if (each.object, traps.get(each, each.rule)) not in redundant]
-    return result._replace(workloads=workloads, findings=_without_follow_ups([*result.findings, *kept], traps))
+    kept = _without_follow_ups([*result.findings, *kept], traps)
+    return result._replace(workloads=workloads, findings=list(_explain_fragments(kept, workloads)))
+
+
+def _explain_fragments(findings: Sequence[Finding], workloads: Sequence[WorkloadReport]) -> Iterator[Finding]:
+    """A workload that lacks its selector is usually a patch. Say so, and keep only its independent errors."""
+    unset = {each.subject for each in workloads if mapping(each.template.owner.get("spec")).get("selector") is None}
+    fragments = unset & {each.object for each in findings if (each.rule, each.field) == ("invalid", "spec.selector")}
+    for each in findings:
+        if each.object not in fragments:
+            yield each
+        elif each.field == "spec.selector":
+            yield each._replace(fix="add a selector for the pod labels; if kustomize adds it, check the kustomization")
+        elif each.severity == ERROR and each.field != "spec.template.metadata.labels":
+            yield each
 
 
 def _without_follow_ups(findings: Sequence[Finding], traps: Mapping[Finding, str]) -> list[Finding]:

@@ -113,3 +113,10 @@ def test_the_page_shows_no_failure_on_the_nodes_that_a_daemon_set_skips():
     (row,) = pod_rows(gated(definition=manifests("gh2-29")).workloads)
 
     assert {"fits", "NodeAffinity"} == {kind for kind, _tooltip in row.cells.values()}
+
+
+def test_a_missing_selector_is_one_finding():
+    (workload,) = manifests("gh2-11")
+    del workload["spec"]["selector"]
+
+    assert ["spec.selector"] == [each.field for each in run_default(definition=workload).findings]
