@@ -44,6 +44,7 @@ action_groups:
     - keepalived_host_info
     - kernel_settings
     - kubeadm
+    - kubeadm_endpoint
     - kubeadm_info
     - kubeadm_join_credentials
     - kubeadm_objects

@@ -5,6 +5,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
+  vars_files: [steps/external_lb_values.yml]
   vars:
     __external: "{{ __topology.mode == 'external' }}"
     __proxy: "{{ __topology.external_lb_proxies.get(inventory_hostname) }}"
@@ -13,18 +14,14 @@
     # If preflight ran, its result saves inspecting hosts that have nothing to uninstall.
     __installed: "{{ __preflight_probe.installed_roles | default(['external_lb', 'haproxy', 'keepalived']) }}"
     __obsolete: "{{ __installed | difference(__external_roles if __external else __vip_roles) }}"
-    external_lb_method: "{{ __topology.external_lb_method }}"
-    external_lb_name: "{{ __topology.name or '' }}"
-    external_lb_address: "{{ __topology.address }}"
-    external_lb_port: "{{ __topology.port }}"
-    external_lb_backends: "{{ __topology.api_servers }}"
-    external_lb_proxy_address: "{{ __topology.external_lb_proxy_address }}"
-    external_lb_proxy_port: "{{ __topology.external_lb_proxy_port }}"
   tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
       vars:
         __roles: [haproxy, external_lb]
+
+    - name: Check the API endpoint
+      ansible.builtin.import_tasks: steps/same_endpoint.yml
 
     - name: Set up the needed roles and remove the others
       ansible.builtin.include_tasks: steps/external_lb.yml

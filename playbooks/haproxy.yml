@@ -10,6 +10,9 @@
       vars:
         __roles: [haproxy, keepalived, external_lb]
 
+    - name: Check the API endpoint
+      ansible.builtin.import_tasks: steps/same_endpoint.yml
+
 - name: Set up haproxy
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   gather_facts: false
@@ -19,9 +22,6 @@
     {{ kube_load_balancer_serial
     | default(hostvars[groups | quorum.kube.cluster_hosts(['kube_load_balancer']) | first].kube_load_balancer_serial)
     | default('100%') }}
-  vars:
-    __addresses: "{{ [__topology.address] + __topology.hosts | map(attribute='address') }}"
-    __wildcard: "{{ '::' if __addresses | select('search', ':') else '*' }}"
   tasks:
     - name: Set up haproxy
       ansible.builtin.include_role:
@@ -33,7 +33,7 @@
         haproxy_backend_ca_hosts: >-
           {{ [] if inventory_hostname in __topology.control_plane + __topology.nodes else __topology.control_plane }}
         haproxy_load_balancers: "{{ __topology.load_balancer_hosts }}"
-        haproxy_bind_addresses: ["{{ __topology.address if __topology.address_only else __wildcard }}"]
+        haproxy_bind_addresses: ["{{ __topology.bind_address }}"]
         haproxy_bind_nonlocal: "{{ __topology.address_only }}"
         haproxy_bind_port: "{{ __topology.port }}"
       when: __topology.mode == 'keepalived'

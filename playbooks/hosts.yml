@@ -11,6 +11,9 @@
       vars:
         __roles: [hosts]
 
+    - name: Check the API endpoint
+      ansible.builtin.import_tasks: steps/same_endpoint.yml
+
   roles:
     - role: quorum.kube.hosts
       vars:

@@ -21,6 +21,9 @@
       when: __topology.mode == 'keepalived' and __excluded | length > 0
       tags: keepalived
 
+    - name: Check the API endpoint
+      ansible.builtin.import_tasks: steps/same_endpoint.yml
+
 # They go first: once the others ignore their advertisements, they would hold the VIP, too.
 - name: Remove keepalived from former load balancers
   hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', __load_balancers) or '!all' }}"

@@ -52,6 +52,9 @@
       vars:
         __roles: [kubeadm]
 
+    - name: Check the API endpoint
+      ansible.builtin.import_tasks: steps/same_endpoint.yml
+
   tasks:
     - name: Set up the node
       ansible.builtin.include_role:

@@ -19,6 +19,7 @@
         vrrp_seconds: "{{ __preflight_options[inventory_hostname].vrrp_seconds }}"
         vrrp_router: "{{ __preflight_options[inventory_hostname].vrrp_router | default(omit) }}"
         connect: "{{ __preflight_options[inventory_hostname].connect }}"
+        api_endpoint: "{{ __preflight_options[inventory_hostname].api_endpoint | default(omit) }}"
       become: true
       when: inventory_hostname in __preflight_options
       register: __preflight_probe

@@ -4,6 +4,21 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
 
+- name: Move a running cluster to another API endpoint
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tags: endpoint
+  vars_files: [steps/external_lb_values.yml]
+  vars:
+    __change: "{{ __preflight.endpoint_change | default(none) }}"
+    __node_names: "{{ __topology.hosts | items2dict('name', 'node_name') }}"
+  tasks:
+    - name: Run the plan of preflight
+      ansible.builtin.include_tasks: steps/change_endpoint.yml
+      when: __change is not none
+
 - name: Set up /etc/hosts
   ansible.builtin.import_playbook: hosts.yml
 
@@ -13,14 +28,17 @@
 - name: Set up etcd
   ansible.builtin.import_playbook: etcd.yml
 
+# Check mode cannot preview the plays that need the new endpoint and its certificates.
 - name: Set up the API endpoint
   ansible.builtin.import_playbook: load_balancer.yml
+  when: &endpoint_exists not (ansible_check_mode and __preflight.endpoint_change | default(none) is mapping)
 
 - name: Set up the container runtime
   ansible.builtin.import_playbook: container_runtime.yml
 
 - name: Set up the cluster
   ansible.builtin.import_playbook: kubeadm.yml
+  when: *endpoint_exists
 
 # haproxy needs the cluster CA to verify the API servers, and a node has it only after it has joined.
 # Other load balancers copy it once the first control plane node has created it.
@@ -41,6 +59,7 @@
 
 - name: Show the state of the cluster
   ansible.builtin.import_playbook: status.yml
+  when: *endpoint_exists
 
 - name: Run the gate against the cluster
   ansible.builtin.import_playbook: gate.yml

@@ -20,5 +20,6 @@ scenario:
     - prepare
     - converge
     - verify
+    - verify endpoint.yml
     - cleanup
     - destroy

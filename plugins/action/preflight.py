@@ -12,8 +12,11 @@ from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.inventory.findings import ERROR
 from ..plugin_utils.inventory.hostvars import read_inventory
+from ..plugin_utils.inventory.topology import parse_topology
 from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight import run_checks
+from ..plugin_utils.preflight.context import PreflightContext
+from ..plugin_utils.preflight.endpoint_change import describe, plan_change
 from ..plugin_utils.preflight.role_options import role_options
 from ..plugin_utils.preflight.table import summary, table
 
@@ -35,7 +38,10 @@ class ActionModule(ActionBase):
             for host in inventory.hosts
             if options["probe"] and options["probe"] in hostvars[host.name]
         }
-        findings = run_checks(inventory, {name: probe for name, probe in probes.items() if not probe.get("skipped")})
+        probes = {name: probe for name, probe in probes.items() if not probe.get("skipped")}
+        findings = run_checks(inventory, probes)
+        if change := plan_change(PreflightContext(parse_topology(inventory)[0], probes)):
+            self._display.display(describe(change), color=constants.COLOR_CHANGED)
         errors = sum(finding.severity == ERROR for finding in findings)
         color = constants.COLOR_ERROR if errors else constants.COLOR_WARN if findings else constants.COLOR_OK
         self._display.display(table(findings), color=color)
@@ -45,5 +51,6 @@ class ActionModule(ActionBase):
             "msg": summary(findings),
             "error_count": errors,
             "warning_count": len(findings) - errors,
+            "endpoint_change": change._asdict() if change else None,
             "findings": [finding._asdict() for finding in findings],
         }

@@ -38,6 +38,7 @@ controller_clock: {type: dict, returned: always, description: The same on the cl
 from ..module_utils._clients.endpoint import is_local
 from ..module_utils._cluster.health import HostHealth, as_data
 from ..module_utils._host import health, info, resilience, swap
+from ..module_utils._host.endpoint_usage import read_change_record
 from ..module_utils._host.host import Host
 from ..module_utils._host.services import keepalived_stands_by
 from ..module_utils._module import Params, Result, run
@@ -54,6 +55,7 @@ def work(host: Host, params: Params) -> Result:
     state = HostHealth(
         holds_vip=is_local(params["address"]),
         keepalived_stands_by=keepalived_stands_by(host),
+        endpoint_changing=not read_change_record(host).done,
         units=tuple(health.units(host)),
         components=tuple(health.components(host)),
         control_plane_stopped=info.control_plane_stopped(host),

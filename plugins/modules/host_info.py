@@ -47,6 +47,9 @@ options:
     description: Connection timeout in seconds.
     type: float
     default: 1.5
+  api_endpoint:
+    description: API endpoint to compare the host with, as for M(quorum.kube.kubeadm_endpoint).
+    type: dict
 notes:
   - O(neighbors), O(vrrp_seconds), RV(sshd) and the processes of other users require root.
 seealso:
@@ -161,6 +164,10 @@ installed_roles:
   type: list
   elements: str
   sample: [haproxy, keepalived]
+endpoint:
+  description: How the host differs from O(api_endpoint), and what its load balancer serves. Null without that option.
+  returned: success
+  type: dict
 sshd:
   description: Effective sshd settings for root. Null if they cannot be read.
   returned: success
@@ -199,7 +206,9 @@ import socket
 import threading
 from typing import Any
 
+from ..module_utils._cluster.endpoint import Endpoint
 from ..module_utils._host import info, network_probe
+from ..module_utils._host.endpoint_usage import endpoint_state
 from ..module_utils._host.health import certificates
 from ..module_utils._host.host import Host
 from ..module_utils._host.role_checks import check_role
@@ -224,6 +233,7 @@ ARGUMENT_SPEC = {
     "vrrp_router": {"type": "dict", "options": ROUTER},
     "connect": {"type": "list", "elements": "dict", "default": [], "options": TARGET},
     "connect_seconds": {"type": "float", "default": 1.5},
+    "api_endpoint": {"type": "dict"},
 }
 
 
@@ -260,6 +270,7 @@ def work(host: Host, params: Params) -> Result:
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
         "control_plane_stopped": info.control_plane_stopped(host),
         "installed_roles": info.installed_roles(host),
+        "endpoint": endpoint_state(host, Endpoint(**params["api_endpoint"])) if params["api_endpoint"] else None,
         "sshd": info.sshd(host),
         "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_configs(host)),
         "neighbors": network_probe.probe_neighbors(params["neighbors"], interfaces),

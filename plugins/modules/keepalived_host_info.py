@@ -35,6 +35,7 @@ EXAMPLES = r"""
 RETURN = r"""
 installed: {type: bool, returned: success, description: Whether the binary exists.}
 interface: {type: str, returned: with O(settings), description: Interface for the VIP.}
+instances: {type: list, elements: dict, returned: with O(settings), description: VRRP instances in O(config).}
 checksums: {type: list, elements: str, returned: with O(settings), description: SHA-256 of the managed files.}
 files: {type: list, elements: str, returned: without O(settings), description: "Files to remove, in this order."}
 """
@@ -46,7 +47,7 @@ from ..module_utils._host.packages import removable_packages, uses_apt
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.installation import Installation
 from ..module_utils._net.interfaces import interface_for
-from ..module_utils._net.keepalived import vrrp_instance
+from ..module_utils._net.keepalived import configured_instances, vrrp_instance
 
 ARGUMENT_SPEC = {
     "binary": {"type": "path", "required": True},
@@ -74,6 +75,7 @@ def work(host: Host, params: Params) -> Result:
         **keepalived.install_plan(host.check_mode),
         **vrrp_instance(**settings),
         "interface": params["interface"] or interface_for(settings["vip"], interfaces()),
+        "instances": [instance._asdict() for instance in configured_instances(host.read(keepalived.config))],
         "checksums": checksums(host, [script, keepalived.config, keepalived.drop_in]),
         "create_user": user.rc == NO_SUCH_USER and not host.exists(script),
         "user_comment": USER_COMMENT,

@@ -62,6 +62,10 @@ warning_count:
   returned: success
   type: int
   sample: 0
+endpoint_change:
+  description: Plan for moving a running cluster to another API endpoint, with its C(reasons). Null if it stays.
+  returned: always
+  type: dict
 findings:
   description: All findings, errors first.
   returned: success

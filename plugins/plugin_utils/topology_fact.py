@@ -16,7 +16,7 @@ from .inventory.findings import ERROR
 from .inventory.hostvars import read_inventory
 from .inventory.topology import API_PORT, ClusterHost, Topology
 from .preflight import check_inventory
-from .preflight.probes import external_lb_options
+from .preflight.probes import api_endpoint, external_lb_options
 from .preflight.role_options import role_options
 
 _PLAIN_SETTINGS = (
@@ -60,12 +60,16 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "mode": settings["kube_ha_mode"],
         "address": str(settings["kube_ha_address"]),
         "address_only": settings["kube_ha_address_only"],
+        "bind_address": topology.bind_address,
         "name": settings["kube_ha_name"],
         "port": topology.port,
         "url": url("https", str(settings["kube_ha_address"]), topology.port),
         "api_port": API_PORT,
         "vrid": topology.vrid,
         "external_lb_proxies": _external_lb_proxies(topology),
+        "control_plane_endpoints": {
+            name: endpoint for name in topology.control_plane if (endpoint := api_endpoint(topology, name))
+        },
         "etcd_mode": topology.etcd_mode,
         "etcd_endpoints": topology.etcd_endpoints,
         "etcd_allow_even_members": settings["kube_etcd_allow_even_members"] or "even-members" in ignored_checks,

@@ -33,7 +33,7 @@ def templated(text, variables):
     ],
 )
 def test_the_inventory_sets_the_batch_size(playbook, variable):
-    first, second = plays(playbook)[:2]
+    first, second = plays(playbook)[0], next(play for play in plays(playbook) if "serial" in play)
     site = {"groups": {"kube_control_plane": ["m1"]}, "hostvars": {"m1": {}}}
 
     # Ansible has no hostvars for the first play of a run.

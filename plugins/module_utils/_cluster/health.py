@@ -82,6 +82,7 @@ class HostHealth(NamedTuple):
 
     holds_vip: bool = False
     keepalived_stands_by: bool = False
+    endpoint_changing: bool = False
     units: tuple[UnitHealth, ...] = ()
     components: tuple[Component, ...] = ()
     control_plane_stopped: bool = False  # by a playbook that has moved the manifests aside

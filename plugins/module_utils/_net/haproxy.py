@@ -61,6 +61,13 @@ class Settings(NamedTuple):
             yield Problem("haproxy_backend_ca_file", f"{self.backend_ca_file} does not exist", expected)
 
 
+def frontend_binds(config: str) -> list[dict[str, Any]]:
+    """Return the `address` and `port` of each bind line of the API endpoint in a managed configuration."""
+    frontend = config.partition("\nfrontend kube_api\n")[2].partition("\n\n")[0]
+    binds = re.findall(r"^ +bind (\S+):(\d+)", frontend, re.MULTILINE)
+    return [{"address": address.strip("[]"), "port": int(port)} for address, port in binds]
+
+
 class Server(NamedTuple):
     """A server of a haproxy backend. `seconds` is the time since its status changed."""
 

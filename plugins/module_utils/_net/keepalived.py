@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -38,6 +39,26 @@ def vrrp_instance(
         "source": addresses[hostname],
         "peers": [address for name, address in addresses.items() if name != hostname],
     }
+
+
+class Instance(NamedTuple):
+    """A VRRP instance in a managed configuration. `body` is the text between its braces."""
+
+    address: str
+    vrid: int
+    peers: list[str]
+    body: str
+
+
+def configured_instances(config: str) -> list[Instance]:
+    """Return the instances of a configuration that the role has written."""
+    instances = []
+    for body in re.findall(r"^vrrp_instance \S+ \{\n(.*?)\n\}", config, re.MULTILINE | re.DOTALL):
+        vip, vrid = re.search(r"virtual_ipaddress \{\s+([^\s/]+)", body), re.search(r"virtual_router_id (\d+)", body)
+        peers = re.findall(r"^ +(\S+)", body.partition("unicast_peer {")[2].partition("}")[0], re.MULTILINE)
+        if vip and vrid:
+            instances.append(Instance(vip[1], int(vrid[1]), peers, body))
+    return instances
 
 
 class VipState(NamedTuple):

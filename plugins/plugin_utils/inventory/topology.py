@@ -74,6 +74,13 @@ class Topology(NamedTuple):
         return self.settings["kube_ha_port"] or (COLOCATED_HAPROXY_PORT if colocated else API_PORT)
 
     @property
+    def bind_address(self) -> str:
+        """The address on which the load balancers listen, in haproxy's notation."""
+        if self.settings["kube_ha_address_only"]:
+            return self.vip
+        return "::" if any(":" in address for address in (self.vip, *self.primary_addresses().values())) else "*"
+
+    @property
     def vrid(self) -> int:
         """The VRRP router ID."""
         default = default_vrid(str(self.settings["kube_cluster_name"]), str(self.settings["kube_ha_address"]))

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from ..inventory.findings import ERROR, WARNING, PreflightFinding
 from ..inventory.hostvars import Inventory
 from ..inventory.topology import Topology, parse_topology
+from . import endpoint_change
 from .checks import addresses, cluster, connection, endpoint, etcd, groups, names, ports, roles, system, variables, vip
 from .context import IGNORABLE_CHECKS, HostInfo, PreflightContext
 
@@ -49,6 +50,7 @@ HOST_CHECKS = (
     addresses.default_in_another_network,
     vip.interface,
     endpoint.external_address_on_host,
+    endpoint_change.obstacles,
     vip.address_taken,
     vip.split_brain,
     vip.conflicting_routers,

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from ...module_utils._cluster.endpoint import Endpoint
 from ...module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.external_lb import plan
@@ -56,7 +57,27 @@ def host_options(inventory: Inventory) -> dict[str, dict[str, Any]]:
     if topology.vip:
         for name in topology.load_balancers:
             options[name].update(_vip_options(topology))
+    for name, entry in options.items():
+        if endpoint := api_endpoint(topology, name):
+            entry["api_endpoint"] = endpoint
     return options
+
+
+def api_endpoint(topology: Topology, host: str) -> dict[str, Any] | None:
+    """Return the fields of a host's Endpoint, or None if the cluster is unmanaged or a setting is invalid."""
+    mode, name, address = (topology.settings[f"kube_ha_{key}"] for key in ("mode", "name", "address"))
+    options = external_lb_options(topology)
+    if not (topology.uses_kubeadm and name and address and (options or topology.uses_keepalived)):
+        return None
+    name_addresses = [str(address)]
+    if options:
+        try:
+            preferred = plan(options, host)["name_address"]
+        except InputError:
+            return None
+        # With hosts_name, a node keeps the load balancer's address until a run finds its API server ready.
+        name_addresses = [preferred, *(name_addresses if options["method"] == "hosts_name" else ())]
+    return Endpoint(mode, name, str(address), topology.port, name_addresses)._asdict()
 
 
 def _vip_options(topology: Topology) -> dict[str, Any]:

@@ -27,6 +27,7 @@ CHECKS = (
     etcd.stopped_control_plane,
     kubernetes.files,
     kubernetes.control_plane,
+    endpoint.incomplete_change,
     endpoint.vip,
     endpoint.backends,
     endpoint.connections,

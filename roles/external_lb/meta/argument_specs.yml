@@ -117,6 +117,10 @@ argument_specs:
     short_description: Test the load balancer and prepare the host for haproxy
     description: Run it before the role haproxy, and C(main) afterward.
     options: *options
+  components:
+    short_description: Set up the method beside what the host already has
+    description: Removes nothing and leaves /etc/hosts alone, so that a previous API endpoint keeps working.
+    options: *options
   uninstall:
     short_description: Uninstall all methods
     description: Removes all components and the entry in /etc/hosts. The role haproxy uninstalls haproxy.

@@ -4,7 +4,7 @@
     nft: "{{ external_lb_nft }}"
     health_check_ranges: "{{ external_lb_health_check_ranges }}"
     health_check_port: "{{ external_lb_health_check_port }}"
-    ready: "{{ __external_lb_before.backends | selectattr('kind', 'eq', 'ok') | map(attribute='name') }}"
+    ready: "{{ __external_lb_before.backends | default([]) | selectattr('kind', 'eq', 'ok') | map(attribute='name') }}"
     settings:
       hostname: "{{ external_lb_hostname }}"
       method: "{{ external_lb_method }}"

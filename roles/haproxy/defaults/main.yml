@@ -10,6 +10,9 @@ haproxy_bind_addresses: ["*"]
 # Port of the API endpoint. On a control plane node, kube-apiserver already uses 6443.
 haproxy_bind_port: 8443
 
+# More listeners, each with address and port. The playbook site sets this while the API endpoint changes.
+haproxy_additional_binds: []
+
 # Whether to set the sysctls that allow binding an address that the host lacks, such as a VIP.
 haproxy_bind_nonlocal: false
 

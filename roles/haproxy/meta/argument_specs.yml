@@ -22,6 +22,12 @@ argument_specs:
         description: Port of the API endpoint. On a control plane node, kube-apiserver already uses 6443.
         type: int
         default: 8443
+      haproxy_additional_binds:
+        description: More listeners, each with C(address) and C(port). The playbook site sets this while the API
+          endpoint changes.
+        type: list
+        elements: dict
+        default: []
       haproxy_bind_nonlocal:
         description: Whether to set the sysctls that allow binding an address that the host lacks, such as a VIP.
         type: bool

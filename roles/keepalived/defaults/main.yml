@@ -13,6 +13,10 @@ keepalived_virtual_address: ""
 # More addresses of either family that move with the VIP.
 keepalived_additional_addresses: []
 
+# Former VIPs whose VRRP instances keep running as they are, including their additional addresses. The playbook site
+# sets this while the API endpoint changes.
+keepalived_previous_addresses: []
+
 # Name of the cluster, for the default router ID.
 keepalived_cluster_name: kubernetes
 

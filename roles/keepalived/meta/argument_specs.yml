@@ -25,6 +25,12 @@ argument_specs:
         type: list
         elements: str
         default: []
+      keepalived_previous_addresses:
+        description: Former VIPs whose VRRP instances keep running as they are, including their additional addresses.
+          The playbook site sets this while the API endpoint changes.
+        type: list
+        elements: str
+        default: []
       keepalived_cluster_name:
         description: Name of the cluster, for the default router ID.
         type: str

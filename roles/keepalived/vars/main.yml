@@ -1,8 +1,11 @@
 ---
 __keepalived_firewall_args: "{{ 'nft ' ~ keepalived_nft_chain if keepalived_firewall == 'nft' else 'firewalld' }}"
 __keepalived_allow_vrrp: >-
-  {{ keepalived_script_dir }}/allow_vrrp {{ __keepalived_firewall_args }} {{ __keepalived_host.peers | join(' ') }}
+  {{ keepalived_script_dir }}/allow_vrrp {{ __keepalived_firewall_args }}
+  {{ ([__keepalived_host] + __keepalived_previous) | map(attribute='peers') | flatten | unique | join(' ') }}
 __keepalived_nftables_drop_in: /etc/systemd/system/nftables.service.d/quorum-kube-vrrp.conf
+
+__keepalived_previous: "{{ __keepalived_host.instances | selectattr('address', 'in', keepalived_previous_addresses) }}"
 
 # The script comes first, because keepalived rejects a configuration whose script is missing.
 __keepalived_files:

@@ -160,7 +160,7 @@ argument_specs:
         default: []
   kubeconfig:
     short_description: Save the admin kubeconfig on the controller
-    description: Writes the file with mode 0600, unless it already has the same cluster and endpoint.
+    description: Writes the file with mode 0600, if the CA or the endpoint differs or the host's certificate is newer.
     author: [The quorum.kube authors]
     options:
       kubeadm_control_plane_host: *control_plane_host

@@ -33,6 +33,7 @@
         endpoint: "{{ kubeadm_endpoint }}"
         endpoint_port: "{{ kubeadm_endpoint_port }}"
         ignore_preflight_errors: "{{ kubeadm_ignore_preflight_errors }}"
+        cri_socket: "{{ kubeadm_cri_socket }}"
         pod_network: "{{ __kubeadm_pod_network }}"
         bin_dir: "{{ __kubeadm_bin_dir }}"
         timeout: "{{ kubeadm_timeout_seconds }}"

@@ -8,15 +8,13 @@
   register: __kubeadm_admin
   tags: [kubeadm, kubeadm_kubeconfig]
 
-# The admin certificate differs between control plane nodes, so compare only the CA and the endpoint.
 - name: Save the admin kubeconfig on the controller
   delegate_to: localhost
   become: false
   run_once: true
   when: >-
     not kubeadm_kubeconfig is exists
-    or (lookup('ansible.builtin.file', kubeadm_kubeconfig) | from_yaml).clusters
-    != (__kubeadm_admin_kubeconfig | from_yaml).clusters
+    or lookup('ansible.builtin.file', kubeadm_kubeconfig) | quorum.kube.kubeconfig_outdated(__kubeadm_admin_kubeconfig)
   tags: [kubeadm, kubeadm_kubeconfig]
   block:
     - name: Create the kubeconfig directory

@@ -116,6 +116,7 @@ __kubeadm_managed_files:
   - "{{ __kubeadm_routes_file }}"
   - "{{ __kubeadm_rules_file }}"
   - "{{ __kubeadm_bridge_file }}"
+  - /var/lib/quorum.kube/endpoint.json
   - /var/lib/quorum.kube/kubelet.taken
   - "{{ __kubeadm_package_record }}"
   - "{{ __kubeadm_staging_dir }}"

@@ -13,6 +13,8 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
+from ansible_collections.quorum.kube.plugins.module_utils._net.haproxy import frontend_binds
+from ansible_collections.quorum.kube.plugins.module_utils._net.keepalived import configured_instances
 from ansible_collections.quorum.kube.plugins.modules import haproxy_host_info, keepalived_host_info
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
@@ -74,6 +76,18 @@ def keepalived(**given):
 
 def lines(text, *starts):
     return [line.strip() for line in text.splitlines() if line.strip().startswith(starts)]
+
+
+def test_f1_the_binds_of_haproxy_can_be_read_back():
+    binds = [{"address": "::", "port": 6444}, {"address": "fd77::9", "port": 443}]
+
+    assert [{"address": "*", "port": 8443}, *binds] == frontend_binds(haproxy(haproxy_additional_binds=binds))
+
+
+def test_f1_the_instances_of_keepalived_can_be_read_back():
+    config = keepalived(keepalived_hosts=HOSTS6, keepalived_virtual_address="fd77::100", keepalived_vrid=7)
+
+    assert [("fd77::100", 7, ["fd77::2", "fd77::3"])] == [instance[:3] for instance in configured_instances(config)]
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,12 @@ from ....module_utils._net.keepalived import STRAY_VIP, STRAY_VIP_FIX
 from ..context import EXCLUDED, StatusContext, group_by_error
 
 
+def incomplete_change(context: StatusContext) -> Iterator[str]:
+    """Report a change of the API endpoint that was interrupted."""
+    if any(host.health.endpoint_changing for host in context.hosts):
+        yield "a change of the API endpoint is incomplete; run quorum.kube.site, see docs/endpoint.md"
+
+
 def vip(context: StatusContext) -> Iterator[str]:
     """Report a VIP that is not on exactly one load balancer."""
     if context.topology["mode"] != "keepalived":

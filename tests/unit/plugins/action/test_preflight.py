@@ -46,6 +46,7 @@ def test_a_valid_inventory_prints_one_line(shown):
         "error_count": 0,
         "warning_count": 0,
         "findings": [],
+        "endpoint_change": None,
     } == run(hostvars())
     assert ["preflight: no problems found"] == shown
 

@@ -93,6 +93,17 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "mode": "keepalived",
         "address": "10.77.0.100",
         "address_only": False,
+        "bind_address": "*",
+        "control_plane_endpoints": {
+            name: {
+                "mode": "keepalived",
+                "name": "api.k8s.lan",
+                "address": "10.77.0.100",
+                "port": 8443,
+                "name_addresses": ["10.77.0.100"],
+            }
+            for name in ("m1", "m2", "m3")
+        },
         "name": "api.k8s.lan",
         "port": 8443,
         "url": "https://10.77.0.100:8443",

@@ -60,6 +60,11 @@ def certificates(seconds_left, *paths):
 
 
 CASES = {
+    "F1 an interrupted endpoint change": (
+        endpoint.incomplete_change,
+        HostHealth(endpoint_changing=True),
+        ["a change of the API endpoint is incomplete; run quorum.kube.site, see docs/endpoint.md"],
+    ),
     "F3: lost rules": (
         resilience.services,
         cluster()._replace(kernel_losses=("a table",), service_error="10.96.0.1: timed out"),

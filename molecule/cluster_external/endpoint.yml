@@ -1,0 +1,133 @@
+---
+# One run of site changes the mode, the address, the name, the port and the load balancer hosts at once.
+- name: "F1: change the API endpoint of the running cluster"
+  hosts: localhost
+  gather_facts: false
+  vars:
+    vip: "{{ hostvars['node-1'].ansible_host | regex_replace('[0-9]+$', '100') }}"
+    old_server: api.k8s.example.com:6443
+    new_server: new.k8s.example.com:8443
+    current:
+      - --extra-vars=@{{ playbook_dir }}/../cluster/variables.json
+      - --extra-vars=@{{ playbook_dir }}/variables.json
+    changed:
+      - --inventory={{ playbook_dir }}/steps/load_balancers.yml
+      - --extra-vars=kube_ha_mode=keepalived kube_ha_address={{ vip }} kube_ha_name=new.k8s.example.com
+      - --extra-vars=kube_ha_port=8443
+    clients:
+      - {host: localhost, kubeconfig: "{{ kube_admin_kubeconfig }}"}
+      - {host: master-3, kubeconfig: /etc/kubernetes/admin.conf}
+      - {host: node-2, kubeconfig: /etc/kubernetes/kubelet.conf}
+    stop_file: "{{ kube_admin_kubeconfig ~ '.stop' if item.host == 'localhost' else '/run/client.stop' }}"
+  tasks:
+    - name: Run a part of site with the new endpoint
+      ansible.builtin.include_tasks: ../site/steps/run.yml
+      vars:
+        arguments: "{{ current + changed + ['--limit=node-1', 'quorum.kube.load_balancer'] }}"
+
+    - name: "F1: a partial playbook is rejected before it changes anything"
+      ansible.builtin.assert:
+        that:
+          - ran.rc != 0 and ran.stdout is not search('changed=[1-9]')
+          - "'A partial run would disconnect nodes' in ran.stdout"
+        fail_msg: "{{ ran.stdout }}"
+        quiet: true
+
+    - name: Run site with --limit and a port that the load balancer lacks
+      ansible.builtin.include_tasks: ../site/steps/run.yml
+      vars:
+        arguments: "{{ current + ['--limit=kube_node', '--extra-vars=kube_ha_port=7443', 'quorum.kube.site'] }}"
+
+    - name: "F1: preflight shows the plan and both obstacles"
+      ansible.builtin.assert:
+        that:
+          - ran.rc != 0 and ran.stdout is not search('changed=[1-9]')
+          - "'becomes https://api.k8s.example.com:7443' in ran.stdout"
+          - "'run site without --limit' in ran.stdout"
+          - "'no node reaches the API' in ran.stdout"
+        fail_msg: "{{ ran.stdout }}"
+        quiet: true
+
+    - name: Configure a scheduler to use the endpoint, so that the change must restart it
+      ansible.builtin.replace:
+        path: /etc/kubernetes/scheduler.conf
+        regexp: "server: .*"
+        replace: "server: https://{{ old_server }}"
+      delegate_to: master-2
+      become: true
+
+    - name: Start the clients
+      ansible.builtin.command:
+        argv: [python3, "-", "{{ item.kubeconfig }}", "{{ stop_file }}"]
+        stdin: "{{ lookup('ansible.builtin.file', 'steps/client.py') }}"
+      delegate_to: "{{ item.host }}"
+      become: "{{ item.host != 'localhost' }}"
+      loop: "{{ clients }}"
+      async: 1230
+      poll: 0
+      changed_when: false
+      register: started
+
+    - name: Run site with the new endpoint
+      ansible.builtin.include_tasks: ../site/steps/run.yml
+      vars:
+        arguments: "{{ current + changed + ['--skip-tags=ssh_trust,container_runtime', 'quorum.kube.site'] }}"
+
+    - name: Stop the clients
+      ansible.builtin.command:
+        argv: [touch, "{{ stop_file }}"]
+      changed_when: true
+      delegate_to: "{{ item.host }}"
+      become: "{{ item.host != 'localhost' }}"
+      loop: "{{ clients }}"
+
+    - name: Get the results of the clients
+      ansible.builtin.async_status:
+        jid: "{{ item.ansible_job_id }}"
+      delegate_to: "{{ item.item.host }}"
+      become: "{{ item.item.host != 'localhost' }}"
+      loop: "{{ started.results }}"
+      loop_control:
+        label: "{{ item.item.host }}"
+      register: ended
+      until: ended is finished
+      retries: 15
+      delay: 1
+
+    - name: "F1: each client has used both endpoints, and no request has failed"
+      ansible.builtin.assert:
+        that:
+          - ran.rc == 0
+          - reports | map(attribute='responses') | map('length') == [2, 2, 2]
+          - reports | map(attribute='failed') | flatten == []
+        fail_msg: "{{ ran.stdout[-6000:] }} {{ reports }}"
+        success_msg: "{{ reports | string }}"
+      vars:
+        reports: "{{ ended.results | map(attribute='stdout') | map('from_json') }}"
+
+    - name: "F1: the hosts use only the new endpoint, and the old one is gone"
+      ansible.builtin.script:
+        cmd: steps/moved.sh {{ old_server }} {{ new_server }} {{ vip }}
+      delegate_to: "{{ item }}"
+      become: true
+      loop: [master-2, node-1, node-2]
+      changed_when: false
+
+    - name: Renew the admin certificate
+      ansible.builtin.shell:
+        cmd: kubeadm certs renew admin.conf >&2 && grep client-certificate-data /etc/kubernetes/admin.conf
+      delegate_to: master-1
+      become: true
+      changed_when: true
+      register: renewed
+
+    - name: Run the tasks that save the kubeconfig
+      ansible.builtin.include_tasks: ../site/steps/run.yml
+      vars:
+        arguments: "{{ current + changed + ['--limit=master-1', '--tags=kubeadm_kubeconfig', 'quorum.kube.kubeadm'] }}"
+
+    - name: "M8: the controller's kubeconfig has the renewed certificate"
+      ansible.builtin.assert:
+        that: ran.rc == 0 and renewed.stdout in lookup('ansible.builtin.file', kube_admin_kubeconfig)
+        fail_msg: "{{ ran.stdout }}"
+        quiet: true

@@ -1,0 +1,81 @@
+---
+# Moves a running cluster to another API endpoint, following the plan of preflight in __change. See docs/endpoint.md.
+# The old endpoint keeps working here; the later plays of site remove it.
+- name: Load the topology
+  ansible.builtin.import_tasks: topology.yml
+
+- name: Fail if the cluster has nodes that the inventory lacks
+  quorum.kube.kubeadm_endpoint:
+    step: check
+    endpoint: "{{ __change.nodes[__change.control_plane[0]] }}"
+    nodes: "{{ (__topology.control_plane + __topology.nodes) | map('extract', __node_names) }}"
+  delegate_to: "{{ __change.control_plane[0] }}"
+  run_once: true
+
+- name: Change the API endpoint
+  when: not ansible_check_mode
+  block:
+    # Unlike throttle, a loop stops at the first node that fails.
+    - name: Add the new endpoint to the API server certificates
+      quorum.kube.kubeadm_endpoint:
+        step: certificate
+        endpoint: "{{ __change.nodes[item] }}"
+        node_name: "{{ __node_names[item] }}"
+      loop: "{{ __change.control_plane }}"
+      loop_control:
+        break_when: __change_step is failed or __change_step is unreachable
+      delegate_to: "{{ item }}"
+      run_once: true
+      register: __change_step
+
+    - name: Set up the new endpoint beside the old one
+      ansible.builtin.import_tasks: add_endpoint.yml
+
+    - name: Verify that the node reaches the new endpoint
+      quorum.kube.kubeadm_endpoint:
+        step: probe
+        endpoint: "{{ __change.nodes[inventory_hostname] }}"
+      when: inventory_hostname in __change.nodes
+
+    - name: Move the nodes to the new endpoint
+      quorum.kube.kubeadm_endpoint:
+        step: node
+        endpoint: "{{ __change.nodes[item] }}"
+        node_name: "{{ __node_names[item] }}"
+      loop: "{{ __change.nodes | list }}"
+      loop_control:
+        break_when: __change_step is failed or __change_step is unreachable
+      delegate_to: "{{ item }}"
+      run_once: true
+      register: __change_step
+
+    - name: Move the controller's kubeconfig to the new endpoint
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: kubeconfig
+      vars:
+        kubeadm_control_plane_host: "{{ __change.control_plane[0] }}"
+        kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
+        kubeadm_api_url: "{{ __topology.url }}"
+      run_once: true
+
+    - name: Move kubeadm-config, cluster-info and kube-proxy to the new endpoint
+      quorum.kube.kubeadm_endpoint:
+        step: cluster
+        endpoint: "{{ __change.nodes[__change.control_plane[0]] }}"
+        nodes: "{{ __change.nodes | map('extract', __node_names) }}"
+      delegate_to: "{{ __change.control_plane[0] }}"
+      run_once: true
+
+    # They must release the VIP while the others still accept their advertisements.
+    - name: Remove keepalived from former load balancers
+      ansible.builtin.include_role:
+        name: quorum.kube.keepalived
+        tasks_from: uninstall
+      when: inventory_hostname in __change.leaving
+
+    - name: Update the hosts files of running pods and complete the change
+      quorum.kube.kubeadm_endpoint:
+        step: finish
+        endpoint: "{{ __change.nodes[inventory_hostname] }}"
+      when: inventory_hostname in __change.nodes

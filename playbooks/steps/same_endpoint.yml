@@ -1,0 +1,19 @@
+---
+# Only site can move a running cluster to another API endpoint; any of its parts alone would disconnect nodes.
+# The first control plane node that has joined decides, even if --limit excludes it. One check per run is enough.
+- name: Fail if the running cluster has another API endpoint
+  quorum.kube.kubeadm_endpoint:
+    step: verify
+    endpoint: "{{ __topology.control_plane_endpoints[item] }}"
+  vars:
+    __preflight_complete: "{{ __preflight.endpoint_change is defined and ansible_limit is not defined }}"
+    __settled: "{{ __preflight_complete and (ansible_check_mode or not __preflight.endpoint_change) }}"
+  loop: "{{ [] if __same_endpoint is defined or __settled else __topology.control_plane_endpoints | list }}"
+  loop_control:
+    break_when: __same_endpoint.managed | default(false)
+  delegate_to: "{{ item }}"
+  become: true
+  run_once: true
+  ignore_unreachable: true
+  register: __same_endpoint
+  tags: always

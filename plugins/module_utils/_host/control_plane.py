@@ -1,0 +1,141 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Operations on a running control plane node. They use its own API server, so they work without the API endpoint."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, Optional
+
+from .._clients.endpoint import ProbeRequest
+from .._clients.https import tls_context
+from .._cluster.kubeadm_config import KUBEADM
+from .._cluster.x509 import alternative_names
+from .._kube.api.errors import InputError, Problem
+from .._net.endpoint import OK
+from .._net.urls import url
+from .cluster_state import PKI
+from .host import Host
+from .info import listening
+
+WAIT_SECONDS = 120
+
+_ADVERTISED = re.compile(r"kube-apiserver\.advertise-address\.endpoint: \W*([\da-f.:]+)\]?:(\d+)")
+# Kubernetes documentation, "Ports and Protocols".
+_PORTS = {"kube-controller-manager": 10257, "kube-scheduler": 10259}
+
+
+def local_api_server(host: Host) -> Optional[tuple[str, int]]:
+    """Return the address and port of the host's API server, or None on a worker node."""
+    match = _ADVERTISED.search(host.read("/etc/kubernetes/manifests/kube-apiserver.yaml"))
+    return (match[1], int(match[2])) if match else None
+
+
+def api_error(host: Host, address: str, port: int, name: str, timeout: float = 3) -> str:
+    """Return why no ready API server of this cluster responds there with a certificate for `name`, or ""."""
+    context = tls_context(host.path(f"{PKI}/ca.crt"), check_hostname=False)
+    attempt = ProbeRequest(name, "/readyz", (200, 401, 403), timeout, context).send(address, port)
+    return "" if attempt.kind == OK else attempt.detail
+
+
+def wait_for(host: Host, place: str, expected: str, error: Callable[[], str]) -> None:
+    """Call `error` until it returns "". Raise InputError with its last text after WAIT_SECONDS."""
+    if found := host.poll(error, lambda text: not text, WAIT_SECONDS, interval=0.5):
+        raise InputError([Problem(place, found, f"{expected} within {WAIT_SECONDS} s; fix that and repeat the run")])
+
+
+def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "") -> str:
+    """Return the output of kubectl with /etc/kubernetes/`user`.conf. Raise OSError if it fails."""
+    flags = [f"--kubeconfig=/etc/kubernetes/{user}.conf", "--cache-dir=/run/quorum-kube-kubectl"]
+    if local := local_api_server(host):
+        flags.append(f"--server={url('https', *local)}")
+    return host.run([_binary(host, "kubectl"), *flags, *args], stdin=stdin, timeout=WAIT_SECONDS, check=True).stdout
+
+
+def edit_config_map(host: Host, namespace: str, name: str, key: str, edit: Callable[[str], str]) -> None:
+    """Replace the text of a key with `edit(text)`, if the ConfigMap exists and has that key."""
+    target = ("configmap", name, f"--namespace={namespace}")
+    data = json.loads(kubectl(host, "get", *target, "--ignore-not-found", "--output=json") or "{}").get("data", {})
+    if key in data and (text := edit(data[key])) != data[key]:
+        kubectl(host, "patch", *target, "--type=merge", f"--patch={json.dumps({'data': {key: text}})}")
+
+
+def cluster_configuration(host: Host) -> dict[str, Any]:
+    """Return the ClusterConfiguration from which kubeadm sets up and upgrades control plane nodes."""
+    output = "--output=jsonpath={.data.ClusterConfiguration}"
+    text = kubectl(host, "get", "configmap", "kubeadm-config", "--namespace=kube-system", output)
+    return dict(json.loads(_patch_yaml(host, text, {}, "json")))
+
+
+def patch_cluster_configuration(host: Host, patch: Mapping[str, Any]) -> None:
+    """Apply a JSON merge patch (RFC 7386) to the ClusterConfiguration."""
+    key = "ClusterConfiguration"
+    edit_config_map(host, "kube-system", "kubeadm-config", key, lambda text: _patch_yaml(host, text, patch, "yaml"))
+
+
+def _patch_yaml(host: Host, text: str, patch: Mapping[str, Any], output: str) -> str:
+    """Use kubectl, because hosts need not have a YAML library."""
+    flags = ("--local", "--filename=-", "--type=merge", f"--patch={json.dumps(patch)}", f"--output={output}")
+    return kubectl(host, "patch", *flags, stdin=text)
+
+
+def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str]) -> None:
+    """Replace the API server's key and certificate, with its present SANs and `added`, and wait until it serves these.
+
+    It needs no restart, because it watches both files (k8s.io/apiserver pkg/server/dynamiccertificates, 1.34 to 1.37).
+    """
+    address, port = _required_api_server(host)
+    staging = os.path.join(host.tmpdir(), "pki")
+    for name in ("ca.crt", "ca.key"):
+        host.write(f"{staging}/{name}", host.read(f"{PKI}/{name}"), 0o600)
+    sans = [*filter(None, alternative_names(host.read(f"{PKI}/apiserver.crt"))), *added]
+    cluster = {**cluster_configuration(host), "certificatesDir": host.path(staging), "apiServer": {"certSANs": sans}}
+    node = {
+        "apiVersion": KUBEADM,
+        "kind": "InitConfiguration",
+        "localAPIEndpoint": {"advertiseAddress": address, "bindPort": port},
+        "nodeRegistration": {"name": node_name},
+    }
+    config = f"{staging}/kubeadm.yaml"
+    host.write(config, f"{json.dumps(node)}\n---\n{json.dumps(cluster)}", 0o600)
+    phase = ["init", "phase", "certs", "apiserver", f"--config={host.path(config)}"]
+    host.run([_binary(host, "kubeadm"), *phase], timeout=WAIT_SECONDS, check=True)
+    # The certificate goes last, so that a run that ends in between is repeated.
+    for name, mode in (("apiserver.key", 0o600), ("apiserver.crt", 0o644)):
+        host.write(f"{PKI}/{name}", host.read(f"{staging}/{name}"), mode)
+    wait_for(host, "kube-apiserver", "its new certificate", lambda: api_error(host, address, port, sans[-1]))
+
+
+def restart_component(host: Host, name: str) -> None:
+    """Restart kube-apiserver, kube-controller-manager or kube-scheduler, and wait until it is healthy.
+
+    The process gets SIGTERM and the kubelet replaces it, so an interrupted run cannot leave the component stopped.
+    """
+    address, port = ("127.0.0.1", _PORTS[name]) if name in _PORTS else _required_api_server(host)
+    request = ProbeRequest(name, "/healthz" if name in _PORTS else "/readyz", (200,), 3, tls_context())
+
+    def processes() -> set[int]:
+        return {socket["pid"] for socket in listening(host) if (socket["protocol"], socket["port"]) == ("tcp", port)}
+
+    def error() -> str:
+        return "the old process still runs" if old & processes() else request.send(address, port).detail
+
+    old = processes()
+    for pid in old:
+        host.run(["sh", "-c", f"kill -TERM {pid}"])  # minimal hosts have only the shell's kill
+    wait_for(host, name, "a healthy new process", error)
+
+
+def _required_api_server(host: Host) -> tuple[str, int]:
+    if local := local_api_server(host):
+        return local
+    raise InputError([Problem("/etc/kubernetes/manifests", "no API server from kubeadm", "a control plane node")])
+
+
+def _binary(host: Host, name: str) -> str:
+    """Find a binary even if sudo's PATH lacks /usr/local/bin."""
+    return host.which(name, prefer=["/usr/local/bin"]) or name
