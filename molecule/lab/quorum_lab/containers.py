@@ -51,6 +51,12 @@ LimitCORE=0
 OOMScoreAdjust=0
 """
 
+# All hosts see the machine's disk. At 85%, kubelets would evict pods, and delete images that they cannot pull again.
+SHARED_DISK = {
+    "imageGCHighThresholdPercent": 100,
+    "evictionHard": {"memory.available": "100Mi", "imagefs.available": "1Gi", "nodefs.available": "1Gi"},
+}
+
 # By its name alone, like containerd: packages bring programs to another folder than releases do.
 KUBELET = "kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS"
 
@@ -86,11 +92,12 @@ def variables() -> dict[str, Any]:
         "container_runtime_image_archives": ["{{ kube_source_dir }}/images-v{{ kube_version }}/*.tar"],
         # The host's own name space of the network does not hold this setting.
         "kubeadm_kube_proxy_configuration": {"conntrack": {"maxPerCore": 0, "min": 0}},
+        "kubeadm_kubelet_configuration": SHARED_DISK,
     }
     if machine.needs_cgroup_view():
         found |= {
             "container_runtime_systemd_cgroup": False,
-            "kubeadm_kubelet_configuration": {"failCgroupV1": False, "cgroupDriver": "cgroupfs"},
+            "kubeadm_kubelet_configuration": {**SHARED_DISK, "failCgroupV1": False, "cgroupDriver": "cgroupfs"},
             "kubeadm_ignore_preflight_errors": ["SystemVerification"],
         }
     if machine.has_fixed_limits():

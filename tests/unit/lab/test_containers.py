@@ -33,6 +33,7 @@ def test_a_machine_that_can_do_everything_adds_no_unit_and_no_setting(settings, 
     expected = {
         *("kube_source", "kube_source_dir", "kube_source_remote", "container_runtime_image_archives"),
         "kubeadm_kube_proxy_configuration",
+        "kubeadm_kubelet_configuration",
     }
     assert expected == set(containers.variables())
 
@@ -46,7 +47,7 @@ def test_without_controllers_containerd_and_kubelet_run_in_the_view_of_the_hosts
     assert f"mv {DROP_INS}/90-lab-view.conf.new {DROP_INS}/90-lab-view.conf\n" in script
     assert "exec kubelet $KUBELET_KUBECONFIG_ARGS" in script
     assert "LimitNOFILE" not in script
-    assert {"failCgroupV1": False, "cgroupDriver": "cgroupfs"} == containers.variables()[
+    assert {**containers.SHARED_DISK, "failCgroupV1": False, "cgroupDriver": "cgroupfs"} == containers.variables()[
         "kubeadm_kubelet_configuration"
     ]
     assert containers.variables()["container_runtime_systemd_cgroup"] is False
