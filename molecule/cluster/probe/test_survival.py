@@ -40,7 +40,7 @@ def probe_pods():
     kubectl("apply", f"--filename={HERE}/pods.yml")
     kubectl("rollout", "status", "daemonset/probe", "--timeout=120s")
     yield
-    kubectl("delete", "daemonset/probe", "--cascade=foreground", "--timeout=60s")
+    kubectl("delete", "daemonset/probe", "--wait=false")
 
 
 def test_h1_no_pod_takes_the_vip_away():

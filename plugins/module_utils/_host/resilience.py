@@ -6,13 +6,14 @@
 from __future__ import annotations
 
 import ipaddress
-import socket
 import sys
 from collections.abc import Iterator
 
+from .._clients.https import HttpClient, tls_context
 from .host import Host
 from .info import installed_roles
 
+_CA = "/etc/kubernetes/pki/ca.crt"
 _KUBELET_CONF = "/etc/kubernetes/kubelet.conf"
 _KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
 _NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
@@ -33,10 +34,12 @@ def service_error(host: Host, service_subnet: str) -> str:
     address, errors = str(ipaddress.ip_network(service_subnet, strict=False)[1]), list[OSError]()
     while len(errors) < _ATTEMPTS:
         try:
-            with socket.create_connection((address, 443), timeout=1):
-                return ""
+            # Without the rules, the connection leaves the cluster, where a transparent proxy may accept it.
+            HttpClient(address, 443, tls_context(host.path(_CA))).request("/version", timeout=2)
         except OSError as error:  # noqa: PERF203
             errors.append(error)
+        else:
+            return ""
     return f"{address}: {errors[-1].strerror or errors[-1]}"
 
 

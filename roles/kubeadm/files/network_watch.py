@@ -41,7 +41,7 @@ class Loss(NamedTuple):
 
 
 def output(*argv: str) -> str:
-    return subprocess.run(argv, capture_output=True, text=True, check=False, timeout=30).stdout
+    return subprocess.run(argv, capture_output=True, text=True, check=False).stdout
 
 
 def routed_network_losses() -> Iterator[Loss]:
@@ -104,7 +104,7 @@ def watch() -> None:
         for loss in found:
             print(f"restoring {loss.what}", flush=True)
         for repair in dict.fromkeys(loss.repair for loss in found):
-            subprocess.run(repair, check=False, timeout=30)
+            subprocess.run(("timeout", "--verbose", "30", *repair), check=False)  # noqa: S607
         time.sleep(INTERVAL_SECONDS)
 
 
