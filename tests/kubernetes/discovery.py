@@ -40,6 +40,8 @@ class Discovery:
         return self.types[schema["$ref"].rpartition("/")[2]] if "$ref" in schema else schema
 
     def dry_run(self, manifest: dict[str, Any]) -> Response:
-        """Try to create an object in the namespace `default`. Unknown fields cause warnings."""
-        path = self.resources[manifest["apiVersion"], manifest["kind"]].path.format(namespace="default")
+        """Try to create an object. Unknown fields cause warnings."""
+        metadata = manifest.get("metadata")
+        namespace = (isinstance(metadata, dict) and metadata.get("namespace")) or "default"
+        path = self.resources[manifest["apiVersion"], manifest["kind"]].path.format(namespace=namespace)
         return self._client.request("POST", path, manifest, dryRun="All", fieldValidation="Warn")

@@ -249,7 +249,7 @@ _OF_OTHERS: tuple[tuple[str, str, str, tuple[Manifest, ...]], ...] = (
     ("a service without ports", "invalid", "spec.ports", (deployment(), service(ports=[]))),
     ("a service port out of range", "invalid", "1 and 65535", (deployment(), service(ports=[{"port": 70000}]))),
     ("a service of an unknown type", "invalid", "supported values", (deployment(), service(type="Internal"))),
-    ("a key that a map cannot have", "refused", "config key", (changed(config_map("c"), {"data": {"a b": "c"}}),)),
+    ("a key that a map cannot have", "invalid", "config key", (changed(config_map("c"), {"data": {"a b": "c"}}),)),
     (
         "a namespace that is not there",
         "namespace-missing",
@@ -258,9 +258,10 @@ _OF_OTHERS: tuple[tuple[str, str, str, tuple[Manifest, ...]], ...] = (
     ),
     ("a budget of two kinds", "invalid", "", (deployment(), budget("web", minAvailable=1, maxUnavailable=1))),
     ("a budget in words", "invalid", "", (deployment(), budget("web", minAvailable="most"))),
-    ("a role without verbs", "refused", "verbs", (changed(_ROLE, {"rules[0].verbs": []}),)),
-    ("a binding to no role", "refused", "roleRef.name", (_ROLE, changed(_BINDING, {"roleRef.name": ""}))),
-    ("a secret that is no base64", "refused", "", (_named("v1", "Secret", "s", data={"a": "%"}),)),
+    ("a role without verbs", "invalid", "verbs", (changed(_ROLE, {"rules[0].verbs": []}),)),
+    ("a binding to no role", "invalid", "roleRef.name", (_ROLE, changed(_BINDING, {"roleRef.name": ""}))),
+    ("a secret that is no base64", "invalid", "", (_named("v1", "Secret", "s", data={"a": "%"}),)),
+    ("an IP family that the cluster lacks", "refused", "not configured", (deployment(), service(ipFamilies=["IPv6"]))),
     (
         "a claim without a size",
         "invalid",

@@ -188,9 +188,8 @@ def test_a_release_makes_its_own_namespace_definitions_and_accounts(plane: Contr
     ]
     kinds = ["Namespace", "CustomResourceDefinition", "ConfigMap", "Deployment", "Gadget"]
 
-    faulty = gate(
-        [*objects, {**faults.service(loadBalancerClass="a"), "metadata": {"name": "s", "namespace": "fresh"}}]
-    )
+    without_data = {"apiVersion": "apps/v1", "kind": "ControllerRevision"}  # only the server validates this kind
+    faulty = gate([*objects, {**without_data, "metadata": {"name": "s", "namespace": "fresh"}}])
     applied = gate(objects)
     removed = gate(objects, state="absent")
 

@@ -83,7 +83,7 @@ def outcome(discovery: Discovery, gates: FeatureGates, manifest: Manifest) -> Ou
 def comparable(response: Response, manifest: Manifest, gates: FeatureGates) -> list[str]:
     """Return the server's errors without the differences that docs/differences.md lists."""
     lines, metadata = server_lines(response), manifest.get("metadata") or {}
-    if lines and metadata.get("generateName") and not metadata.get("name"):
+    if lines and metadata.get("generateName") and not metadata.get("name") and manifest["kind"] != "IPAddress":
         lines = [line.replace(response.body["details"]["name"][-5:], "xxxxx") for line in lines]
     lines = [
         line
@@ -162,6 +162,19 @@ def test_an_impossible_node_port(client: Client, gates: FeatureGates) -> None:
     service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "impossible"}, "spec": spec}
 
     assert server_lines(client.create(service)) == [errors_of(service, gates)[0].text]
+
+
+def test_real_objects(discovery: Discovery, gates: FeatureGates) -> None:
+    """test_validity.py covers real workloads."""
+    documents = corpus.documents(frozenset(each["kind"] for each in seeds() if strategy_of(each)))
+    served = [
+        corpus.in_default_namespace(each.value) for each in documents if key_of(each.value) in discovery.resources
+    ]
+    differences = [found for each in served if (found := outcome(discovery, gates, each).difference)]
+    totals.count(totals.VALIDITY, len(served), len(differences))
+
+    assert served
+    assert [] == differences
 
 
 def test_mutated_manifests(discovery: Discovery, gates: FeatureGates, seed: int, count: int) -> None:

@@ -9,8 +9,8 @@ from collections import Counter
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, parse_feature_gates
-from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.comparison import server_lines
+from ansible_collections.quorum.kube.tests.kubernetes.discovery import Discovery
 from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.table_cases import (
     Case,
     cases,
@@ -19,11 +19,13 @@ from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.valid
 
 
 @pytest.mark.parametrize("case", cases(), ids=lambda case: case.name)
-def test_the_real_server_returns_the_same_errors(client: Client, kubernetes_version: str, case: Case) -> None:
+def test_the_real_server_returns_the_same_errors(discovery: Discovery, kubernetes_version: str, case: Case) -> None:
     """Errors from maps have no order. For an older server, expect the gate's errors for its version."""
+    if (case.value["apiVersion"], case.value["kind"]) not in discovery.resources:
+        pytest.skip(f"{kubernetes_version} does not serve this kind")
     gates = parse_feature_gates(kubernetes_version, None)
     expected = case.errors if gates.version.minor == NEWEST_MINOR else lines(case.value, gates)
-    response = client.create(case.value, dry_run=True)
+    response = discovery.dry_run(case.value)
     if case.admission:
         assert 403 == response.status
         return

@@ -26,6 +26,7 @@ CHANGES: dict[str, int] = {
     "balanced allocation scores the improvement": 36,
     "budgets are charged until one is exhausted": 37,
     "claim templates of stateful sets are checked": 34,
+    "claims drop all disabled fields": 35,
     "declarative validation runs last": 37,
     "details do not repeat the field": 34,
     "device errors match declarative validation": 35,
@@ -132,6 +133,10 @@ class FeatureGates:
             required = [gate for gate in DEPENDENCIES.get(name, "").split() if _feature_spec(gate, self.version.minor)]
             self._enabled[name] = requested and all(map(self.enabled, required))
         return self._enabled[name]
+
+    def exists(self, name: str) -> bool:
+        """Return whether the version has the feature of a gate of `GATES`, enabled or not."""
+        return _feature_spec(name, self.version.minor) is not None
 
     def has(self, change: str) -> bool:
         """Return whether the version includes an entry of `CHANGES`."""

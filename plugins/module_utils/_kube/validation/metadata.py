@@ -90,6 +90,8 @@ def validate_annotations(context: ValidationContext, annotations: Optional[Objec
 
 def _validate_owner_references(context: ValidationContext, owners: Sequence[Any], path: str) -> None:
     controllers = []
+    # The API server drops exact duplicates (apiserver `pkg/endpoints/handlers/rest.go`).
+    owners = list({tuple(_owner_struct(owner or {}).items()): owner for owner in owners}.values())
     for owner, item_path in indexed(owners, path):
         owner_path = item_path if context.gates.has("owner references are indexed") else path
         _validate_owner_reference(context, owner, owner_path)
@@ -105,7 +107,10 @@ def _validate_owner_references(context: ValidationContext, owners: Sequence[Any]
 def _validate_owner_reference(context: ValidationContext, owner: Object, path: str) -> None:
     errors, version = context.errors, owner.get("apiVersion") or ""
     if version.count("/") > 1 or version.endswith("/"):
-        errors.invalid(f"{path}.apiVersion", version, "must be <group>/<version> or <version>")
+        detail = "must be <group>/<version> or <version>"
+        if not context.gates.has("owner references are indexed"):
+            detail = "version must not be empty"
+        errors.invalid(f"{path}.apiVersion", version, detail)
     for name in ("apiVersion", "kind", "name", "uid"):
         if owner.get(name):
             continue

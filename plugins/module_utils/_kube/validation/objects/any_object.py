@@ -82,6 +82,10 @@ def not_served_errors(manifest: Object, hint: str) -> ErrorList:
 
 
 def _validate(strategy: Strategy, context: ValidationContext, manifest: Object) -> None:
+    metadata = manifest.get("metadata") or {}
+    if strategy.generate_name and not metadata.get("name"):
+        name = strategy.generate_name(metadata.get("generateName") or "")
+        manifest = {**manifest, "metadata": {**metadata, "name": name}}
     strategy.validate_meta(context, manifest)
     strategy.validate(context, manifest)
     if not context.errors and not context.deferred:  # the minimum for all kinds

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import base64
 import re
 from functools import partial
 from typing import Any
@@ -27,10 +28,12 @@ _NOT_PARSED = "the gate does not parse the content of PEM blocks"
 
 def validate_signing_request(context: ValidationContext, signing_request: Object) -> None:
     errors, spec = context.errors, signing_request.get("spec") or {}
-    if _PEM_TYPE.findall(decode_bytes(spec.get("request")).decode("latin-1"))[:1] == ["CERTIFICATE REQUEST"]:
+    request = decode_bytes(spec.get("request"))
+    if _PEM_TYPE.findall(request.decode("latin-1"))[:1] == ["CERTIFICATE REQUEST"]:
         errors.skip("spec.request", _NOT_PARSED)
     else:
-        errors.invalid("spec.request", spec.get("request"), "PEM block type must be CERTIFICATE REQUEST")
+        shown = None if spec.get("request") is None else base64.b64encode(request).decode()
+        errors.invalid("spec.request", shown, "PEM block type must be CERTIFICATE REQUEST")
     errors.required_fields("spec", spec, "usages")
     usages, seen = indexed_strings(spec.get("usages"), "spec.usages"), set[Any]()
     for usage, path in usages:

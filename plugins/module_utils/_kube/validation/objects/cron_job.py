@@ -56,7 +56,7 @@ def _time_zone_errors(zone: str) -> Iterator[str]:
 
 
 def _validate_job_template(context: ValidationContext, spec: Object, path: str) -> None:
-    validate_job_spec(context, spec, path)
+    validate_job_spec(context, spec, path, is_template=True)
     if spec.get("selector") is not None:
         detail = "`selector` will be auto-generated"
         context.errors.invalid(f"{path}.selector", format_selector(spec["selector"]), detail)

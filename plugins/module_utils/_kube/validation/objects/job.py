@@ -65,8 +65,9 @@ def _validate_generated_selector(context: ValidationContext, spec: Object, gener
         context.errors.invalid("spec.selector", format_selector(spec["selector"]), "`selector` not auto-generated")
 
 
-def validate_job_spec(context: ValidationContext, spec: Object, path: str) -> None:
-    """Validate the spec of a Job or of a CronJob's job template."""
+def validate_job_spec(context: ValidationContext, spec: Object, path: str, is_template: bool = False) -> None:
+    """Validate the spec of a Job or of a CronJob's job template, which keeps the fields of disabled feature gates."""
+    keeps = context.gates.exists if is_template else context.gates.enabled
     errors, gates, failure_policy = context.errors, context.gates, spec.get("podFailurePolicy")
     for name in ("parallelism", "completions", "activeDeadlineSeconds", "backoffLimit", "ttlSecondsAfterFinished"):
         errors.non_negative(f"{path}.{name}", spec.get(name))
@@ -75,14 +76,14 @@ def validate_job_spec(context: ValidationContext, spec: Object, path: str) -> No
         errors.non_negative(f"{path}.maxFailedIndexes", spec.get("maxFailedIndexes"))
         if spec.get("maxFailedIndexes") is not None and spec.get("backoffLimitPerIndex") is None:
             errors.required(f"{path}.backoffLimitPerIndex", "when maxFailedIndexes is specified")
-    if spec.get("managedBy") is not None and gates.enabled("JobManagedBy"):
+    if spec.get("managedBy") is not None and keeps("JobManagedBy"):
         _validate_managed_by(context, spec["managedBy"], f"{path}.managedBy")
     _validate_completion_mode(context, spec, path)
     if failure_policy is not None:
         validate_pod_failure_policy(context, spec, f"{path}.podFailurePolicy")
-    if spec.get("successPolicy") is not None and gates.enabled("JobSuccessPolicy"):
+    if spec.get("successPolicy") is not None and keeps("JobSuccessPolicy"):
         validate_success_policy(context, spec, f"{path}.successPolicy")
-    if gates.enabled("JobPodReplacementPolicy"):
+    if keeps("JobPodReplacementPolicy"):
         policies = ("Failed", "TerminatingOrFailed") if failure_policy is None else ("Failed",)
         errors.enum(f"{path}.podReplacementPolicy", spec.get("podReplacementPolicy"), policies)
     validate_pod_template_spec(context, spec.get("template"), f"{path}.template")

@@ -11,12 +11,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from copy import copy
 from functools import partial
-from typing import Any, Union
+from typing import Any, Callable, Optional, Union
 
 from ...api.names import dns1123_label_errors, dns1123_subdomain_errors
 from ...api.objects import Object
+from ...api.quantity import parse_quantity
 from ..context import FieldValidator, ValidationContext
-from ..field import ErrorList, indexed, json_value, strings
+from ..field import ErrorList, indexed, json_value, strings, struct_value
 from ..formats import c_identifier_errors
 from ..pod.volume_claims import validate_template_meta
 from ..pod.volume_sources import validate_driver_name
@@ -24,6 +25,7 @@ from .admission_rules import NOT_COMPILED
 from .device_class import MAX_ITEMS, taint_effects, validate_device_config, validate_device_selectors
 
 _ALIGNED = "device errors match declarative validation"
+_DROPS = "claims drop all disabled fields"
 _ONE_FORM = "exactly one of `exactly` or `firstAvailable` is required"
 
 
@@ -45,7 +47,7 @@ def _validate_devices(context: ValidationContext, devices: Object, path: str) ->
         if (request.get("exactly") or {}).get("adminAccess") and context.gates.enabled("DRAAdminAccess"):
             reason = "the API server rejects it unless the namespace has the label resource.kubernetes.io/admin-access"
             context.errors.skip(f"spec.devices.requests[{index}].adminAccess", reason)
-    _validate_set(context, requests, f"{path}.requests", _validate_request)
+    _validate_set(context, requests, f"{path}.requests", _validate_request, _request_struct)
     names = {_name(request): list(map(_name, request.get("firstAvailable") or ())) for request in requests}
     validate_reference = partial(_validate_reference, names=names)
     for field, validate in (("constraints", _validate_constraint), ("config", validate_device_config)):
@@ -59,15 +61,25 @@ def _name(item: Union[Object, str, None]) -> str:
 
 
 def _validate_set(
-    context: ValidationContext, entries: Sequence[Any], path: str, validate: FieldValidator, limit: int = MAX_ITEMS
+    context: ValidationContext,
+    entries: Sequence[Any],
+    path: str,
+    validate: FieldValidator,
+    as_struct: Optional[Callable[[Object], Object]] = None,
+    limit: int = MAX_ITEMS,
 ) -> None:
-    """Validate a list of names or named structs, which must differ."""
+    """Validate a list of names or named structs, which must differ. `as_struct` formats a duplicate."""
     if not context.declarative.bounded(entries, path, limit):
         return
     duplicates, seen = context.declarative if context.is_declarative else ErrorList(), set[str]()
     for index, entry in enumerate(entries):
         suffix = "" if isinstance(entry, str) or context.gates.has(_ALIGNED) else ".name"
-        duplicates.distinct(f"{path}[{index}]{suffix}", _name(entry), seen)
+        if _name(entry) in seen:
+            shown = (
+                struct_value(entry, as_struct(entry or {})) if context.is_declarative and as_struct else _name(entry)
+            )
+            duplicates.duplicate(f"{path}[{index}]{suffix}", shown)
+        seen.add(_name(entry))
     for index, entry in enumerate(entries):
         validate(context, {} if entry is None else entry, f"{path}[{index}]")
     if not context.is_declarative:
@@ -82,14 +94,18 @@ def _validate_request(context: ValidationContext, request: Object, path: str) ->
         context = copy(context)
         context.errors = ErrorList()
     if not context.is_declarative:
-        _validate_set(context, alternatives, f"{path}.firstAvailable", _validate_alternative, limit=8)
+        _validate_set(
+            context, alternatives, f"{path}.firstAvailable", _validate_alternative, _alternative_struct, limit=8
+        )
     if exact is not None:
         context.errors.required_format(
             f"{path}.exactly.deviceClassName", exact.get("deviceClassName"), dns1123_subdomain_errors
         )
         _validate_selection(context, exact, f"{path}.exactly")
     if context.is_declarative:
-        _validate_set(context, alternatives, f"{path}.firstAvailable", _validate_alternative, limit=8)
+        _validate_set(
+            context, alternatives, f"{path}.firstAvailable", _validate_alternative, _alternative_struct, limit=8
+        )
     if has_both:
         errors.invalid(path, None, f"{_ONE_FORM}, but multiple fields are set")
     elif exact is None and not alternatives:
@@ -113,7 +129,7 @@ def _validate_selection(context: ValidationContext, request: Object, path: str) 
         errors.invalid(f"{path}.count", count, "must not be specified when allocationMode is 'All'")
     elif mode == "ExactCount":
         errors.positive(f"{path}.count", count or 1)
-    if context.gates.enabled("DRADeviceTaints"):
+    if context.gates.enabled("DRADeviceTaints") or not context.gates.has(_DROPS):
         for toleration, item_path in indexed(request.get("tolerations"), f"{path}.tolerations"):
             _validate_toleration(context, toleration, item_path)
 
@@ -142,7 +158,8 @@ def _validate_reference(
 
 def _validate_constraint(context: ValidationContext, constraint: Object, path: str) -> None:
     has_choice = context.gates.enabled("DRAConsumableCapacity")
-    fields = ("matchAttribute", "distinctAttribute") if has_choice else ("matchAttribute",)
+    keeps_both = has_choice or not context.gates.has(_DROPS)
+    fields = ("matchAttribute", "distinctAttribute") if keeps_both else ("matchAttribute",)
     present = [field for field in fields if constraint.get(field) is not None]
     for field in present if context.is_declarative else present[:1]:
         _validate_attribute(context, constraint[field], f"{path}.{field}")
@@ -194,3 +211,42 @@ def _add_empty_part(context: ValidationContext, path: str, part: str) -> None:
         context.declarative.invalid(path, "", f"{part} must not be empty")
     else:
         context.errors.required(path, f"{part} must not be empty")
+
+
+def _request_struct(request: Object) -> Object:
+    """Return a request as the API server prints it: with defaults, and without empty fields."""
+    exact = None if request.get("exactly") is None else _selection_struct(request["exactly"])
+    alternatives = [_alternative_struct(each or {}) for each in request.get("firstAvailable") or ()]
+    return _without_null(name=_name(request), exactly=exact, firstAvailable=alternatives or None)
+
+
+def _alternative_struct(request: Object) -> Object:
+    return {"name": _name(request), **_selection_struct({**request, "adminAccess": None})}
+
+
+def _selection_struct(request: Object) -> Object:
+    mode, capacity = request.get("allocationMode") or "ExactCount", request.get("capacity")
+    cels = [(selector or {}).get("cel") for selector in request.get("selectors") or ()]
+    amounts = {
+        name: parse_quantity(value).canonical()
+        for name, value in sorted(((capacity or {}).get("requests") or {}).items())
+    }
+    return _without_null(
+        deviceClassName=request.get("deviceClassName") or "",
+        selectors=[{} if cel is None else {"cel": {"expression": cel.get("expression") or ""}} for cel in cels] or None,
+        allocationMode=mode,
+        count=request.get("count") or (1 if mode == "ExactCount" else None),
+        adminAccess=request.get("adminAccess"),
+        tolerations=[_toleration_struct(each or {}) for each in request.get("tolerations") or ()] or None,
+        capacity=capacity and _without_null(requests=amounts or None),
+    )
+
+
+def _toleration_struct(toleration: Object) -> Object:
+    defaults = {"key": None, "operator": "Equal", "value": None, "effect": None}
+    fields = {name: toleration.get(name) or default for name, default in defaults.items()}
+    return _without_null(**fields, tolerationSeconds=toleration.get("tolerationSeconds"))
+
+
+def _without_null(**fields: Any) -> Object:
+    return {name: value for name, value in fields.items() if value is not None}

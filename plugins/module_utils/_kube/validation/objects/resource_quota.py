@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from ...api.objects import Object
 from ...resources.resource_lists import rounded_quantities
 from ..context import ValidationContext
-from ..field import FormattedValue, json_value, struct_value
+from ..field import FormattedValue, json_value, strings, struct_value
 from ..label_selectors import UNKNOWN_OPERATOR
 from ..pod.resources import format_resource_name, is_quota_resource, validate_resource_name, validate_resource_quantity
 
@@ -60,8 +60,14 @@ def _validate_scope_selector(
 ) -> None:
     """As upstream, report no index, and print `spec.scopes` for a conflict within the selector."""
     path = "spec.scopeSelector.matchExpressions"
-    names = ("ScopeName", "Operator", "Values")
-    structs = [{name: item.get(name[0].lower() + name[1:]) for name in names} for item in requirements]
+    structs = [
+        {
+            "ScopeName": item.get("scopeName") or "",
+            "Operator": item.get("operator") or "",
+            "Values": item.get("values") and strings(item["values"]),
+        }
+        for item in requirements
+    ]
     bad_value = struct_value(requirements, {"MatchExpressions": structs or None})
     for item in requirements:
         scope = item.get("scopeName") or ""

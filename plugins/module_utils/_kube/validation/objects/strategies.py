@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import partial
-from typing import NamedTuple, Optional
+from typing import Callable, NamedTuple, Optional
 
 from ...api.names import path_segment_errors
 from ...api.objects import Object, text
@@ -55,6 +55,8 @@ class Strategy(NamedTuple):
     validate: ObjectValidator
     validate_meta: ObjectValidator = validate_object_meta
     schema: str = ""
+    generate_name: Optional[Callable[[str], str]] = None
+    """Returns the name for a `generateName`, which may be empty, if the kind has its own rule for that."""
 
 
 _RBAC_META = partial(validate_object_meta, check_name=path_segment_errors)
@@ -62,7 +64,7 @@ _BY_GROUP: Mapping[str, Mapping[str, Strategy]] = {
     "": {
         "ConfigMap": Strategy(validate_config_map),
         "Endpoints": Strategy(validate_endpoints),
-        "LimitRange": Strategy(validate_limit_range),
+        "LimitRange": Strategy(validate_limit_range, generate_name=lambda prefix: "" if prefix else "random-uuid"),
         "Namespace": Strategy(validate_namespace, _nothing),
         "PersistentVolume": Strategy(validate_persistent_volume),
         "PersistentVolumeClaim": Strategy(validate_claim),
@@ -96,7 +98,11 @@ _BY_GROUP: Mapping[str, Mapping[str, Strategy]] = {
         "PriorityLevelConfiguration": Strategy(validate_priority_level),
     },
     "networking.k8s.io": {
-        "IPAddress": Strategy(validate_ip_address, partial(validate_object_meta, check_name=canonical_ip_errors)),
+        "IPAddress": Strategy(
+            validate_ip_address,
+            partial(validate_object_meta, check_name=canonical_ip_errors),
+            generate_name=lambda prefix: prefix,
+        ),
         "Ingress": Strategy(validate_ingress),
         "IngressClass": Strategy(validate_ingress_class),
         "NetworkPolicy": Strategy(validate_network_policy),

@@ -49,7 +49,7 @@ def validate_template_meta(context: ValidationContext, metadata: Object, path: s
     validate_labels(context, metadata.get("labels"), f"{path}.labels")
     for name in _FORBIDDEN_METADATA:
         if metadata.get(name) is not None if name in _NULLABLE_METADATA else metadata.get(name):
-            context.errors.forbidden(f"{path}.{name}", "cannot be set")
+            context.errors.forbidden(f"{path}.uID" if name == "uid" else f"{path}.{name}", "cannot be set")
 
 
 def validate_access_modes(context: ValidationContext, modes: Sequence[str], path: str) -> None:
