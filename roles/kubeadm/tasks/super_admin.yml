@@ -18,6 +18,13 @@
   no_log: true
   when: __kubeadm_super_admin.content is defined
 
+- name: Configure Git to ignore super-admin.conf
+  quorum.kube.git_ignore:
+    paths: ["{{ kubeadm_super_admin_kubeconfig }}"]
+  delegate_to: localhost
+  become: false
+  when: __kubeadm_super_admin.content is defined
+
 - name: Remove super-admin.conf from the node
   ansible.builtin.file:
     path: /etc/kubernetes/super-admin.conf
