@@ -11,6 +11,7 @@ import time
 from collections.abc import Iterator
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ansible_collections.quorum.kube.tests.kubernetes import totals
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries, BinariesMissing, find
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
@@ -59,6 +60,12 @@ def discovery(client: Client) -> Discovery:
 def kubernetes_version(control_plane: ControlPlane) -> str:
     """The version of the running API server, such as `1.37.2`."""
     return control_plane.version
+
+
+@pytest.fixture(scope="session")
+def gates(kubernetes_version: str) -> FeatureGates:
+    """The default feature gates of the running API server."""
+    return parse_feature_gates(kubernetes_version, None)
 
 
 @pytest.fixture(scope="session")

@@ -244,7 +244,7 @@ _BINDING = _named(f"{RBAC}/v1", "RoleBinding", "reader", roleRef={"apiGroup": RB
 
 # Faults of other objects: description, rule, a part of the message, and the objects.
 _OF_OTHERS: tuple[tuple[str, str, str, tuple[Manifest, ...]], ...] = (
-    ("a kind that is not served", "refused", "no matches for kind", (_named("x.example/v1", "Widget", "w"),)),
+    ("a kind that is not served", "crd-missing", "no matches for kind", (_named("x.example/v1", "Widget", "w"),)),
     ("a version that is gone", "invalid", "no matches", (changed(deployment(), {"apiVersion": "apps/v1beta2"}),)),
     ("a service without ports", "invalid", "spec.ports", (deployment(), service(ports=[]))),
     ("a service port out of range", "invalid", "1 and 65535", (deployment(), service(ports=[{"port": 70000}]))),

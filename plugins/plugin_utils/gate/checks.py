@@ -14,10 +14,11 @@ from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.lint.engine import run_rules
 from ...module_utils._kube.lint.framework.context import CheckContext
-from ...module_utils._kube.lint.framework.objects import PATCH
+from ...module_utils._kube.lint.framework.objects import PATCH, catalog_of
 from ...module_utils._kube.results.gate import ABSENT, GateResult, PolicyTestCounts
 from ...module_utils._kube.results.schedule import ScheduleOptions, affects_scheduling
 from ...module_utils._kube.results.validity import ValidityChecker, ValidityResult
+from ...module_utils._kube.validation.custom.catalog import Catalog
 from ...module_utils._kube.validation.objects.any_object import has_spec_validation
 from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..policy.evaluation import apply_policy, case_failures
@@ -33,7 +34,7 @@ from .workloads import with_workloads
 def run_checks(request: Request, today: date) -> GateResult:
     """Return the result of all checks. `today` decides which waivers have expired."""
     if request.options.state == ABSENT:  # Objects to delete only have to be readable.
-        result = _describe_input(request, request.manifests.documents.documents)
+        result = _describe_input(request, request.manifests.documents.documents, Catalog((), request.manifests.gates))
         return result.with_findings(map(unreadable_finding, result.unreadable))
     policy = request.policy
     result = apply_policy(policy, _builtin_checks(request), today)
@@ -47,8 +48,11 @@ def run_checks(request: Request, today: date) -> GateResult:
 def _builtin_checks(request: Request) -> GateResult:
     loaded, gates, paths, namespace = request.manifests
     schemas = SchemaCache()
-    objects, usable = _validate(request, schemas)
-    result = with_workloads(_describe_input(request, usable)._replace(objects=objects), request, usable, schemas)
+    catalog = catalog_of(loaded.documents, request.snapshot, gates)
+    objects, usable = _validate(request, schemas, catalog)
+    result = with_workloads(
+        _describe_input(request, usable, catalog)._replace(objects=objects), request, usable, schemas
+    )
 
     snapshot = request.cluster.snapshot if request.cluster else None
     decoded = [each.document for each in objects if each.decoded]
@@ -64,6 +68,7 @@ def _builtin_checks(request: Request) -> GateResult:
             result.rollouts,
             result.survival,
             request.options.pod_network,
+            catalog,
         )
     )
     findings = [
@@ -76,10 +81,10 @@ def _builtin_checks(request: Request) -> GateResult:
     return result._replace(findings=list(unbuilt_findings(result.findings, request.unbuilt)))
 
 
-def _validate(request: Request, schemas: SchemaCache) -> tuple[list[ValidityResult], list[Document]]:
+def _validate(request: Request, schemas: SchemaCache, catalog: Catalog) -> tuple[list[ValidityResult], list[Document]]:
     """Return the results to report, and the documents without invalid supporting objects, which never take effect."""
     loaded, gates, paths, namespace = request.manifests
-    checker = ValidityChecker(gates, paths, namespace, schemas)
+    checker = ValidityChecker(gates, paths, namespace, schemas, catalog)
     is_served = served_by_extension((each.value for each in loaded.documents), request.snapshot)
     results, usable = [], []
     for document in loaded.documents:
@@ -95,9 +100,9 @@ def _validate(request: Request, schemas: SchemaCache) -> tuple[list[ValidityResu
     return results, usable
 
 
-def _describe_input(request: Request, usable: list[Document]) -> GateResult:
+def _describe_input(request: Request, usable: list[Document], catalog: Catalog) -> GateResult:
     loaded, gates, paths, namespace = request.manifests
-    others = (each.value for each in usable if not is_fully_validated(each.value, paths))
+    others = (each.value for each in usable if not (is_fully_validated(each.value, paths) or catalog.check(each.value)))
     skipped = (each["kind"] for each in others if not (has_spec_validation(each) or affects_scheduling(each)))
     return GateResult(
         state=request.options.state,

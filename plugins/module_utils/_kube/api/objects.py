@@ -8,7 +8,7 @@ A field of the wrong type reads as absent. Reporting it is the job of validation
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .selectors import Requirement, Selector, parse_canonical_int64
@@ -52,6 +52,31 @@ def int_or_default(value: object, default: int = 0) -> int:
     """Return the value if it is an integer, otherwise the default."""
     number = integer(value)
     return default if number is None else number
+
+
+def field_at(value: Any, path: str) -> Any:
+    """Return the field at a path such as `spec.os.name`, or None."""
+    for name in path.split("."):
+        if not isinstance(value, dict):
+            return None
+        value = value.get(name)
+    return value
+
+
+def fields_at(value: object, path: str, *patterns: str) -> Iterator[tuple[str, Any]]:
+    """Yield path and value of the fields that match a pattern such as `ports[].name`. `path` is that of `value`."""
+    for pattern in patterns:
+        head, is_list, rest = pattern.partition("[]")
+        if (field := field_at(value, head)) is None:
+            continue
+        field_path = f"{path}.{head}" if path else head
+        if not is_list:
+            yield field_path, field
+        for index, item in enumerate(items(field) if is_list else ()):
+            if rest:
+                yield from fields_at(item, f"{field_path}[{index}]", rest[1:])
+            elif item is not None:
+                yield f"{field_path}[{index}]", item
 
 
 def string_map(value: object) -> dict[str, str]:

@@ -23,7 +23,7 @@ _KEPT_METADATA = (
     "ownerReferences",
     "uid",
 )
-_DROPPED_CONTAINER_FIELDS = frozenset(
+DROPPED_CONTAINER_FIELDS = frozenset(
     [
         "args",
         "command",
@@ -33,7 +33,6 @@ _DROPPED_CONTAINER_FIELDS = frozenset(
         "lifecycle",
         "livenessProbe",
         "readinessProbe",
-        "securityContext",
         "startupProbe",
         "terminationMessagePath",
         "terminationMessagePolicy",
@@ -50,7 +49,9 @@ _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", 
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
 _KEPT_CONTAINER_STATUS = ("allocatedResources", "allocatedResourcesStatus", "name", "ready", "resources")
 _TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet")
-_REDACTED_FIELDS = frozenset(["annotations", "args", "command", "options", "path", "value", "volumeAttributes"])
+_REDACTED_FIELDS = frozenset(
+    ["annotations", "args", "command", "options", "path", "repository", "value", "volumeAttributes"]
+)
 
 
 def snapshot_header(kinds: Sequence[str], version: str) -> dict[str, Any]:
@@ -68,15 +69,17 @@ def prune_object(document: Object) -> dict[str, Any]:
     """Return the object without commands, environments, probes, mounts, addresses and third-party annotations."""
     result = {**document, "metadata": _metadata(mapping(document.get("metadata")))}
     kind, spec, status = document.get("kind"), mapping(document.get("spec")), mapping(document.get("status"))
+    # No manifest updates an object that has an owner. In other Pods and Jobs, every field counts, as it is immutable.
+    has_owner = "ownerReferences" in result["metadata"]
     if kind == "Pod":
-        result.update(spec=_pod_spec(spec), status=_pod_status(status))
+        result.update(spec=_pod_spec(spec) if has_owner else _redact(spec), status=_pod_status(status))
     elif kind == "Node":
         result["status"] = _pick(status, _KEPT_NODE_STATUS)
     elif kind in _TEMPLATE_OWNERS:
         result.update(spec=_workload_spec(spec), status=_short_conditions(status))
-        if kind in ("Job", "ReplicaSet") and "ownerReferences" in result["metadata"]:  # numerous, and in no manifest
+        if kind in ("Job", "ReplicaSet") and has_owner:
             result["spec"].pop("template", None)
-        elif kind == "Job":  # Its template is immutable, so every field counts.
+        elif kind == "Job":
             result["spec"]["template"] = _redact(spec.get("template"))
     elif kind in ("APIService", "CustomResourceDefinition"):
         result.update(spec=_without_descriptions(spec), status=_short_conditions(status))
@@ -98,7 +101,8 @@ def redacted(value: str) -> str:
 
 def _redact(value: Any, is_secret: bool = False) -> Any:
     if isinstance(value, dict):
-        return {name: _redact(field, is_secret or name in _REDACTED_FIELDS) for name, field in value.items()}
+        fields = {name: _redact(field, is_secret or name in _REDACTED_FIELDS) for name, field in value.items()}
+        return fields if is_secret else {**fields, **_pick(value, ["tolerations"])}
     if isinstance(value, list):
         return [_redact(item, is_secret) for item in value]
     return redacted(value) if is_secret and text(value) else value
@@ -147,7 +151,7 @@ def _pod_spec(spec: Object) -> dict[str, Any]:
     kept = dict(spec)
     for name in _CONTAINERS:
         if spec.get(name):
-            kept[name] = [_omit(each, _DROPPED_CONTAINER_FIELDS) for each in mappings(spec[name])]
+            kept[name] = [_omit(each, DROPPED_CONTAINER_FIELDS) for each in mappings(spec[name])]
     if spec.get("volumes"):
         kept["volumes"] = [each for each in mappings(spec["volumes"]) if _DROPPED_VOLUME_SOURCES.isdisjoint(each)]
     return kept

@@ -13,11 +13,11 @@ import re
 from .versions import FeatureGates
 
 IPC_SYSCTL = re.compile(r"kernel\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)\Z|fs\.mqueue\.")
-# The first minor version in which every kubelet allows the sysctl. Some need Linux 4.15.
-_SAFE_SINCE = {
+# The first minor version in which kubelets and Pod Security allow the sysctl. Some need Linux 4.15.
+SAFE_SINCE = {
     "kernel.shm_rmid_forced": 0,
     "net.ipv4.ip_local_port_range": 0,
-    "net.ipv4.ip_local_reserved_ports": 0,
+    "net.ipv4.ip_local_reserved_ports": 27,
     "net.ipv4.ip_unprivileged_port_start": 0,
     "net.ipv4.ping_group_range": 0,
     "net.ipv4.tcp_fin_timeout": 29,
@@ -40,7 +40,7 @@ def normalize_sysctl(name: str) -> str:
 
 def is_safe(name: str, gates: FeatureGates) -> bool:
     """Return whether a kubelet allows a normalized sysctl by default."""
-    return name in _SAFE_SINCE and _SAFE_SINCE[name] <= gates.version.minor
+    return name in SAFE_SINCE and SAFE_SINCE[name] <= gates.version.minor
 
 
 def is_namespaced(name: str, gates: FeatureGates, host_users: bool) -> bool:

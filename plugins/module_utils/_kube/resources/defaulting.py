@@ -36,7 +36,7 @@ def default_pod_spec(
 
     A `template` lacks the defaults that only Pods get: requests, host ports, pod-level resources and `limit_ranges`.
     """
-    result = _without_disabled(spec, gates)
+    result = without_disabled_fields(spec, gates)
     for name, value in _POD_SPEC_DEFAULTS.items():
         if result.get(name) in (None, ""):
             result[name] = value
@@ -58,7 +58,7 @@ def default_pod_spec(
     return result
 
 
-def _without_disabled(spec: Object, gates: FeatureGates) -> dict[str, Any]:
+def without_disabled_fields(spec: Object, gates: FeatureGates) -> dict[str, Any]:
     """Drop nulls and the fields of disabled feature gates (dropDisabledFields)."""
     result = {name: value for name, value in spec.items() if value is not None}
     if "resources" in result and not gates.enabled("PodLevelResources"):

@@ -6,18 +6,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from copy import copy
 from typing import Any, NamedTuple, Optional
 
 from ..api.documents import Document
 from ..api.findings import DEAD, ERROR, NOTE, WARNING, Finding, Subject
 from ..api.objects import mapping
-from ..api.scopes import CLUSTER_SCOPED
 from ..api.versions import FeatureGates
 from ..api.workloads import TemplatePaths, api_group, pod_templates
 from ..lint.engine import LintResult, run_rules
 from ..lint.framework.context import CheckContext
 from ..lint.framework.rule import OBJECT, Diagnostic, Rule
 from ..validation.context import ValidationContext
+from ..validation.custom.catalog import Catalog
 from ..validation.field import ErrorList, FieldError, SkippedField
 from ..validation.metadata import validate_labels
 from ..validation.objects.any_object import IsServed, validate_any_object
@@ -86,10 +87,16 @@ class ValidityChecker:
     """Validates objects for one Kubernetes version. `namespace` applies to objects that have none."""
 
     def __init__(
-        self, gates: FeatureGates, template_paths: TemplatePaths, namespace: str, schemas: Optional[SchemaCache] = None
+        self,
+        gates: FeatureGates,
+        template_paths: TemplatePaths,
+        namespace: str,
+        schemas: Optional[SchemaCache] = None,
+        catalog: Optional[Catalog] = None,
     ) -> None:
         self._schemas = schemas or SchemaCache()
         self._validator = Validator(gates, self._schemas)
+        self._catalog = catalog or Catalog((), gates)
         self._gates = gates
         self._paths = template_paths
         self._namespace = namespace
@@ -110,8 +117,12 @@ class ValidityChecker:
 
     def validate_other(self, document: Document, is_served: IsServed = lambda _version, _kind: False) -> ValidityResult:
         """Validate an object of any other kind."""
-        errors = validate_any_object(self._validator.options, self._schemas, document.value, is_served)
-        return self._result(document, errors)
+        return self._result(document, self._other_errors(document.value, is_served))
+
+    def _other_errors(self, value: Mapping[str, Any], is_served: IsServed) -> ErrorList:
+        if custom := self._catalog.check(value):
+            return copy(custom.errors)
+        return validate_any_object(self._validator.options, self._schemas, value, is_served)
 
     def validate_labels(self, document: Document) -> ValidityResult:
         """Validate bare labels, given as `{"kind": "Labels", "labels": ...}`."""
@@ -124,7 +135,7 @@ class ValidityChecker:
         return ValidityResult(document, Subject.from_object(document.value, document.source), errors.unique())
 
     def _custom_errors(self, value: Mapping[str, Any]) -> ErrorList:
-        errors = validate_any_object(self._validator.options, self._schemas, value, lambda _version, _kind: True)
+        errors = self._other_errors(value, lambda _version, _kind: True)
         for ref in pod_templates(value, self._paths, self._namespace):
             template_errors = self._validator.validate_template({"metadata": ref.metadata, "spec": ref.spec}, ref.path)
             errors.readable = errors.readable and template_errors.readable
@@ -133,7 +144,7 @@ class ValidityChecker:
 
     def _result(self, document: Document, errors: ErrorList, decoded: bool = False) -> ValidityResult:
         subject = Subject.from_object(document.value, document.source, self._namespace)
-        if subject.kind in CLUSTER_SCOPED:
+        if self._catalog.is_cluster_scoped(document.value):
             subject = subject._replace(namespace="")
         return ValidityResult(document, subject, errors, decoded, skipped=errors.skipped)
 

@@ -29,9 +29,10 @@ from ...scheduling.cluster.volume_controller import CLAIM, CLASS, VOLUME, apply_
 from ...scheduling.results.admission import Admission
 from ...scheduling.simulation.rollouts import RolloutResult
 from ...scheduling.simulation.survival import Survival
+from ...validation.custom.catalog import Catalog, CustomResult
 from ...validation.schema.check import SchemaCache
 from .label_index import ExistingPod, LabelIndex
-from .objects import CONTROLLER_LABELS, PATCH, POD_NAME, InputObject, Object, Workload
+from .objects import CONTROLLER_LABELS, PATCH, POD_NAME, InputObject, Object, Workload, catalog_of
 
 ByName = dict[tuple[str, str], Object]  # by namespace and name
 
@@ -49,7 +50,7 @@ class CheckContext:
 
     def __init__(
         self,
-        documents: Iterable[Document],
+        documents: Sequence[Document],
         snapshot: Optional[Snapshot] = None,
         gates: Optional[FeatureGates] = None,
         template_paths: Optional[TemplatePaths] = None,
@@ -59,11 +60,13 @@ class CheckContext:
         rollouts: Sequence[RolloutResult] = (),
         survival: Sequence[Survival] = (),
         pod_network: Optional[str] = None,
+        catalog: Optional[Catalog] = None,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
         self.schemas = schemas or SchemaCache()
         self.rollouts = {rollout.template.key: rollout for rollout in rollouts if not rollout.is_unknown}
+        self.catalog = catalog or catalog_of(documents, snapshot, self.gates)
         self.survival = survival
         self.pod_network = pod_network
         self.objects: list[InputObject] = []
@@ -76,11 +79,10 @@ class CheckContext:
         self._existing: dict[str, ByName] = {}
         self._admitted: dict[Workload, Object] = {}
         self._domain_counts: dict[tuple[str, NodeSet], int] = {}
-        documents = list(documents)
         self.updates = Updates(snapshot or Snapshot(()), (document.value for document in documents), namespace)
         decoded_ids = {id(document) for document in decoded}
         for document in documents:
-            self._add(InputObject(document, namespace), template_paths or {}, id(document) in decoded_ids)
+            self._add(InputObject(document, namespace, self.catalog), template_paths or {}, id(document) in decoded_ids)
         # The last of several duplicates wins, as when they are applied.
         self.by_identity = {obj.identity: obj for obj in self.objects}
         self.by_key = {workload.key: workload for workload in self.workloads}
@@ -169,6 +171,11 @@ class CheckContext:
     def _has_custom_resources(self) -> bool:
         groups = {obj.group for obj in self.objects} - BUILT_IN_GROUPS
         return "CustomResourceDefinition" in self._by_kind or any(not group.endswith(".k8s.io") for group in groups)
+
+    @cached_property
+    def custom_results(self) -> list[tuple[InputObject, CustomResult]]:
+        """The CRDs of the manifests, and the custom resources whose schema is known."""
+        return [(obj, result) for obj in self.objects if (result := self.catalog.check(obj.value))]
 
     @cached_property
     def pods(self) -> LabelIndex[Workload]:

@@ -5,19 +5,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Optional
 
 from ...api.documents import Document
 from ...api.findings import Subject
 from ...api.objects import int_or_default, items, mapping, string_map, text
-from ...api.scopes import CLUSTER_SCOPED
 from ...api.versions import FeatureGates
 from ...api.workloads import JOB_KINDS, PodTemplateRef, api_group
 from ...scheduling.cluster.pod import PodInfo
+from ...scheduling.cluster.snapshot import Snapshot
 from ...scheduling.cluster.terms import PREFERRED, REQUIRED
 from ...scheduling.results.replicas import NEW_REVISION, REVISION_LABELS
+from ...validation.custom.catalog import CRD, Catalog
+from ...validation.objects.served_apis import is_built_in_group
 
 Object = Mapping[str, Any]
 Identity = tuple[str, str, str, str]  # API group, kind, namespace, name
@@ -43,14 +45,15 @@ CONTROLLER_LABELS = REVISION_KEYS | {
 class InputObject:
     """An object of the manifests. `namespace` is empty for cluster-scoped kinds."""
 
-    def __init__(self, document: Document, namespace: str) -> None:
+    def __init__(self, document: Document, namespace: str, catalog: Catalog) -> None:
         self.document = document
         self.value = value = document.value
         self.metadata = mapping(value.get("metadata"))
         self.spec = mapping(value.get("spec"))
         self.group = api_group(value)
+        self.is_built_in = is_built_in_group(self.group)
         self.kind = text(value.get("kind"))
-        self.namespace = "" if self.kind in CLUSTER_SCOPED else text(self.metadata.get("namespace")) or namespace
+        self.namespace = "" if catalog.is_cluster_scoped(value) else text(self.metadata.get("namespace")) or namespace
         self.name = text(self.metadata.get("name"))
         self.identity: Identity = (self.group, self.kind, self.namespace, self.name)
 
@@ -144,6 +147,12 @@ class Workload:
 
     def _affinity(self, kind: str) -> tuple[Object, str]:
         return mapping(mapping(self.spec.get("affinity")).get(kind)), self.field(f"affinity.{kind}")
+
+
+def catalog_of(documents: Iterable[Document], snapshot: Optional[Snapshot], gates: FeatureGates) -> Catalog:
+    """Return the CRDs of the cluster and the manifests."""
+    manifests = (each.value for each in documents if PATCH not in each.value)
+    return Catalog([*(snapshot.of(CRD) if snapshot else ()), *manifests], gates)
 
 
 def indexed(parent: object, name: str, path: str = "") -> Iterator[tuple[str, Object]]:

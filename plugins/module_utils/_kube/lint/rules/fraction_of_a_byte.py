@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ...api.findings import FRAGILE
 from ...api.objects import mapping
-from ...api.quantity import parse_quantity
+from ...validation.server_warnings.values import fractional_bytes
 from ..framework.context import CheckContext
 from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
 
@@ -21,12 +21,8 @@ def check(context: CheckContext) -> Diagnostics:
                 requests = {**limits, **requests}
             for kind, values in (("limits", limits), ("requests", requests)):
                 for name in ("memory", "ephemeral-storage"):
-                    if (
-                        name in values
-                        and (size := parse_quantity(values[name]).rounded_to_milli()).milli_value() % 1000
-                    ):
+                    if name in values and (message := fractional_bytes(values[name])):
                         field = f"{path}.resources.{kind}[{name}]"
-                        message = f'fractional byte value "{size}" is invalid, must be an integer'
                         yield Diagnostic(workload, FRAGILE, field, message, value=values[name])
 
 

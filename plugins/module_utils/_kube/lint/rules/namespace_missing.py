@@ -20,9 +20,12 @@ def check(context: CheckContext) -> Diagnostics:
         by_namespace.setdefault(obj.namespace, []).append(obj)
     for name, objects in by_namespace.items():
         if name and name not in BUILT_IN and not context.exists("Namespace", "", name):
-            message = f"Namespace {name} does not exist, so the API server rejects {first_and_more(objects)}"
+            namespaced = [obj for obj in objects if obj.is_built_in or context.catalog.crd_of(obj.value)]
+            rejected = namespaced or objects
+            message = f"Namespace {name} does not exist, so the API server rejects {first_and_more(rejected)}"
+            message += "" if namespaced else ", unless its CRD has the scope Cluster"
             fix = "add the Namespace, or correct metadata.namespace"
-            yield Diagnostic(objects[0], BLOCKED, "metadata.namespace", message, fix)
+            yield Diagnostic(rejected[0], BLOCKED, "metadata.namespace", message, fix, note=not namespaced)
 
 
 RULE = Rule("namespace-missing", scope=RELEASE, check=check)

@@ -6,28 +6,35 @@
 from __future__ import annotations
 
 from ...api.findings import FRAGILE, STYLE
-from ...api.objects import mapping, mappings, text
+from ...api.objects import field_at, fields_at, mapping, mappings, text
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Term, Workload, indexed
 from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
 from ..support.deprecated_labels import DEPRECATED_LABELS
 
+PLAIN, WITH_KEY = "{deprecation}", "{key} is {deprecation}"
+# The label keys in other kinds, with the wording of their warning.
+KEYS = (
+    ("Node", "spec.taints[].key", "{key}: {deprecation}"),
+    ("PersistentVolume", "spec.nodeAffinity.required.nodeSelectorTerms[].matchExpressions[].key", WITH_KEY),
+    ("StorageClass", "allowedTopologies[].matchLabelExpressions[].key", PLAIN),
+    ("CSIStorageCapacity", "nodeTopology.matchExpressions[].key", WITH_KEY),
+)
+
 
 def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads_and_patches_with("affinity", "nodeSelector", "topologySpreadConstraints"):
         yield from _check_workload(workload)
-    for node in context.of_kind("Node"):
-        for path, taint in indexed(node.spec, "taints", "spec"):
-            yield from _check_key(node, f"{path}.key", taint.get("key"), "{key}: {deprecation}")
-    for volume in context.of_kind("PersistentVolume"):
-        required = mapping(volume.spec.get("nodeAffinity")).get("required")
-        for term_path, term in indexed(required, "nodeSelectorTerms", "spec.nodeAffinity.required"):
-            for path, expression in indexed(term, "matchExpressions", term_path):
-                yield from _check_key(volume, f"{path}.key", expression.get("key"))
-    for storage_class in context.of_kind("StorageClass"):
-        for term_path, term in indexed(storage_class.value, "allowedTopologies"):
-            for path, expression in indexed(term, "matchLabelExpressions", term_path):
-                yield from _check_key(storage_class, f"{path}.key", expression.get("key"))
+    for kind, pattern, wording in KEYS:
+        for obj in context.of_kind(kind):
+            for path, key in fields_at(obj.value, "", pattern):
+                yield from _check_key(obj, path, key, wording)
+    for obj in context.of_kind("CSIStorageCapacity"):
+        for key in mapping(field_at(obj.value, "nodeTopology.matchLabels")):
+            yield from _check_key(obj, f"nodeTopology.matchLabels.{key}", key, PLAIN)
+    for obj in context.of_kind("RuntimeClass"):
+        for key in mapping(field_at(obj.value, "scheduling.nodeSelector")):
+            yield from _check_key(obj, "scheduling.nodeSelector", key, PLAIN)
 
 
 def _check_workload(workload: Workload) -> Diagnostics:

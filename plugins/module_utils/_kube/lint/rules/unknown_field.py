@@ -18,6 +18,9 @@ from ..framework.objects import InputObject, Object
 from ..framework.rule import OBJECT, TRAP, Diagnostic, Diagnostics, Rule
 from ..support.messages import did_you_mean
 
+MESSAGE = "the API server drops this field, and kubectl rejects the object"
+FIX = "correct or remove the field"
+
 
 def check(context: CheckContext) -> Diagnostics:
     for obj in context.decoded_objects:
@@ -30,6 +33,11 @@ def check(context: CheckContext) -> Diagnostics:
             type_errors, has_unknown_fields = context.schemas.of(obj.value, strategy.schema)
             if has_unknown_fields and not type_errors:
                 yield from _check_fields(context, obj, obj.value, strategy.schema, "")
+    for obj, result in context.custom_results:
+        for path, known in result.unknown_fields:
+            name = path.rpartition(".")[2]
+            similar = get_close_matches(name, known, n=1, cutoff=0.75)
+            yield Diagnostic(obj, DEAD, path, MESSAGE + did_you_mean("".join(similar)), FIX, value=name)
     for workload in context.decoded_workloads:
         if workload.owner.group not in BUILT_IN_GROUPS:
             yield from _check_fields(context, workload.owner, workload.spec, "PodSpec", workload.field(""))
@@ -42,8 +50,7 @@ def _check_fields(context: CheckContext, obj: InputObject, value: Object, schema
         similar = get_close_matches(name, fields_of(parent_type), n=1, cutoff=0.75) if parent_type else []
         since = ADDED_IN.get(f"{parent_type}.{name}")
         hint = f"; it is new in Kubernetes 1.{since}" if since else did_you_mean("".join(similar))
-        message = f"the API server drops this field, and kubectl rejects the object{hint}"
-        yield Diagnostic(obj, DEAD, prefix + path, message, "correct or remove the field", value=name)
+        yield Diagnostic(obj, DEAD, prefix + path, MESSAGE + hint, FIX, value=name)
 
 
 RULE = Rule("unknown-field", scope=OBJECT, check=check, group=TRAP)

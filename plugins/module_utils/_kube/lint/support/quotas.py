@@ -113,7 +113,9 @@ class PodEvaluator:
         context = self._context
         for pod in pods:
             for ref in pod_templates(pod) if context.has_valid_types(mapping(pod.get("spec")), "PodSpec") else ():
-                workload = Workload(InputObject(Document(pod, "", 1, None), quota.namespace), ref, context.gates)
+                workload = Workload(
+                    InputObject(Document(pod, "", 1, None), quota.namespace, context.catalog), ref, context.gates
+                )
                 spec = default_pod_spec(ref.spec, context.gates)
                 if all(_matches_scope(context, workload, spec, scope) for scope in quota.scopes):
                     yield {"count/pods": ONE} if is_terminal(pod) else dict(_pod_usage(context, spec))

@@ -58,7 +58,7 @@ class Updates:
         metadata = {name: template.metadata.get(name) for name in ("annotations", "labels")}
         spec = {**template.spec, "affinity": None} if template.kind == "DaemonSet" else template.spec  # rewritten
         complete = {"kind": "Pod", "metadata": metadata, "spec": spec}
-        pruned = prune_object(complete)
+        pruned = prune_object({**complete, "metadata": {**metadata, "ownerReferences": []}})  # as a controller's pod
         return not all(_contains(pod, complete if _is_complete(pod) else pruned) for pod in self.old_pods(template))
 
     def looks_unchanged(self, template: PodTemplateRef) -> bool:

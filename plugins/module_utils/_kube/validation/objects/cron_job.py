@@ -28,7 +28,7 @@ def validate_cron_job(context: ValidationContext, cron_job: Object) -> None:
     is_required_last = not schedule and context.gates.has("declarative validation runs last")
     if not is_required_last:
         errors.required_format("spec.schedule", schedule, schedule_errors)
-    if schedule and "TZ" in schedule:
+    if schedule and "TZ" in schedule and context.gates.has("time zones in schedules are rejected"):
         errors.invalid("spec.schedule", schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead")
     errors.non_negative("spec.startingDeadlineSeconds", spec.get("startingDeadlineSeconds"))
     if spec.get("timeZone") is not None:

@@ -31,7 +31,7 @@ def validate_webhook_configuration(context: ValidationContext, configuration: Ob
     names: set[str] = set()
     for webhook, path in indexed(configuration.get("webhooks"), "webhooks"):
         _validate_webhook(context, webhook, path, configuration["kind"] == "MutatingWebhookConfiguration")
-        _validate_review_versions(
+        validate_review_versions(
             context, strings(webhook.get("admissionReviewVersions")), f"{path}.admissionReviewVersions"
         )
         if webhook.get("name"):
@@ -59,7 +59,7 @@ def _validate_webhook(context: ValidationContext, webhook: Object, path: str, is
     validate_match_conditions(context, webhook.get("matchConditions"), f"{path}.matchConditions")
 
 
-def _validate_review_versions(context: ValidationContext, versions: Sequence[str], path: str) -> None:
+def validate_review_versions(context: ValidationContext, versions: Sequence[str], path: str) -> None:
     seen = set()
     for version, item_path in indexed_strings(versions, path):
         context.errors.invalid_each(

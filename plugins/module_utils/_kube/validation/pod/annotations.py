@@ -18,9 +18,9 @@ from ..formats import descending_path_errors
 
 _MIRROR = "kubernetes.io/config.mirror"
 _DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
-_SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod"
-_SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/"
-_APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
+SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod"
+SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/"
+APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
 _COST = re.compile(r"0|-?[1-9][0-9]*")
 
 
@@ -35,10 +35,10 @@ def validate_pod_annotations(context: ValidationContext, path: str) -> None:
     if _DELETION_COST in annotations and context.gates.enabled("PodDeletionCost") and not _is_cost(cost or ""):
         errors.invalid(f"{path}[{_DELETION_COST}]", cost or "", "must be a 32bit integer")
     for key, value in annotations.items():
-        if key == _SECCOMP_POD or key.startswith(_SECCOMP_CONTAINER):
+        if key == SECCOMP_POD or key.startswith(SECCOMP_CONTAINER):
             _validate_seccomp(context, value or "", f"{path}.{key}")
     for key, value in annotations.items():
-        if key.startswith(_APPARMOR):
+        if key.startswith(APPARMOR):
             _validate_apparmor(context, key, value or "", f"{path}[{key}]")
 
 
@@ -55,7 +55,7 @@ def _validate_seccomp(context: ValidationContext, profile: str, path: str) -> No
 
 
 def _validate_apparmor(context: ValidationContext, key: str, profile: str, path: str) -> None:
-    container = key[len(_APPARMOR) :]
+    container = key[len(APPARMOR) :]
     if all((other.get("name") or "") != container for other, _path in context.containers("")):
         context.errors.invalid(path, container, "container not found")
     if profile not in ("", "runtime/default", "unconfined") and not profile.startswith("localhost/"):
@@ -67,17 +67,17 @@ def validate_annotations_match_fields(context: ValidationContext, path: str) -> 
     if not context.annotations:
         return
     pod_security = context.spec.get("securityContext") or {}
-    _validate_match(context, _SECCOMP_POD, pod_security.get("seccompProfile"), path, "seccomp")
+    _validate_match(context, SECCOMP_POD, pod_security.get("seccompProfile"), path, "seccomp")
     for container, item_path in context.containers(path):
         profile = (container.get("securityContext") or {}).get("seccompProfile")
-        _validate_match(context, _SECCOMP_CONTAINER + (container.get("name") or ""), profile, item_path, "seccomp")
+        _validate_match(context, SECCOMP_CONTAINER + (container.get("name") or ""), profile, item_path, "seccomp")
     if context.os_name == "windows" or not context.gates.has("apparmor has fields"):
         return
     for container, item_path in context.containers(path):
         profile = (container.get("securityContext") or {}).get("appArmorProfile")
         if profile is None and not context.is_pod:
             profile = pod_security.get("appArmorProfile")
-        _validate_match(context, _APPARMOR + (container.get("name") or ""), profile, item_path, "appArmor")
+        _validate_match(context, APPARMOR + (container.get("name") or ""), profile, item_path, "appArmor")
 
 
 def _validate_match(context: ValidationContext, key: str, profile: Optional[Object], path: str, mechanism: str) -> None:

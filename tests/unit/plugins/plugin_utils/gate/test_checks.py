@@ -173,7 +173,8 @@ STOPPED = {**DEFINITION, "spec": {**DEFINITION["spec"], "versions": [{"name": "v
 def test_a_version_that_is_gone_is_rejected_unless_something_else_serves_it(served, beside, cluster):
     result = check([BUDGET, *beside], cluster_objects=cluster)
 
-    found = [(each.severity, each.field) for each in result.findings if each.rule == "invalid"]
+    of_budget = (each for each in result.findings if each.object.kind == BUDGET["kind"])
+    found = [(each.severity, each.field) for each in of_budget if each.rule == "invalid"]
     assert ([] if served else [("error", "apiVersion")]) == found
 
 

@@ -20,6 +20,7 @@ POD = {
         "name": "p",
         "namespace": "shop",
         "labels": {"app": "web"},
+        "ownerReferences": [{"kind": "ReplicaSet"}],
         "resourceVersion": "7",
         "managedFields": [{}],
         "annotations": {
@@ -72,6 +73,7 @@ def test_a_pod_keeps_scheduling_fields_and_no_secrets():
             "name": "p",
             "namespace": "shop",
             "labels": {"app": "web"},
+            "ownerReferences": [{"kind": "ReplicaSet"}],
             "annotations": {"kubernetes.io/config.mirror": "x", "scheduling.k8s.io/group-name": "g"},
         },
         "spec": {
@@ -146,3 +148,13 @@ def test_a_crd_loses_descriptions_but_no_field_or_default_of_that_name():
     crd = {"kind": "CustomResourceDefinition", "spec": {"versions": [{"schema": {**kept, "description": "long"}}]}}
 
     assert {"versions": [{"schema": kept}]} == prune_object(crd)["spec"]
+
+
+def test_a_pod_without_an_owner_keeps_its_fields_but_no_secrets():
+    tolerations = [{"key": "team", "value": "db"}]
+
+    saved = prune_object({**POD, "metadata": {}, "spec": {**POD["spec"], "tolerations": tolerations}})
+
+    assert "hunter2" not in str(saved)
+    assert POD["spec"]["containers"][0].keys() == saved["spec"]["containers"][0].keys()
+    assert tolerations == saved["spec"]["tolerations"]

@@ -1,0 +1,27 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The warnings of kube-apiserver that no other rule reports, in its words."""
+
+from __future__ import annotations
+
+from ...api.findings import FRAGILE, STYLE
+from ...validation.server_warnings.kinds import object_warnings
+from ...validation.server_warnings.pods import pod_warnings
+from ..framework.context import CheckContext
+from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
+
+
+def check(context: CheckContext) -> Diagnostics:
+    for obj in context.objects:
+        for field, message in object_warnings(obj.value, context.gates) if obj.is_built_in else ():
+            yield Diagnostic(obj, FRAGILE, field, message)
+    for obj, result in context.custom_results:
+        for field, message in result.warnings:  # Those of a CRD concern its authors, not its users.
+            yield Diagnostic(obj, STYLE if obj.is_built_in else FRAGILE, field, message)
+    for workload in context.workloads:
+        for field, message in dict.fromkeys(pod_warnings(workload.ref, context.gates)):
+            yield Diagnostic(workload, FRAGILE, field, message)
+
+
+RULE = Rule("api-warning", scope=OBJECT, check=check)

@@ -1,0 +1,62 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An update that changes an immutable field. The messages are kube-apiserver's."""
+
+from __future__ import annotations
+
+from ...api.findings import BLOCKED
+from ...api.objects import field_at, string_map, text
+from ...validation.updates.kinds import update_rejections
+from ...validation.updates.storage import SIZE, is_expansion
+from ..framework.context import ByName, CheckContext
+from ..framework.objects import InputObject, Object
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+
+# With these annotations, Helm, Argo CD and Flux delete the object before they apply it.
+RECREATED = ("argocd.argoproj.io/hook", "helm.sh/hook", "kustomize.toolkit.fluxcd.io/force")
+ALTERNATIVES = {
+    "CustomResourceDefinition": "migrate its resources first; deleting a CRD deletes them all",
+    "PersistentVolume": "create another volume",
+    "PersistentVolumeClaim": "copy the data to a new claim",
+    "StatefulSet": "first delete the StatefulSet with --cascade=orphan, which keeps its pods and claims",
+}
+NOT_RESIZABLE = (
+    "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize"
+)
+
+
+def check(context: CheckContext) -> Diagnostics:
+    classes = context.after_apply("StorageClass", "storage.k8s.io")
+    for obj in context.by_identity.values() if context.snapshot else ():
+        if not obj.is_built_in or (stored := context.stored(obj)) is None:
+            continue
+        is_recreated = not string_map(obj.metadata.get("annotations")).keys().isdisjoint(RECREATED)
+        alternative = ALTERNATIVES.get(obj.kind, f"delete the {obj.kind} first, or give it a new name")
+        # The API server reports some changes twice; its last error is the most specific.
+        errors = {
+            each.changed: each.error for each in update_rejections(obj.value, stored, context.gates, context.schemas)
+        }
+        for changed, error in errors.items():
+            message, fix = (
+                error.text.removeprefix(f"{error.field}: "),
+                f"undo the change of {changed}, or {alternative}",
+            )
+            yield Diagnostic(obj, BLOCKED, error.field, message, fix, note=is_recreated)
+        if obj.kind == "PersistentVolumeClaim" and not errors and is_expansion(obj.value, stored):
+            yield from _check_expansion(context, obj, stored, classes)
+
+
+def _check_expansion(context: CheckContext, claim: InputObject, stored: Object, classes: ByName) -> Diagnostics:
+    """Follow the admission plugin PersistentVolumeClaimResize."""
+    annotations = string_map(field_at(stored, "metadata.annotations"))
+    name = annotations.get("volume.beta.kubernetes.io/storage-class", text(field_at(stored, "spec.storageClassName")))
+    versions = (classes.get(("", name)), context.existing("StorageClass").get(("", name)))
+    settings = (field_at(each, "allowVolumeExpansion") for each in versions)
+    if not next((each for each in settings if each is not None), False):
+        is_unknown = bool(name) and not any(versions) and not context.is_complete("StorageClass")
+        fix = "keep the size" + (name and f", or set allowVolumeExpansion: true in the StorageClass {name}")
+        yield Diagnostic(claim, BLOCKED, SIZE, NOT_RESIZABLE, fix, note=is_unknown)
+
+
+RULE = Rule("immutable-field", scope=RELEASE, check=check)

@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The immutable fields of pods and workloads (kubernetes `pkg/apis/{apps,batch,core}/validation`, 1.28 - 1.37)."""
+
+from __future__ import annotations
+
+from ...api.objects import field_at, int_or_default, mapping, mappings
+from ...api.snapshot_fields import DROPPED_CONTAINER_FIELDS
+from ...resources.defaulting import without_disabled_fields
+from .changes import Comparison, Update
+
+_CLAIMS = Comparison(ignored=("apiVersion", "creationTimestamp", "kind", "status"))
+_SCHEDULING = ("nodeAffinity", "nodeSelector", "schedulingGates", "tolerations")
+_GATED_JOB_FIELDS = {
+    "backoffLimitPerIndex": "JobBackoffLimitPerIndex",
+    "managedBy": "JobManagedBy",
+    "successPolicy": "JobSuccessPolicy",
+}
+_POD_UPDATES = (
+    "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,"
+    "`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),"
+    "`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)"
+)
+
+
+def check_stateful_set(update: Update) -> None:
+    paths = [f"spec.{name}" for name in ("selector", "volumeClaimTemplates", "serviceName", "podManagementPolicy")]
+    if update.gates.has("immutable fields of stateful sets are named"):
+        for path in paths:
+            update.immutable(path, comparison=_CLAIMS)
+        return
+    mutable = "'replicas', 'ordinals', 'template', 'updateStrategy', "
+    if update.gates.has("history limits of stateful sets are mutable"):
+        mutable += "'revisionHistoryLimit', "
+    else:
+        paths.append("spec.revisionHistoryLimit")
+    mutable += "'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds'"
+    changed = next(filter(None, (update.changed(path, _CLAIMS) for path in paths)), "")
+    update.reject(changed, "spec", f"updates to statefulset spec for fields other than {mutable} are forbidden")
+
+
+def check_job(update: Update) -> None:
+    new, old = map(mapping, update.values("spec"))
+    if (new.get("completionMode") or old.get("completionMode")) != "Indexed":
+        update.immutable("spec.completions")
+    elif new.get("completions") != new.get("parallelism", old.get("parallelism")):
+        update.immutable("spec.completions", detail="can only be modified in tandem with spec.parallelism")
+    if new.get("manualSelector"):
+        update.immutable("spec.selector")
+    enabled = (name for name, gate in _GATED_JOB_FIELDS.items() if update.gates.enabled(gate))
+    for name in ("completionMode", "podFailurePolicy", *enabled):
+        update.immutable(f"spec.{name}")
+
+    gates, status = update.gates, mapping(update.old.get("status"))
+    conditions = [(each.get("type"), each.get("status")) for each in mappings(status.get("conditions"))]
+    is_new = old.get("suspend") and not status.get("startTime")
+    is_idle = old.get("suspend") and (is_new or ("Suspended", "True") in conditions) and not status.get("active")
+    ignored = ["creationTimestamp", "serviceAccount"]
+    if is_idle if gates.enabled("MutableSchedulingDirectivesForSuspendedJobs") else is_new:
+        ignored += ["metadata", *_SCHEDULING]
+    template = mapping(new.get("template"))
+    spec = without_disabled_fields(mapping(template.get("spec")), gates)
+    update.new = {**update.new, "spec": {"template": {**template, "spec": spec}}}
+    if is_idle and gates.enabled("MutablePodResourcesForSuspendedJobs"):
+        update.immutable("spec.template.spec", comparison=Comparison([*ignored, "resources"]))
+    else:
+        update.immutable("spec.template", comparison=Comparison(ignored))
+
+
+def check_pod(update: Update) -> None:
+    spec = without_disabled_fields(mapping(update.new.get("spec")), update.gates)
+    update.new = {**update.new, "spec": spec}
+    for path in ("spec.containers", "spec.initContainers"):
+        new, old = (len(list(mappings(each))) for each in update.values(path))
+        if new > old:
+            update.reject(path, path, "pod updates may not add or remove containers")
+            return
+    new, old = map(int_or_default, update.values("spec.activeDeadlineSeconds"))
+    if 0 < old < new:
+        update.immutable("spec.activeDeadlineSeconds", detail="must be less than or equal to previous value")
+        return
+    ignored = ["activeDeadlineSeconds", "image", "schedulingGates", "serviceAccount", "tolerations"]
+    if all(map(DROPPED_CONTAINER_FIELDS.isdisjoint, mappings(field_at(update.old, "spec.containers")))):  # pruned
+        ignored += [*DROPPED_CONTAINER_FIELDS, "securityContext", "volumes"]
+    if field_at(update.old, "spec.schedulingGates"):
+        ignored += _SCHEDULING
+    if int_or_default(field_at(update.new, "spec.terminationGracePeriodSeconds")) < 0:  # stored as 1
+        ignored.append("terminationGracePeriodSeconds")
+    update.reject(update.changed("spec", Comparison(ignored, extended=True)), "spec", _POD_UPDATES)

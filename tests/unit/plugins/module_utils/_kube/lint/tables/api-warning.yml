@@ -1,0 +1,28 @@
+---
+- case: a variable that is defined twice
+  input:
+    - kind: Pod
+      apiVersion: v1
+      metadata: {name: web}
+      spec: {containers: [{name: c, image: i, env: [{name: A}, {name: A, value: $(A)b}, {name: A, value: c}]}]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Pod default/web
+      field: spec.containers[0].env[2]
+      message: hides previous definition of "A", which may be dropped when using apply
+      fix: ""
+- case: a deprecated API version
+  input:
+    - {kind: DeviceClass, apiVersion: resource.k8s.io/v1beta1, metadata: {name: gpu}}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: DeviceClass /gpu
+      field: apiVersion
+      message: resource.k8s.io/v1beta1 DeviceClass is deprecated in v1.35+, unavailable in v1.38+
+      fix: ""
+- case: a custom resource with the name of a built-in kind
+  input:
+    - {kind: Service, apiVersion: serving.knative.dev/v1, metadata: {name: web}, spec: {externalName: a}}
+  expected: []
