@@ -185,7 +185,7 @@
         that:
           - ran.rc != 0
           - ran.stdout is search('The run stops before .*SSH trust.* the control plane. master-1')
-          - ran.stdout is not search('TASK .quorum.kube.ssh_trust|PLAY .Set up the container runtime')
+          - ran.stdout is not search('TASK .quorum.kube.(ssh_trust|container_runtime)')
         fail_msg: "{{ ran.stdout }}"
         quiet: true
 

@@ -5,6 +5,10 @@
 
 from __future__ import annotations
 
+import os
+import re
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -79,3 +83,30 @@ def test_reset_removes_the_etcd_record_of_this_cluster():
 @pytest.mark.parametrize("setting", ["cluster_name", "source"])
 def test_reset_has_the_defaults_of_the_topology(setting):
     assert VARIABLES[f"kube_{setting}"].default == templated(plays("reset")[0]["vars"][f"__{setting}"], {})
+
+
+def test_f6_site_continues_without_an_unreachable_control_plane_node_but_not_without_a_failed_one(tmp_path):
+    hosts = {
+        name: {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+        for name in ("m1", "m3", "n1")
+    }
+    hosts["m2"] = {"ansible_host": "127.0.0.1", "ansible_port": 1}
+    facts = {"__preflight": {}, "__topology": {"control_plane": ["m1", "m2", "m3"]}}
+    step = {"import_tasks": str(PLAYBOOKS / "steps/topology.yml")}
+    site = [
+        {"name": "m2 is down", "hosts": "all", "tasks": [{"raw": "true"}]},
+        {"name": "m1 fails", "hosts": "all", "tasks": [step, {"fail": {}, "when": "inventory_hostname == 'm1'"}]},
+        {"name": "etcd", "hosts": "m*", "tasks": [step]},
+        {"name": "kubeadm", "hosts": "all", "tasks": [step]},
+    ]
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts, "vars": facts}}))
+    (tmp_path / "site.yml").write_text(yaml.safe_dump([{**play, "gather_facts": False} for play in site]))
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts.yml", "site.yml"]
+
+    # ansible-test provides Ansible through PYTHONPATH, and its other variables change the output.
+    env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+
+    output = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
+
+    stops = re.findall(r"fatal: \[(\w+)\].*stops before \W+(\w+).*control plane: (.*?)\.", output)
+    assert [("m3", "etcd", "m1"), ("n1", "etcd", "m1")] == stops, output
