@@ -1,7 +1,7 @@
 ---
 # Only site can move a running cluster to another API endpoint; any of its parts alone would disconnect nodes.
 # The first control plane node that has joined decides, even if --limit excludes it. One check per run is enough.
-- name: Fail if the running cluster has another API endpoint
+- name: Check the API endpoint of the running cluster
   quorum.kube.kubeadm_endpoint:
     step: verify
     endpoint: "{{ __topology.control_plane_endpoints[item] }}"
@@ -13,7 +13,19 @@
     break_when: __same_endpoint.managed | default(false)
   delegate_to: "{{ item }}"
   become: true
-  run_once: true
+  # With run_once, an unreachable delegate removes all hosts from the run, despite ignore_unreachable.
+  when: inventory_hostname == ansible_play_batch[0]
+  ignore_errors: true
   ignore_unreachable: true
   register: __same_endpoint
+  tags: always
+
+- name: Fail if the running cluster has another API endpoint
+  ansible.builtin.fail:
+    msg: "{{ __failures[0].msg }}"
+  vars:
+    __results: "{{ hostvars[ansible_play_batch[0]].__same_endpoint.results | default([]) }}"
+    __failures: "{{ __results | reject('unreachable') | select('failed') }}"
+  run_once: true
+  when: __failures | length > 0
   tags: always
