@@ -29,7 +29,6 @@ Manifest = dict[str, Any]
 
 TABLES = Path(__file__).resolve().parents[1] / "unit/plugins/module_utils/_kube/lint/tables"
 ADMISSION_RULES = (
-    "autoscaler-bounds",
     "limit-range-refuses",
     "namespace-missing",
     "priority-class-missing",

@@ -9,6 +9,7 @@ Upstream: k8s.io/apimachinery `pkg/api/validation/objectmeta.go`.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Any, Optional
 
 from ..api.names import byte_length, dns1123_label_errors, dns1123_subdomain_errors, mask_trailing_dash
@@ -33,6 +34,15 @@ def validate_object_meta(
     validate_generic_meta(context, manifest, check_name, default_labels)
     for name, path in indexed_strings((manifest.get("metadata") or {}).get("finalizers"), "metadata.finalizers"):
         context.errors.check_format(path, name, unqualified_finalizer_errors)
+
+
+def validate_declarative_meta(
+    context: ValidationContext, manifest: Object, default_labels: Optional[Object] = None
+) -> None:
+    """Validate `metadata` with the resulting name, but not `generateName` itself (ValidateObjectMetaWithOpts)."""
+    check_name = partial(dns1123_subdomain_errors, unit="bytes")
+    context.declarative.optional_format("metadata.name", object_name(manifest), check_name)
+    validate_object_meta(context, manifest, lambda _name: (), default_labels)
 
 
 def validate_generic_meta(

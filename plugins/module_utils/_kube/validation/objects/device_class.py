@@ -9,13 +9,12 @@ Upstream: kubernetes 1.37 `pkg/apis/resource/validation/validation.go`; k8s.io/a
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import partial
 
 from ...api.names import caseless_subdomain_errors, dns1123_label_errors, dns1123_subdomain_errors
 from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import OMITTED, go_json
-from ..metadata import object_name, validate_object_meta
+from ..metadata import validate_declarative_meta, validate_object_meta
 from ..pod.volume_sources import validate_driver_name
 from .admission_rules import NOT_COMPILED
 
@@ -26,10 +25,7 @@ _MAX_BYTES = 10 * 1024
 def validate_device_class(context: ValidationContext, device_class: Object) -> None:
     spec = device_class.get("spec") or {}
     if context.gates.has("device errors match declarative validation"):
-        context.declarative.optional_format(
-            "metadata.name", object_name(device_class), partial(dns1123_subdomain_errors, unit="bytes")
-        )
-        validate_object_meta(context, device_class, lambda _name: ())
+        validate_declarative_meta(context, device_class)
     else:
         validate_object_meta(context, device_class)
     validate_device_selectors(context, spec, "spec")

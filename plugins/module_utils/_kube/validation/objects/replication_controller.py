@@ -5,12 +5,9 @@
 
 from __future__ import annotations
 
-from functools import partial
-
-from ...api.names import dns1123_subdomain_errors
 from ...api.objects import Object, integer
 from ..context import ValidationContext
-from ..metadata import object_name, validate_object_meta
+from ..metadata import validate_declarative_meta, validate_object_meta
 from ..pod.spec import validate_pod_template_spec
 from .workload import add_selector_mismatch, template_labels, validate_long_running
 
@@ -20,10 +17,10 @@ def validate_replication_controller(context: ValidationContext, controller: Obje
     errors, spec = context.errors, controller.get("spec") or {}
     labels = template_labels(spec) or {}
     declarative = context.declarative
-    # Only the resulting name is checked, not generateName (ValidateObjectMetaWithOpts).
-    unit = "bytes" if context.gates.has("names of replication controllers in bytes") else "characters"
-    declarative.optional_format("metadata.name", object_name(controller), partial(dns1123_subdomain_errors, unit=unit))
-    validate_object_meta(context, controller, lambda _name: (), default_labels=labels)
+    if context.gates.has("names of replication controllers in bytes"):
+        validate_declarative_meta(context, controller, default_labels=labels)
+    else:
+        validate_object_meta(context, controller, default_labels=labels)
     declarative.non_negative("spec.replicas", integer(spec.get("replicas")))
     declarative.non_negative("spec.minReadySeconds", spec.get("minReadySeconds"))
     selector = spec.get("selector") or labels

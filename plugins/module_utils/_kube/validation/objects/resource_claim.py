@@ -25,7 +25,6 @@ from .admission_rules import NOT_COMPILED
 from .device_class import MAX_ITEMS, taint_effects, validate_device_config, validate_device_selectors
 
 _ALIGNED = "device errors match declarative validation"
-_DROPS = "claims drop all disabled fields"
 _ONE_FORM = "exactly one of `exactly` or `firstAvailable` is required"
 
 
@@ -129,7 +128,7 @@ def _validate_selection(context: ValidationContext, request: Object, path: str) 
         errors.invalid(f"{path}.count", count, "must not be specified when allocationMode is 'All'")
     elif mode == "ExactCount":
         errors.positive(f"{path}.count", count or 1)
-    if context.gates.enabled("DRADeviceTaints") or not context.gates.has(_DROPS):
+    if context.gates.enabled("DRADeviceTaints") or not context.gates.has("claims drop all disabled fields"):
         for toleration, item_path in indexed(request.get("tolerations"), f"{path}.tolerations"):
             _validate_toleration(context, toleration, item_path)
 
@@ -158,7 +157,7 @@ def _validate_reference(
 
 def _validate_constraint(context: ValidationContext, constraint: Object, path: str) -> None:
     has_choice = context.gates.enabled("DRAConsumableCapacity")
-    keeps_both = has_choice or not context.gates.has(_DROPS)
+    keeps_both = has_choice or not context.gates.has("claims drop all disabled fields")
     fields = ("matchAttribute", "distinctAttribute") if keeps_both else ("matchAttribute",)
     present = [field for field in fields if constraint.get(field) is not None]
     for field in present if context.is_declarative else present[:1]:
