@@ -11,17 +11,19 @@ from ...validation.server_warnings.pods import pod_warnings
 from ..framework.context import CheckContext
 from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
 
+FIX = "correct or remove the field"
+
 
 def check(context: CheckContext) -> Diagnostics:
     for obj in context.objects:
         for field, message in object_warnings(obj.value, context.gates) if obj.is_built_in else ():
-            yield Diagnostic(obj, FRAGILE, field, message)
+            yield Diagnostic(obj, FRAGILE, field, message, FIX)
     for obj, result in context.custom_results:
         for field, message in result.warnings:  # Those of a CRD concern its authors, not its users.
-            yield Diagnostic(obj, STYLE if obj.is_built_in else FRAGILE, field, message)
+            yield Diagnostic(obj, STYLE if obj.is_built_in else FRAGILE, field, message, FIX)
     for workload in context.workloads:
         for field, message in dict.fromkeys(pod_warnings(workload.ref, context.gates)):
-            yield Diagnostic(workload, FRAGILE, field, message)
+            yield Diagnostic(workload, FRAGILE, field, message, FIX)
 
 
 RULE = Rule("api-warning", scope=OBJECT, check=check)

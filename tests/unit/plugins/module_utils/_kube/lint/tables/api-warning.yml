@@ -11,7 +11,7 @@
       object: Pod default/web
       field: spec.containers[0].env[2]
       message: hides previous definition of "A", which may be dropped when using apply
-      fix: ""
+      fix: correct or remove the field
 - case: a deprecated API version
   input:
     - {kind: DeviceClass, apiVersion: resource.k8s.io/v1beta1, metadata: {name: gpu}}
@@ -21,7 +21,7 @@
       object: DeviceClass /gpu
       field: apiVersion
       message: resource.k8s.io/v1beta1 DeviceClass is deprecated in v1.35+, unavailable in v1.38+
-      fix: ""
+      fix: correct or remove the field
 - case: a custom resource with the name of a built-in kind
   input:
     - {kind: Service, apiVersion: serving.knative.dev/v1, metadata: {name: web}, spec: {externalName: a}}
