@@ -17,3 +17,4 @@ bugfixes:
   - keepalived - the nftables rule for VRRP comes back after a restart or reload of nftables.
   - keepalived - the role fails if it cannot capture advertisements.
   - kubeadm - routes, rules and kube-proxy's table come back after a restart of nftables or the network service.
+  - haproxy - a busy API server whose TLS handshake takes more than 0.1 s no longer counts as down.

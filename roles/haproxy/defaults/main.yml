@@ -47,7 +47,7 @@ haproxy_backend_server_name: kubernetes
 # File on the host with a client certificate and key, if anonymous health checks get 401.
 haproxy_check_client_pem: ""
 
-# Milliseconds between two health checks of an API server.
+# Milliseconds between two health checks of an API server, and the timeout of each.
 haproxy_check_interval_ms: 1000
 
 # Number of consecutive failed checks that mark an API server as down.

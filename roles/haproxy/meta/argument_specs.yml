@@ -81,7 +81,7 @@ argument_specs:
         type: str
         default: ""
       haproxy_check_interval_ms:
-        description: Milliseconds between two health checks of an API server.
+        description: Milliseconds between two health checks of an API server, and the timeout of each.
         type: int
         default: 1000
       haproxy_check_fall:
