@@ -87,8 +87,8 @@ class Server(NamedTuple):
 
     @property
     def checked(self) -> bool:
-        """Whether its first health check has finished and it is not about to come up ("DOWN 1/2"), or it has none."""
-        pending = self.check.startswith("INI") or re.match(r"DOWN \d", self.status)
+        """Whether its first health check has finished and its status is not changing ("UP 2/3"), or it has none."""
+        pending = self.check.startswith("INI") or "/" in self.status
         return self.status.startswith("no check") or not pending
 
 

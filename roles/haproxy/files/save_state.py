@@ -1,9 +1,10 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""save_state.py CONFIG STATE_FILE saves the servers that are down for the next haproxy process.
+"""save_state.py CONFIG STATE_FILE saves the state of the servers for the next haproxy process.
 
-A new process considers every server up. It would send connections to a dead one, and close them at its first check.
+A new process considers every server up until one check fails, and then closes its connections. That hits the clients
+who wait for a dead server, and those of a healthy server that is slow once.
 The format is that of `show servers state` (haproxy management guide, 2.6 to 3.0).
 """
 
@@ -15,20 +16,18 @@ from pathlib import Path
 
 SOCKET = "/run/haproxy/admin.sock"
 FORMAT_VERSION = "1"
-STOPPED = "0"
 NOT_CHECKED_YET = "1"
 
 
-def servers_down(state: str, config: str) -> str:
-    """Return a state file with the servers that are down. Omit those that have moved: the file overrides the port."""
+def state_to_keep(state: str, config: str) -> str:
+    """Return a state file without the servers that have moved, because it would override their port."""
     configured = [line.split()[:3] for line in config.splitlines()]
     rows = [line.removeprefix("#").split() for line in state.splitlines()[1:] if line]
     lines = [FORMAT_VERSION]
     for row in rows[1:]:
         server = dict(zip(rows[0], row))
         address = f"[{server['srv_addr']}]" if ":" in server["srv_addr"] else server["srv_addr"]
-        unchanged = ["server", server["srv_name"], f"{address}:{server['srv_port']}"] in configured
-        if unchanged and server["srv_op_state"] == STOPPED:
+        if ["server", server["srv_name"], f"{address}:{server['srv_port']}"] in configured:
             lines.append(" ".join({**server, "srv_check_status": NOT_CHECKED_YET}.values()))
     return "".join(f"{line}\n" for line in lines)
 
@@ -48,7 +47,7 @@ def read_state() -> str:
 def main() -> None:
     config, state_file = map(Path, sys.argv[1:])
     staged = state_file.with_suffix(".new")
-    staged.write_text(servers_down(read_state(), config.read_text(encoding="utf-8")), encoding="utf-8")
+    staged.write_text(state_to_keep(read_state(), config.read_text(encoding="utf-8")), encoding="utf-8")
     staged.replace(state_file)
 
 

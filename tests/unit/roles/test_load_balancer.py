@@ -254,12 +254,13 @@ def test_the_role_fails_unless_it_has_verified_the_vip(result, expected):
     assert expected == templar("keepalived", keepalived_state=result).evaluate_conditional(trusted(condition))
 
 
-def test_f8_a_reload_keeps_only_the_servers_that_are_down_and_have_not_moved():
-    servers_down = runpy.run_path(str(ROLES / "haproxy/files/save_state.py"))["servers_down"]
+def test_f8_a_reload_keeps_the_state_of_the_servers_that_have_not_moved():
+    state_to_keep = runpy.run_path(str(ROLES / "haproxy/files/save_state.py"))["state_to_keep"]
     state = (
         "1\n# srv_name srv_addr srv_op_state srv_check_status srv_port\n"
         "master-1 fd77::1 0 7 6443\nmaster-2 fd77::2 2 15 6443\nmaster-3 fd77::3 0 7 7443\n\n"
     )
+    expected = "1\nmaster-1 fd77::1 0 1 6443\nmaster-2 fd77::2 2 1 6443\n"
 
-    assert "1\nmaster-1 fd77::1 0 1 6443\n" == servers_down(state, haproxy(haproxy_backends=HOSTS6))
-    assert "1\n" == servers_down("", haproxy())
+    assert expected == state_to_keep(state, haproxy(haproxy_backends=HOSTS6))
+    assert "1\n" == state_to_keep("", haproxy())

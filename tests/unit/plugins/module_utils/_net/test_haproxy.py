@@ -38,7 +38,7 @@ def test_servers_are_parsed_with_their_last_check_and_proxies_are_left_out():
         pytest.param(REFUSED, False, True, id="a server that refuses"),
         pytest.param(UNKNOWN, True, False, id="a server before its first check"),
         pytest.param(UNCHECKED, True, True, id="a server without a check"),
-        pytest.param(READY.replace("UP", "UP 1/3"), True, True, id="a server on its way down"),
+        pytest.param(READY.replace("UP", "UP 1/3"), True, False, id="a server on its way down"),
     ],
 )
 def test_a_server_is_up_while_it_takes_traffic_and_checked_after_a_check(line, up, checked):
