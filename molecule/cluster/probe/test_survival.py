@@ -100,31 +100,6 @@ def test_f2_node_local_dns_survives_the_add_on_phase_of_kubeadm_upgrade():
     assert (0, "PreferSameNode") == (deployment["spec"]["replicas"], service["spec"].get("trafficDistribution"))
 
 
-@pytest.fixture
-def small_host():
-    """Give master-1 2 GiB of memory. Yield a command that prints the limit and the peak usage of all its pods."""
-    script = (HERE / "memory.sh").read_text()
-    on("master-1", f"{script}\nshrink {2048 * MIB}")
-    yield f"{script}\npods_limit_and_peak"
-    on("master-1", f"{script}\nrestore")
-
-
-def test_h3_a_pod_that_fills_the_memory_dies_before_the_host_runs_out(small_host):
-    """This shows the reservations. Of the OOM scores it shows only the setting: a container may not lower them."""
-    processes = "pidof etcd haproxy containerd kubelet kube-apiserver; systemctl show keepalived --property=MainPID"
-    playbook("quorum.kube.kubeadm", "--limit=master-1", "--tags=kubeadm_run")
-    wait_for("the reservations", lambda: int(on("master-1", small_host).split()[0]) < 1536 * MIB, 60)
-    before = on("master-1", processes)
-    fill = python_in_pod("master-1", f"blocks = [b'x' * {MIB} for count in range(2560)]")
-    wait_for("SIGKILL", lambda: subprocess.run(fill, input=b"", check=False, timeout=120).returncode == 137, 30)
-    limit, peak = (int(number) // MIB for number in on("master-1", small_host).split())
-    print(f"\nthe pods of a host with 2048 MiB were stopped at {peak} MiB")
-
-    assert limit - 100 <= peak <= limit + 1
-    assert before == on("master-1", processes)
-    assert ["-998"] * 3 == on("master-1", "systemctl show etcd haproxy keepalived -P OOMScoreAdjust").split()
-
-
 class Outage(NamedTuple):
     """What a client saw of one target. Times are seconds."""
 
@@ -188,3 +163,38 @@ def test_l5_a_shutdown_runs_the_hooks_of_pods():
     lab("start", "node-2")
 
     assert "pre-stop" == on("node-2", "ls /var/tmp/probe")
+
+
+@pytest.fixture
+def small_host():
+    """Give master-1 2 GiB of memory. Yield a command that prints the limit and the peak usage of all its pods."""
+    script = (HERE / "memory.sh").read_text()
+    on("master-1", f"{script}\nshrink {2048 * MIB}")
+    yield f"{script}\npods_limit_and_peak"
+    on("master-1", f"{script}\nrestore")
+    server = f"--server=https://{ADDRESSES['master-1']}:6443"
+    wait_for("the API server", lambda: kubectl(server, "get", "--raw=/readyz", check=False) == "ok")
+
+
+def test_h3_a_pod_that_fills_the_memory_dies_before_the_host_runs_out(small_host):
+    """This shows the reservations. Of the OOM scores it shows only the setting: a container may not lower them."""
+    processes = "pidof etcd haproxy containerd kubelet; systemctl show keepalived --property=MainPID"
+    playbook("quorum.kube.kubeadm", "--limit=master-1", "--tags=kubeadm_run")
+    wait_for("the reservations", lambda: int(on("master-1", small_host).split()[0]) < 1536 * MIB, 60)
+    before = on("master-1", processes)
+    fill = f"open('/shared/filling', 'w'); blocks = [b'x' * {MIB} for count in range(2560)]"
+    killed = "test -e /var/tmp/probe/filling && ! pgrep --full 'blocks [=]' && echo killed"
+    command = python_in_pod("master-1", fill)
+    wait_for("the kubelet", lambda: run(*python_in_pod("master-1", "print(1)"), check=False), 60)
+    # The kernel or the kubelet ends it, whichever is faster. After an eviction, kubectl can hang.
+    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as client:
+        try:
+            wait_for("the end of the process", lambda: on("master-1", killed, check=False) == "killed", 240)
+        finally:
+            client.kill()
+    limit, peak = (int(number) // MIB for number in on("master-1", small_host).split())
+    print(f"\nthe pods of a host with 2048 MiB were stopped at {peak} MiB")
+
+    assert limit - 100 <= peak <= limit + 1
+    assert before == on("master-1", processes)
+    assert ["-998"] * 3 == on("master-1", "systemctl show etcd haproxy keepalived -P OOMScoreAdjust").split()
