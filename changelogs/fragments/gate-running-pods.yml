@@ -1,6 +1,6 @@
 ---
 minor_changes:
-  - manifest - simulate the rollout of every running workload by default. ``kube_gate_rollout`` adds the new ones.
+  - manifest - simulate the rollout of every running workload by default. ``kube_gate_rollout`` adds new workloads.
   - >-
     manifest - add the rules ``autoscaler-disabled``, ``claim-never-binds``, ``configuration-key-missing``,
     ``container-never-starts``, ``kubelet-rejects-pod`` and ``sysctl-forbidden``.

@@ -1,10 +1,11 @@
 ---
 breaking_changes:
   - kubeadm - nodes reserve memory for the system. The next run restarts each kubelet, which rejects the pods whose
-    requests no longer fit. Compare full nodes with the table in ``docs/failures.md`` first.
+    requests no longer fit. First check that each node has room for the reservations in ``docs/failures.md``.
   - kubeadm - CoreDNS runs as a DaemonSet, and pods prefer the one on their node. The Deployment has 0 replicas.
 minor_changes:
-  - kubeadm - a dead node leaves Services after 20 s instead of 50 s. The next run restarts kube-controller-manager.
+  - kubeadm - Services drop the pods of a dead node after 20 s instead of 50 s. The next run restarts
+    kube-controller-manager.
   - kubeadm - a shutdown gives pods 30 s to terminate.
   - keepalived - ``keepalived_advert_interval_seconds`` is 0.1 by default, so a failover takes less than 0.5 s.
   - haproxy, keepalived - the kernel kills pods before these services when memory runs out.
