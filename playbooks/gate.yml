@@ -38,7 +38,7 @@
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"
       register: __gate
-      # The gate has shown its verdict. If this task failed, Ansible would add all of its return values.
+      # The gate has shown its result. If this task failed, Ansible would add all of its return values.
       failed_when: __gate.passed is not defined
 
     - name: Fail if the gate found an error

@@ -51,7 +51,7 @@
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml
 
-# Only now does etcd contain a cluster, and a stacked etcd exist.
+# Backups come after kubeadm: before that, an external etcd is empty and a stacked one does not exist.
 - name: Set up etcd backups
   ansible.builtin.import_playbook: etcd_backup.yml
   vars:

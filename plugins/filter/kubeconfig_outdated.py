@@ -8,7 +8,7 @@ DOCUMENTATION = r"""
 name: kubeconfig_outdated
 short_description: "Internal: decide whether to replace the controller's kubeconfig"
 author: The quorum.kube authors (@quorum-kube)
-description: Each control plane node has its own admin certificate, so another text alone is no reason.
+description: Each control plane node has its own admin certificate, so a file that differs can still be current.
 positional: current
 options:
   _input: {type: str, required: true, description: Text of the saved kubeconfig.}
@@ -24,7 +24,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   type: bool
-  description: Whether it is damaged, has another CA or server, or has a client certificate that expires earlier.
+  description: Whether the saved one is damaged, has another CA or server, or has a certificate that expires earlier.
 """
 
 import base64

@@ -36,7 +36,7 @@ plugins: {type: dict, returned: always, description: Version of each CNI plugin 
 oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
 oci_runtime_version: {type: str, returned: always, description: Version of the OCI runtime., sample: 1.1.15}
 paths: {type: list, elements: str, returned: always, description: The O(paths) that exist.}
-architecture: {type: str, returned: always, description: CPU architecture in the spelling of Go., sample: amd64}
+architecture: {type: str, returned: always, description: CPU architecture as Go names it., sample: amd64}
 package: {type: str, returned: always, description: The Debian package that owns containerd. Can be empty.}
 is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
 """

@@ -14,7 +14,7 @@ description:
 options:
   address: {type: str, required: true, description: The address of the API endpoint.}
   service_subnet: {type: str, default: "", description: Subnet of Services. Empty unless the cluster is managed.}
-  directories: {type: list, elements: path, default: [], description: Data directories in other than the usual places.}
+  directories: {type: list, elements: path, default: [], description: Data directories outside the default paths.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module

@@ -17,7 +17,7 @@ options:
     required: true
     choices:
       verify: Fail if the node needs an endpoint change. Changes nothing.
-      check: Fail if the cluster has other nodes than O(nodes). Changes nothing.
+      check: Fail if the cluster has a node that is not in O(nodes). Changes nothing.
       certificate: Add the endpoint to the certificate of the local API server.
       probe: Wait until the node reaches the API through the endpoint. Changes nothing.
       node: Update C(/etc/hosts) and the kubeconfigs, and restart the components that use them.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_objects
-short_description: "Internal: adapt the objects of kubeadm to the loss of a node"
+short_description: "Internal: configure CoreDNS and kubeadm-config to tolerate the loss of a node"
 description:
   - Runs CoreDNS on every node. Scales the Deployment of kubeadm to 0 as soon as the DaemonSet answers queries.
   - Adds the default flags of kube-controller-manager to the ConfigMap C(kubeadm-config), which joins and upgrades read.

@@ -119,7 +119,7 @@ notes:
   - Runs on the controller. To apply, use C(hosts=localhost), or C(delegate_to=localhost).
   - O(kubernetes_version) defaults to the version of the cluster or snapshot.
   - O(survive), O(rollout) and O(scores) require a cluster or snapshot.
-  - Running pods of the workloads in the input are ignored, because the new pods replace them.
+  - A workload that already runs is checked as an update. Its old pods count until the rollout replaces them.
   - The dry run tests objects of a new namespace in V(default), and notes other new dependencies as V(not-asked).
   - If the API server does not see a new dependency yet, the module tries up to ten times and notes V(seen-late).
   - If an object is rejected despite the dry run, the module stops after the current stage. See RV(applied).

@@ -63,7 +63,7 @@ warning_count:
   type: int
   sample: 0
 endpoint_change:
-  description: Plan for moving a running cluster to another API endpoint, with its C(reasons). Null if it stays.
+  description: The plan and its C(reasons) if the API endpoint of a running cluster changes. Otherwise null.
   returned: always
   type: dict
 findings:

@@ -49,7 +49,7 @@ class Usage(NamedTuple):
 
 
 def differences(usage: Usage, endpoint: Endpoint) -> list[str]:
-    """Return why a node needs an endpoint change. A name that /etc/hosts lacks is no reason: the roles add it."""
+    """Return why a node needs an endpoint change. Ignore a name that /etc/hosts lacks: the roles add it."""
     found = [f"{old} becomes {endpoint.server}" for old in sorted(set(usage.servers.values()) - {endpoint.server})]
     if (address := usage.hosts.get(endpoint.name)) and address not in endpoint.name_addresses:
         found.append(f"{endpoint.name} moves from {address} to {endpoint.name_addresses[0]}")

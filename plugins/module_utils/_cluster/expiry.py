@@ -35,7 +35,7 @@ def expiring(certificates: Iterable[Certificate]) -> Iterator[Expiry]:
 
 
 def _renewal(certificate: Certificate) -> tuple[float, str]:
-    """Return how many seconds before its end a certificate is due, and the fix."""
+    """Return how many seconds before its expiry a certificate is due, and the fix."""
     is_ca = certificate.path.endswith("ca.crt")
     if certificate.path.startswith("/var/lib/kubelet/"):
         # The kubelet renews it after 70 to 90 % of its lifetime (client-go util/certificate, 1.37).

@@ -34,7 +34,7 @@ _KUBE_PROXY = ("--namespace=kube-system", "--selector=k8s-app=kube-proxy")
 
 
 def check_nodes(host: Host, nodes: Collection[str]) -> None:
-    """Raise InputError if the cluster has other nodes than these: they would lose the API."""
+    """Raise InputError if the cluster has a node that is not listed, because it would lose the API."""
     names = kubectl(host, "get", "nodes", "--output=jsonpath={.items[*].metadata.name}").split()
     if unknown := [name for name in names if name not in nodes]:
         expected = "every node in the inventory, or it loses the API; add it there, or run kubectl delete node"
@@ -126,7 +126,7 @@ def _pods(host: Host, *filters: str) -> list[dict[str, Any]]:
 
 
 def _replace_kube_proxy(host: Host, name: str, node: str) -> None:
-    """Services go on meanwhile, because the rules of kube-proxy stay in the kernel."""
+    """Services keep working meanwhile, because the rules of kube-proxy stay in the kernel."""
 
     def error() -> str:
         pods = _pods(host, *_KUBE_PROXY, f"--field-selector=spec.nodeName={node}")

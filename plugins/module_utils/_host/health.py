@@ -95,7 +95,7 @@ def missing_files(host: Host) -> list[str]:
 
 
 def file_systems(host: Host, more_directories: Iterable[str]) -> list[FileSystem]:
-    """Return each file system to which the cluster writes once."""
+    """Return the file systems to which the cluster writes, without duplicates."""
     by_device: dict[int, FileSystem] = {}
     for path in (*_DIRECTORIES, *more_directories):
         with suppress(OSError):

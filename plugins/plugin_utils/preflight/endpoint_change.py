@@ -79,7 +79,7 @@ def _binds(topology: Topology, name: str, info: HostInfo, ports: Collection[int]
 
 
 def describe(change: EndpointChange) -> str:
-    """Return the reasons and the steps for a person."""
+    """Return the reasons and the steps as text."""
     endpoint = next(iter(change.nodes.values()))
     steps = (
         f"make the API server certificates valid for {endpoint['name']} and {endpoint['address']}",

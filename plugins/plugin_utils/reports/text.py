@@ -184,7 +184,7 @@ def _shorten(text: str, size: int) -> str:
 
 
 def _title(subject: Subject) -> str:
-    """Quote a malformed kind, which starts a line and could imitate the verdict."""
+    """Quote a malformed kind, which starts a line and could imitate the result line."""
     return one_line(subject.title if subject.kind.isalnum() or not subject.kind else f'"{subject.title}"')
 
 

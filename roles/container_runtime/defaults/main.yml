@@ -53,10 +53,11 @@ container_runtime_settings: {}
 # Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY. Only root can read them.
 container_runtime_environment: {}
 
-# Whether to leave a node unchanged and only set container_runtime_pending, for a play with serial.
+# Whether to only set container_runtime_pending on a running node that needs a change. The playbook uses this to update
+# such nodes in batches.
 container_runtime_defer_changes: false
 
-# How long a node may need to start a test pod after a change. With 0, it is not tested.
+# Seconds to wait for a test pod to start after a change. 0 skips the test.
 container_runtime_verify_seconds: 120
 
 # Image archives on the host to import into containerd. Paths can contain wildcards.

@@ -77,11 +77,12 @@ argument_specs:
         default: {}
         no_log: true
       container_runtime_defer_changes:
-        description: Whether to leave a node unchanged and only set container_runtime_pending, for a play with serial.
+        description: Whether to only set C(container_runtime_pending) on a running node that needs a change. The
+          playbook uses this to update such nodes in batches.
         type: bool
         default: false
       container_runtime_verify_seconds:
-        description: How long a node may need to start a test pod after a change. With 0, it is not tested.
+        description: Seconds to wait for a test pod to start after a change. V(0) skips the test.
         type: int
         default: 120
       container_runtime_image_archives:

@@ -118,7 +118,7 @@ argument_specs:
     description: Run it before the role haproxy, and C(main) afterward.
     options: *options
   components:
-    short_description: Set up the method beside what the host already has
+    short_description: Set up a method without removing the previous one
     description: Removes nothing and leaves /etc/hosts alone, so that a previous API endpoint keeps working.
     options: *options
   uninstall:

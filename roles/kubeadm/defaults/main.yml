@@ -86,7 +86,8 @@ kubeadm_phase_timeout_seconds: 120
 # Maximum run time of kubeadm init or kubeadm join.
 kubeadm_timeout_seconds: 300
 
-# The value of kubeadm_state.state on each host of the cluster, or an empty string if it has none.
+# kubeadm_state.state of each host by name, or an empty string if the host is excluded or unreachable. The playbook sets
+# this to detect an existing cluster.
 kubeadm_host_states: {}
 
 # Whether to create a new cluster despite signs of an existing one. Set it only for one run.

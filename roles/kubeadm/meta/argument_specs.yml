@@ -129,7 +129,8 @@ argument_specs:
         type: int
         default: 300
       kubeadm_host_states:
-        description: The value of C(kubeadm_state.state) on each host of the cluster, or an empty string if it has none.
+        description: C(kubeadm_state.state) of each host by name, or an empty string if the host is excluded or
+          unreachable. The playbook sets this to detect an existing cluster.
         type: dict
         default: {}
       kubeadm_init_confirm:

@@ -43,7 +43,7 @@ def ca_key(topology: Topology) -> Findings:
 
 
 def stopped_control_plane(context: PreflightContext) -> Findings:
-    """Report manifests that are still aside. `site` must not start API servers on an incompletely restored etcd."""
+    """Report a stopped control plane. `site` must not start API servers on an incompletely restored etcd."""
     for host, info in context.inspected_hosts():
         if info.get("control_plane_stopped"):
             found, expected = f"manifests in {STOPPED_MANIFESTS}", "a running control plane"
