@@ -1,4 +1,4 @@
-# Shared by the commands in this folder: where caches live, which Python serves what, one line of progress a step.
+# Shared by the scripts in this directory: cache locations, Python environments and progress messages.
 # Sourced with `set -euo pipefail` on; defines functions and exports the cache directory.
 
 CHECKOUT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -11,7 +11,7 @@ unset PYTHONDONTWRITEBYTECODE
 say() { printf '%s  %s\n' "$(date +%H:%M:%S)" "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
-# need_packages NAME… installs Debian packages that are missing; a machine of another family is told what it needs.
+# need_packages NAME… installs missing Debian packages. On other distributions, it reports what to install.
 need_packages() {
     local missing=() package
     for package; do dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q '^install ok installed$' || missing+=("$package"); done
@@ -26,7 +26,7 @@ need_packages() {
 }
 
 # python_for 3.13 prints the path of that interpreter, or nothing: the real one, not a version manager's shim.
-# A distribution's comes first: it is built with profiles and runs a playbook in a fifth less time than one built without.
+# The distribution's Python comes first: profile-guided optimization saves a fifth of a playbook's run time.
 python_for() {
     local candidate
     for candidate in /usr/bin/python"$1" /usr/local/bin/python"$1" "$HOME"/.pyenv/versions/"$1".*/bin/python"$1"; do
@@ -54,7 +54,7 @@ python_of_core() {
 # python_version_of_core 2.21 prints the version of that interpreter, such as 3.13.
 python_version_of_core() { basename "$(python_of_core "$1")" | sed 's/^python//'; }
 
-# first_core CORE… prints the first of these that a Python of this machine can run.
+# first_core CORE… prints the first of these that an installed Python can run.
 first_core() {
     local core
     for core; do

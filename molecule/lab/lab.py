@@ -1,4 +1,4 @@
-"""Real systemd hosts for tests and demonstrations, in a network of their own on this machine."""
+"""Run systemd hosts in containers, in a separate network, for the tests and the demo."""
 
 from __future__ import annotations
 
@@ -22,17 +22,17 @@ from quorum_lab.programs import provide
 from quorum_lab.settings import DISTROS, HOST_BYTES, Settings, read_settings
 
 EPILOG = """environment:
-  QUORUM_LAB_NAME    which lab (default: quorum); labs with different names and subnets live side by side
-  QUORUM_LAB_SUBNET  its network (default: 172.19.170.0/24); the hosts are .183-.187, the VIP .100, the balancer .200
-  QUORUM_LAB_IPV6    yes: the hosts have IPv6 too, fd00:172:19:170::183 and so on, and the cluster's addresses are these
-  QUORUM_LAB_ENGINE  podman or docker (default: what is found)
-  QUORUM_LAB_USER    whom `connection` logs in: root (default) or deploy
-  QUORUM_KUBE_CACHE  where state, programs and images' recipes live (default: ~/.cache/quorum.kube)
+  QUORUM_LAB_NAME    name of the lab (default: quorum); labs with different names and subnets can run in parallel
+  QUORUM_LAB_SUBNET  its network (default: 172.19.170.0/24); hosts .183-.187, VIP .100, load balancer .200
+  QUORUM_LAB_IPV6    yes: add IPv6 addresses (fd00:172:19:170::183 and up), and use them for the cluster
+  QUORUM_LAB_ENGINE  podman or docker (default: whichever is installed)
+  QUORUM_LAB_USER    SSH user in the inventory of `connection`: root (default) or deploy
+  QUORUM_KUBE_CACHE  directory for state, binaries and image build files (default: ~/.cache/quorum.kube)
 """
 
 
 def arguments() -> argparse.ArgumentParser:
-    """The command line."""
+    """Return the parser of the command line."""
     parser = argparse.ArgumentParser(
         prog="lab", description=__doc__, epilog=EPILOG, formatter_class=argparse.RawDescriptionHelpFormatter
     )
@@ -44,31 +44,31 @@ def arguments() -> argparse.ArgumentParser:
             sub.add_argument("host", metavar="HOST", choices=list(HOST_BYTES), help=", ".join(HOST_BYTES))
         return sub
 
-    sub = command("up", "start the hosts; does nothing to those that run")
+    sub = command("up", "start the hosts; running hosts stay unchanged")
     sub.add_argument("--hosts", default=",".join(HOST_BYTES), help="comma-separated; default: all five")
-    sub.add_argument("--distro", choices=DISTROS, help=f"Debian release; default: the lab's own, else {DISTROS[0]}")
+    sub.add_argument("--distro", choices=DISTROS, help=f"Debian release; default: the current one, or {DISTROS[0]}")
     command("down", "remove the hosts, the network and the files of this lab")
-    command("programs", "fetch the programs and images of a cluster, and put their versions into the inventory")
+    command("programs", "fetch the binaries and images of a cluster, and put their versions into the inventory")
     command("image", "build the host image (`up` also builds it if it is missing)")
-    command("prune", "remove the images of hosts that no lab runs; they are built anew when they are needed")
-    command("status", "tell the state of each host")
-    sub = command("exec", "run a command in a host as root; without one, a shell", host=True)
+    command("prune", "remove the host images that no lab uses; `up` rebuilds them")
+    command("status", "show the state of each host")
+    sub = command("exec", "run a command on a host as root (default: a shell)", host=True)
     sub.add_argument("words", nargs=argparse.REMAINDER, metavar="-- CMD …")
-    command("kill", "end a host at once, as by pulling its plug", host=True)
+    command("kill", "stop a host at once, as in a power failure", host=True)
     command("start", "boot a killed host", host=True)
-    command("unplug", "take a host's network cable out", host=True)
-    command("plug", "put a host's network cable back", host=True)
-    command("apiservers", "run etcd and real kube-apiservers on the masters; prints the path of an admin's kubeconfig")
-    sub = command("stub", "let a server answer CODE to everything in the place of a host's API server", host=True)
+    command("unplug", "disconnect a host from the network", host=True)
+    command("plug", "reconnect a host to the network", host=True)
+    command("apiservers", "start etcd and kube-apiserver on the control plane hosts; print the kubeconfig's path")
+    sub = command("stub", "replace a host's API server with a stub that always returns CODE", host=True)
     sub.add_argument("code", type=int, metavar="CODE", help="HTTP status, such as 200, 401, 429, 500")
-    command("unstub", "give a host its API server back", host=True)
-    sub = command("balancer", "start or remove a provider's balancer (.200) that forwards 6443 to the masters")
+    command("unstub", "remove the stub and restore the host's API server", host=True)
+    sub = command("balancer", "start or remove an external load balancer (.200) for port 6443 of the control plane")
     sub.add_argument("direction", choices=("up", "down"))
     sub = command("connection", "print the path of an inventory with the connection settings of the hosts")
     user = os.environ.get("QUORUM_LAB_USER") or USERS[0]
     sub.add_argument("--user", choices=USERS, default=user, help="deploy uses sudo with a password")
-    sub.add_argument("--list", action="store_true", help="print the inventory itself, as Ansible wants it of a script")
-    sub = command("engine", "run a command of the container engine as the lab runs it, to look inside")
+    sub.add_argument("--list", action="store_true", help="print the inventory as JSON, like an inventory script")
+    sub = command("engine", "run a podman or docker command with the lab's settings, for debugging")
     sub.add_argument("words", nargs=argparse.REMAINDER, metavar="-- CMD …")
     return parser
 
@@ -156,7 +156,7 @@ def prune(settings: Settings, _options: argparse.Namespace) -> int:
 
 
 def change_host(settings: Settings, options: argparse.Namespace) -> int:
-    """The commands that do one thing to one host."""
+    """Run a command whose only argument is a host."""
     HOST_COMMANDS[options.command](settings, options.host)
     say(f"{options.command}: {options.host}")
     return 0
