@@ -18,6 +18,8 @@
   ignore_errors: true
   ignore_unreachable: true
   register: __same_endpoint
+  # A node on which no module can run must not stop the others.
+  failed_when: __same_endpoint is failed and __same_endpoint.managed is defined
   tags: always
 
 - name: Fail if the running cluster has another API endpoint
