@@ -20,8 +20,8 @@ scenario:
     - converge
     - idempotence
     - verify
-    - verify kubelet_admission.yml
     - verify control_groups.yml
+    - verify kubelet_admission.yml
     - side_effect survival.yml
     - side_effect faults.yml
     - side_effect scale.yml
