@@ -29,6 +29,8 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts | reject('in', __load_balancers) or '!all' }}"
   gather_facts: false
   become: true
+  # Ansible ends the run if all hosts of a play are down.
+  ignore_unreachable: true
   vars:
     __load_balancers: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   tasks:

@@ -12,4 +12,4 @@
 
     - name: Restore the host
       ansible.builtin.include_tasks: revert.yml
-      when: __keepalived_host.managed
+      when: __keepalived_host is reachable and __keepalived_host.managed
