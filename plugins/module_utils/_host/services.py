@@ -66,7 +66,8 @@ def keepalived_stands_by(host: Host) -> bool:
     """Return whether keepalived certainly does not claim the VIP. It publishes its state only in its journal."""
     if Service(host, "keepalived").show().active != "active":
         return True
-    last = host.run(["journalctl", "-q", "-b", "-r", "-n", "1", "-u", "keepalived", "--grep", r"Entering \w+ STATE"])
+    transition = r"\(kube_api\) Entering \w+ STATE"  # not that of a previous VIP, which may be on another host
+    last = host.run(["journalctl", "-q", "-b", "-r", "-n", "1", "-u", "keepalived", "--grep", transition])
     return not {"BACKUP", "FAULT"}.isdisjoint(last.stdout.split())
 
 

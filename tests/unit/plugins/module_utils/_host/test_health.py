@@ -45,10 +45,13 @@ def test_f7_the_validity_of_a_certificate_is_read(host):
     assert [("/etc/kubernetes/pki/ca.crt", month, month)] == list(health.certificates(host))
 
 
-@pytest.mark.parametrize(("line", "expected"), [("Entering BACKUP STATE", True), ("", False)])
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [("(kube_api) Entering BACKUP STATE", True), ("(previous_7) Entering BACKUP STATE", False), ("", False)],
+)
 def test_f10_the_journal_shows_whether_keepalived_claims_the_vip(host, line, expected):
     host.add_script("systemctl", "echo ActiveState=active")
-    host.add_script("journalctl", f"echo {line}")
+    host.add_script("journalctl", f"""for pattern; do :; done; echo '{line}' | grep -E -- "$pattern" """)
 
     assert expected == keepalived_stands_by(host)
 
