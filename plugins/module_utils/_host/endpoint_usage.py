@@ -39,6 +39,9 @@ def read_usage(host: Host) -> Usage:
     sans: list[str] = []
     with suppress(ValueError, IndexError):  # a missing or damaged certificate says nothing about the endpoint
         sans = alternative_names(host.read(f"{PKI}/apiserver.crt"))
+    if not local and host.exists("/etc/kubernetes/scheduler.conf"):
+        # Without the manifest, the local API server in a component's kubeconfig would look like an old endpoint.
+        servers = {path: server for path, server in servers.items() if not KUBECONFIGS[path]}
     return Usage(
         servers={path: server for path, server in servers.items() if server and server not in own},
         hosts=managed_addresses(host.read("/etc/hosts")),

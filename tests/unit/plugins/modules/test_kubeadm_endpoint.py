@@ -62,6 +62,15 @@ def test_f1_a_kubeconfig_for_the_local_api_server_stays(node, advertised):
     assert {} == read_usage(node).servers
 
 
+def test_f1_m4_a_stopped_control_plane_is_no_endpoint_change(node):
+    for path in (KUBELET, "/etc/kubernetes/scheduler.conf"):
+        node.write(path, "    server: https://10.0.0.1:6443\n")
+    node.write("/etc/kubernetes/admin.conf", "    server: https://api:8443\n")
+
+    assert [] == differences(read_usage(node), OLD)
+    assert ["https://api:8443 becomes https://api:443"] == differences(read_usage(node), OLD._replace(port=443))
+
+
 def test_f1_a_node_moves_there_and_back(node):
     run(node, "node", NEW)
     block = "# BEGIN quorum.kube external_lb\n127.0.64.43 api\n# END quorum.kube external_lb\n"
