@@ -74,7 +74,7 @@ def test_f3_status_shows_what_the_kernel_has_lost():
 @pytest.mark.parametrize(
     "fault",
     [
-        pytest.param("systemctl reload nftables", id="M2 reload"),
+        pytest.param("systemctl start nftables; systemctl reload nftables", id="M2 reload"),
         pytest.param(
             "systemctl restart nftables; ip route flush proto 117; sysctl net.ipv4.ip_forward=0", id="F3 everything"
         ),

@@ -17,7 +17,6 @@
 
 - name: Run CoreDNS on every node and update kubeadm-config
   quorum.kube.kubeadm_objects:
-    kubectl: "{{ __kubeadm_kubectl }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   tags: [kubeadm, kubeadm_network]
