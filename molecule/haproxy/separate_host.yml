@@ -22,7 +22,9 @@
 
     - name: "H2: only the servers that respond to /readyz are up"
       ansible.builtin.assert:
-        that: "up | items2dict('name', 'check_code') == {'master-1': 200, 'master-2': 200}"
+        that:
+          - up | map(attribute='name') == ['master-1', 'master-2']
+          - up | rejectattr('check', 'match', 'L7OK') == []
 
     - name: Set up haproxy with the CA of the first host that has it
       ansible.builtin.include_role:
