@@ -48,6 +48,7 @@ action_groups:
     - kubeadm_info
     - kubeadm_join_credentials
     - kubeadm_objects
+    - kubelet_update
     - load_balancer_info
     - manifest
     - node_eviction_info

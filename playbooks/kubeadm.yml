@@ -39,6 +39,7 @@
     kubeadm_host_states: >-
       {{ dict(__peers | zip(__peers | map('extract', hostvars) | map(attribute='kubeadm_state.state', default=''))) }}
     kubeadm_control_plane_host: "{{ kubeadm_state.api_servers | map(attribute='name') | select | first | default('') }}"
+    kubeadm_rollout_hosts: "{{ ansible_play_batch }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
     kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"

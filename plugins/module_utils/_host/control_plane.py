@@ -9,6 +9,7 @@ import json
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
 from typing import Any, Optional
 
 from .._clients.endpoint import ProbeRequest
@@ -115,19 +116,47 @@ def restart_component(host: Host, name: str) -> None:
 
     The process gets SIGTERM and the kubelet replaces it, so an interrupted run cannot leave the component stopped.
     """
-    address, port = ("127.0.0.1", _PORTS[name]) if name in _PORTS else _required_api_server(host)
-    request = ProbeRequest(name, "/healthz" if name in _PORTS else "/readyz", (200,), 3, tls_context())
-
-    def processes() -> set[int]:
-        return {socket["pid"] for socket in listening(host) if (socket["protocol"], socket["port"]) == ("tcp", port)}
-
-    def error() -> str:
-        return "the old process still runs" if old & processes() else request.send(address, port).detail
-
-    old = processes()
+    old = component_processes(host, name)
     for pid in old:
         host.run(["sh", "-c", f"kill -TERM {pid}"])  # minimal hosts have only the shell's kill
+    wait_for_component(host, name, old)
+
+
+def component_processes(host: Host, name: str) -> set[int]:
+    """Return the IDs of the processes that listen on the port of a control plane component."""
+    port = _component_address(host, name)[1]
+    return {socket["pid"] for socket in listening(host) if (socket["protocol"], socket["port"]) == ("tcp", port)}
+
+
+def wait_for_component(host: Host, name: str, old: set[int]) -> None:
+    """Wait until a healthy process has replaced the `old` ones of a control plane component."""
+    address, port = _component_address(host, name)
+    request = ProbeRequest(name, "/healthz" if name in _PORTS else "/readyz", (200,), 3, tls_context())
+
+    def error() -> str:
+        remaining = old & component_processes(host, name)
+        return "the old process still runs" if remaining else request.send(address, port).detail
+
     wait_for(host, name, "a healthy new process", error)
+
+
+def wait_for_heartbeat(host: Host, node_name: str, restarted: float, expected: str) -> None:
+    """Wait until the kubelet has renewed its lease after the Unix time `restarted`, and so reaches the API."""
+    path = f"/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/{node_name}"
+
+    def error() -> str:
+        try:
+            lease = json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=5s", user="kubelet"))
+        except OSError as failure:
+            return str(failure.strerror)
+        renewed = datetime.fromisoformat(lease["spec"]["renewTime"].replace("Z", "+00:00"))
+        return "" if renewed.timestamp() > restarted else "no heartbeat since its restart; see journalctl -u kubelet"
+
+    wait_for(host, "kubelet", expected, error)
+
+
+def _component_address(host: Host, name: str) -> tuple[str, int]:
+    return ("127.0.0.1", _PORTS[name]) if name in _PORTS else _required_api_server(host)
 
 
 def _required_api_server(host: Host) -> tuple[str, int]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from contextlib import suppress
-from datetime import datetime
 from typing import Any
 
 from .._cluster.endpoint import (
@@ -74,28 +73,13 @@ def move_node(host: Host, endpoint: Endpoint, node_name: str) -> bool:
     changes.apply()
     for component in record.restart:
         if component == "kubelet":
-            _restart_kubelet(host, node_name)
+            host.run(["systemctl", "restart", "kubelet"], check=True)
+            expected = "a heartbeat through the new API endpoint"
+            control_plane.wait_for_heartbeat(host, node_name, host.clock.time(), expected)
         else:
             control_plane.restart_component(host, component)
     _save(host, record._replace(restart=()))
     return bool(changes.changed or record.restart)
-
-
-def _restart_kubelet(host: Host, node_name: str) -> None:
-    """Wait until the new kubelet has renewed its lease, which proves that it reaches the API."""
-    path = f"/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/{node_name}"
-
-    def error() -> str:
-        try:
-            lease = json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=5s", user="kubelet"))
-        except OSError as failure:
-            return str(failure.strerror)
-        renewed = datetime.fromisoformat(lease["spec"]["renewTime"].replace("Z", "+00:00"))
-        return "" if renewed.timestamp() > restarted else "no heartbeat since its restart; see journalctl -u kubelet"
-
-    host.run(["systemctl", "restart", "kubelet"], check=True)
-    restarted = host.clock.time()
-    wait_for(host, "kubelet", "a heartbeat through the new API endpoint", error)
 
 
 def move_cluster(host: Host, endpoint: Endpoint, nodes: Collection[str]) -> None:

@@ -133,6 +133,11 @@ argument_specs:
           unreachable. The playbook sets this to detect an existing cluster.
         type: dict
         default: {}
+      kubeadm_rollout_hosts:
+        description: Hosts whose running kubelets change one at a time, in this order. The playbook lists all hosts.
+        type: list
+        elements: str
+        default: []
       kubeadm_init_confirm:
         description: Whether to create a new cluster despite signs of an existing one. Set it only for one run.
         type: bool

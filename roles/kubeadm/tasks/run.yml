@@ -6,17 +6,45 @@
       tags: [kubeadm, kubeadm_run]
   when: kubeadm_result is defined and kubeadm_result is changed
 
-# Pods keep running while the kubelet restarts.
+- name: Check whether the kubelet of a running node changes
+  quorum.kube.kubelet_update:
+    node_name: "{{ kubeadm_node_name }}"
+    configuration: "{{ kubeadm_state.kubelet_drop_in }}"
+    config: &config >-
+      {{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files
+         + kubeadm_state.manifests }}
+    files: &files ["{{ __kubeadm_kubelet_config }}", "{{ __kubeadm_config_drop_in }}"]
+  check_mode: true
+  changed_when: false
+  register: __kubeadm_kubelet
+  when: kubeadm_state.state == 'joined' and kubeadm_result | default({}) is not changed
+
 - name: Start the kubelet with its current configuration
   quorum.kube.service_config:
     name: kubelet
-    config: >-
-      {{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files
-         + kubeadm_state.manifests }}
-    files: ["{{ __kubeadm_kubelet_config }}", "{{ __kubeadm_config_drop_in }}"]
+    config: *config
+    files: *files
     drop_ins: ["{{ __kubeadm_drop_in }}", "{{ __kubeadm_config_drop_in }}"]
     apply: restart
-  when: not (ansible_check_mode and kubeadm_state.state != 'joined')
+  when: >-
+    (kubeadm_state.state == 'joined') if ansible_check_mode
+    else (__kubeadm_kubelet.pending is not defined or inventory_hostname not in kubeadm_rollout_hosts)
+
+# Pods keep running while the kubelet restarts. Unlike throttle, a loop stops at the first node that fails.
+- name: Update the kubelets of running nodes one at a time
+  quorum.kube.kubelet_update:
+    node_name: "{{ hostvars[item].__kubeadm_kubelet.pending.node_name }}"
+    configuration: "{{ hostvars[item].__kubeadm_kubelet.pending.configuration }}"
+    config: "{{ hostvars[item].__kubeadm_kubelet.pending.config }}"
+    files: *files
+  loop: >-
+    {{ [] if ansible_check_mode else kubeadm_rollout_hosts | map('extract', hostvars)
+       | selectattr('__kubeadm_kubelet.pending', 'defined') | map(attribute='inventory_hostname') }}
+  loop_control:
+    break_when: __kubeadm_update is failed or __kubeadm_update is unreachable
+  delegate_to: "{{ item }}"
+  run_once: true
+  register: __kubeadm_update
 
 - name: Start the service that restores routes and rules
   quorum.kube.service_config:

@@ -1,0 +1,73 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.modules import kubelet_update, service_config
+
+PATH = "/etc/kubelet.conf"
+FILES = {"files": [PATH], "config": [{"path": PATH, "content": "new"}]}
+RUNNING = "ActiveState=active\nUnitFileState=enabled\nMainPID=7"
+
+
+@pytest.fixture(autouse=True)
+def node(host):
+    """Has 4 GiB and 2 CPUs, of which a pod requests 3 GiB and 1 CPU."""
+    amounts = {"cpu": "2", "memory": "4Gi"}
+    status = {"capacity": amounts, "allocatable": amounts}
+    spec = {"containers": [{"resources": {"requests": {"cpu": "1", "memory": "3Gi"}}}]}
+    pods = [{"spec": spec, "status": {"phase": phase}} for phase in ("Running", "Succeeded")]
+    host.write("/node", json.dumps({"metadata": {"name": "n"}, "status": status}))
+    host.write("/pods", json.dumps({"items": pods}))
+    host.write("/lease", '{"spec": {"renewTime": "2100-01-01T00:00:00.000000Z"}}')
+    host.write("/proc/meminfo", "MemTotal: 4194304 kB\n")
+    host.write("/unit", RUNNING)
+    host.add_script("kubectl", 'case "$*" in */leases/*) cat lease;; */nodes/*) cat node;; *) cat pods;; esac')
+    host.add_script("systemctl", "case $1 in show) cat unit;; restart) cp restarted unit || true;; esac")
+    host.add_script("journalctl", "echo invalid setting")
+
+
+def update(host, check_mode=False, **configuration):
+    return host.run_module(kubelet_update, check_mode=check_mode, node_name="n", configuration=configuration, **FILES)
+
+
+def test_a_pending_update_is_applied_once(host):
+    pending = update(host, check_mode=True, kubeReserved={"memory": "1Gi"})["pending"]
+
+    assert not host.exists(PATH)
+    assert host.run_module(kubelet_update, **pending)["changed"]
+    assert {"changed": False} == update(host)
+    assert not host.run_module(service_config, name="kubelet", **FILES)["changed"]
+
+
+@pytest.mark.parametrize(
+    ("configuration", "expected"),
+    [
+        ({"kubeReserved": {"memory": "1025Mi"}}, "leave 3071Mi of memory, but pods request 3072Mi"),
+        ({"evictionHard": {"memory.available": "50%"}}, "leave 2048Mi of memory"),
+        ({"kubeReserved": {"cpu": "1"}, "systemReserved": {"cpu": "100m"}}, "leave 900m of cpu"),
+        ({"systemReserved": {"memory": "1GB"}}, "an invalid reservation of memory"),
+    ],
+)
+def test_h3_reservations_that_do_not_fit_change_nothing(host, configuration, expected):
+    assert expected in update(host, **configuration)["msg"]
+    assert not host.exists(PATH)
+
+
+def test_a_kubelet_that_exits_fails_every_run(host):
+    host.write("/restarted", "ActiveState=activating")
+
+    assert "it has exited: invalid setting" in update(host)["msg"]
+    assert "pending" in update(host, check_mode=True)
+
+
+def test_without_an_api_only_a_stopped_kubelet_changes(host):
+    host.remove("/node")
+    assert update(host)["failed"]
+
+    host.write("/unit", "ActiveState=inactive")
+    host.write("/restarted", RUNNING)
+    assert update(host)["changed"]
