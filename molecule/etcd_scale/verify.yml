@@ -124,6 +124,8 @@
       delegate_to: localhost
       become: false
       changed_when: true
+      register: removal
+      failed_when: removal.rc != 0 or 'node-1 keeps its old etcd data and the snapshots' not in removal.stdout  # M7
       vars:
         peer_url: https://{{ hostvars['node-2'].ansible_host }}:2380
 

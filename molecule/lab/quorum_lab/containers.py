@@ -93,6 +93,7 @@ def variables() -> dict[str, Any]:
         # The host's own name space of the network does not hold this setting.
         "kubeadm_kube_proxy_configuration": {"conntrack": {"maxPerCore": 0, "min": 0}},
         "kubeadm_kubelet_configuration": SHARED_DISK,
+        "etcd_backup_min_free_percent": 0,
     }
     if machine.needs_cgroup_view():
         found |= {

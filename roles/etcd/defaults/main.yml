@@ -128,6 +128,9 @@ etcd_backup_dir: /var/backups/etcd
 # Number of snapshots to retain on each member.
 etcd_backup_keep: 8
 
+# Share of the file system that a backup leaves free. Below 15%, the kubelet evicts pods.
+etcd_backup_min_free_percent: 20
+
 # Schedule of the backup timer in the format of systemd.time. If empty, the timer is disabled.
 etcd_backup_schedule: "*-*-* 00/6:00:00"
 

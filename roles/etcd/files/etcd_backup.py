@@ -67,9 +67,30 @@ def prune(directory: Path, cluster: str, keep: int) -> list[str]:
     """Delete the expired snapshots and return their paths."""
     paths = [snapshot.path for snapshot in expired(snapshots(directory.iterdir(), cluster), keep)]
     for path in paths:
-        path.unlink()
-        Path(f"{path}.json").unlink(missing_ok=True)
+        delete(path)
     return list(map(str, paths))
+
+
+def delete(path: Path) -> None:
+    """Delete a snapshot and its metadata."""
+    path.unlink()
+    Path(f"{path}.json").unlink(missing_ok=True)
+
+
+def make_room(directory: Path, cluster: str, size: int, min_free_percent: int) -> list[str]:
+    """Delete the oldest snapshots, but never the last good one, until `size` bytes fit. Return their paths, or fail."""
+    disk = shutil.disk_usage(directory)
+    required = size + max(SPARE_BYTES, (disk.used + disk.free) * min_free_percent // 100)
+    if disk.free >= required:
+        return []
+    paths = [snapshot.path for snapshot in snapshots(directory.iterdir(), cluster)]
+    last_good, removed = next((path for path in paths if not file_problem(path)), None), []
+    for path in reversed(paths):
+        if last_good and path != last_good and shutil.disk_usage(directory).free < required:
+            delete(path)
+            removed.append(str(path))
+    require_space(directory, required, f"etcd_backup_min_free_percent: {min_free_percent}")
+    return removed
 
 
 def best_member(statuses: Sequence[Mapping[str, Any]], local: str = "") -> Optional[str]:
@@ -94,11 +115,11 @@ def timeout_for(size: int) -> int:
     return MIN_SECONDS + size // MIN_BYTES_PER_SECOND
 
 
-def require_space(directory: Path, size: int) -> None:
+def require_space(directory: Path, size: int, purpose: str = "its test restore") -> None:
     """Fail unless `size` bytes are free."""
     free = shutil.disk_usage(directory).free
     if free < size:
-        expected = f"{math.ceil(size / MIB)} MiB for the snapshot and its test restore"
+        expected = f"{math.ceil(size / MIB)} MiB for the snapshot and {purpose}"
         raise BackupError(f"{directory}: {free // MIB} MiB free (expected {expected})")
 
 
@@ -181,8 +202,9 @@ def scratch_dir(directory: Path) -> Iterator[Path]:
             shutil.rmtree(scratch)
 
 
-def save(tools: Tools, directory: Path, scratch: Path, cluster: str, force_drill: bool) -> dict[str, Any]:
+def save(tools: Tools, settings: Mapping[str, Any], scratch: Path, force_drill: bool) -> dict[str, Any]:
     """Save a snapshot and its metadata. The file gets its final name only after its verification."""
+    directory, cluster = Path(settings["directory"]), settings["cluster"]
     version, statuses = tools.version(), tools.statuses()
     endpoint = best_member(statuses, local=next(iter(tools.endpoints), ""))
     if endpoint is None:
@@ -190,7 +212,7 @@ def save(tools: Tools, directory: Path, scratch: Path, cluster: str, force_drill
     source = next(entry["Status"] for entry in statuses if entry["Endpoint"] == endpoint)
     size = source["dbSize"]
     with_drill = force_drill or size <= DRILL_MAX_BYTES
-    require_space(directory, (3 if with_drill else 1) * size + SPARE_BYTES)
+    removed = make_room(directory, cluster, (3 if with_drill else 1) * size, settings.get("min_free_percent", 0))
     partial = scratch / "snapshot.db"
     tools.etcdctl(endpoint, "snapshot", "save", str(partial), timeout=timeout_for(size))
     partial.chmod(0o600)
@@ -215,7 +237,7 @@ def save(tools: Tools, directory: Path, scratch: Path, cluster: str, force_drill
     partial_metadata.chmod(0o600)
     partial_metadata.replace(f"{target}.json")
     partial.replace(target)
-    return {"path": str(target), **metadata}
+    return {"path": str(target), **metadata, "removed": removed + prune(directory, cluster, settings["keep"])}
 
 
 def run_command(command: str, file: Optional[Path], settings: Mapping[str, Any], force_drill: bool) -> dict[str, Any]:
@@ -230,8 +252,7 @@ def run_command(command: str, file: Optional[Path], settings: Mapping[str, Any],
         return {"removed": prune(directory, cluster, settings["keep"])}
     if command == "save":
         with scratch_dir(directory) as scratch:
-            saved = save(tools, directory, scratch, cluster, force_drill)
-            return {**saved, "removed": prune(directory, cluster, settings["keep"])}
+            return save(tools, settings, scratch, force_drill)
     if file is None:
         raise BackupError(f"{command}: missing argument (expected a snapshot file)")
     report = check(file.absolute())

@@ -201,6 +201,10 @@ argument_specs:
         description: Number of snapshots to retain on each member.
         type: int
         default: 8
+      etcd_backup_min_free_percent:
+        description: Share of the file system that a backup leaves free. Below 15%, the kubelet evicts pods.
+        type: int
+        default: 20
       etcd_backup_schedule:
         description: Schedule of the backup timer in the format of systemd.time. If empty, the timer is disabled.
         type: str

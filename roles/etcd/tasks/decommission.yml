@@ -35,3 +35,10 @@
       ansible.builtin.file:
         path: /etc/etcd/initial.env
         state: absent
+
+# They stay, because they may be the only copy from which the cluster can be restored.
+- name: Warn about the Secrets that stay on the host
+  ansible.builtin.debug:
+    msg: >-
+      {{ inventory_hostname }} keeps its old etcd data and the snapshots in {{ etcd_backup_dir }}, which contain all
+      Secrets. Delete them when you no longer need them, and erase the disk before you give the host away.

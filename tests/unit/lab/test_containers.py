@@ -34,6 +34,7 @@ def test_a_machine_that_can_do_everything_adds_no_unit_and_no_setting(settings, 
         *("kube_source", "kube_source_dir", "kube_source_remote", "container_runtime_image_archives"),
         "kubeadm_kube_proxy_configuration",
         "kubeadm_kubelet_configuration",
+        "etcd_backup_min_free_percent",
     }
     assert expected == set(containers.variables())
 

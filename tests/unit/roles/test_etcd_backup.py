@@ -8,7 +8,9 @@ import os
 import shutil
 import struct
 import subprocess
+from contextlib import nullcontext
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -184,3 +186,19 @@ def test_a_full_disk_is_reported_with_the_numbers_e10(tmp_path):
 )
 def test_extracts_the_last_error_message(expected, text):
     assert expected == backup.last_line(text)
+
+
+@pytest.mark.parametrize(("gibibytes", "kept"), [(40, [1, 2, 3, 4]), (41, [2, 3, 4]), (70, [3]), (71, [3])])
+def test_H4_a_backup_leaves_free_space_and_the_last_good_snapshot(tmp_path, monkeypatch, gibibytes, kept):
+    def usage(directory):  # Each snapshot takes 10 of 100 GiB.
+        used = len(list(directory.iterdir())) * 10
+        return SimpleNamespace(used=used << 30, free=(100 - used) << 30)
+
+    monkeypatch.setattr(shutil, "disk_usage", usage)
+    for revision, content in enumerate([complete(), complete(), complete(), b"damaged"], 1):
+        (tmp_path / snapshot("20261130T100000Z", revision).name).write_bytes(content)
+
+    with pytest.raises(backup.BackupError, match="min_free_percent: 20") if gibibytes > 70 else nullcontext():
+        backup.make_room(tmp_path, "kube", gibibytes << 30, 20)
+
+    assert kept == sorted(one.revision for one in backup.snapshots(tmp_path.iterdir(), "kube"))
