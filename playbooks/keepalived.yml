@@ -34,14 +34,39 @@
   vars:
     __load_balancers: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   tasks:
-    - name: Remove keepalived
-      ansible.builtin.include_role:
-        name: quorum.kube.keepalived
-        tasks_from: uninstall
+    - name: Remove keepalived if another host can take the VIP
       when:
         - hostvars[__load_balancers | first].__topology.mode | default('') == 'keepalived'
         - "'keepalived' in __preflight_probe.installed_roles | default(['keepalived'])"
       tags: keepalived
+      block:
+        - name: Check whether the host holds the VIP
+          quorum.kube.load_balancer_info: &vip
+            address: "{{ hostvars[__load_balancers | first].__topology.address }}"
+            units: [keepalived]
+          register: __former
+
+        - name: Get the state of keepalived on the load balancers
+          quorum.kube.load_balancer_info: *vip
+          loop: "{{ __load_balancers if __former.holds_vip | default(false) and __former.units else [] }}"
+          delegate_to: "{{ item }}"
+          register: __successors
+          failed_when: false
+
+        - name: Fail if no load balancer can take the VIP
+          ansible.builtin.fail:
+            msg: >-
+              {{ inventory_hostname }} holds the VIP, but no keepalived runs on {{ __load_balancers | join(', ') }}.
+              Run this playbook with the old and the new hosts in kube_load_balancer first, then without the old ones.
+          when:
+            - __successors.results | default([]) | length > 0
+            - "'active' not in __successors.results | map(attribute='units.keepalived.active', default='')"
+          any_errors_fatal: true
+
+        - name: Remove keepalived
+          ansible.builtin.include_role:
+            name: quorum.kube.keepalived
+            tasks_from: uninstall
 
 - name: Set up keepalived
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"

@@ -1,7 +1,7 @@
 ---
 breaking_changes:
-  - kubeadm - nodes reserve memory for the system. The next run restarts each kubelet, which rejects the pods whose
-    requests no longer fit. First check that each node has room for the reservations in ``docs/failures.md``.
+  - kubeadm - nodes reserve memory for the system. The next run restarts the kubelets one at a time. A node
+    whose pods would no longer fit fails unchanged. See ``docs/failures.md``.
   - kubeadm - CoreDNS runs as a DaemonSet, and pods prefer the one on their node. The Deployment has 0 replicas.
 minor_changes:
   - kubeadm - Services drop the pods of a dead node after 20 s instead of 50 s. The next run restarts
@@ -11,7 +11,7 @@ minor_changes:
   - haproxy, keepalived - the kernel kills pods before these services when memory runs out.
 security_fixes:
   - keepalived - pods can no longer take the VIP away with forged VRRP packets. The firewall rules name the peers; with
-    firewalld, you can remove the earlier rule for all sources.
+    firewalld, the role removes its earlier rule for all sources.
 bugfixes:
   - haproxy - load balancers that are not nodes check ``/readyz``, and get the cluster CA certificate.
   - haproxy - a reload no longer sends connections to an API server that is down.

@@ -46,7 +46,7 @@ from ..module_utils._host.info import interfaces
 from ..module_utils._host.packages import removable_packages, uses_apt
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.installation import Installation
-from ..module_utils._net.interfaces import interface_for
+from ..module_utils._net.interfaces import interface_for, routed_peers
 from ..module_utils._net.keepalived import configured_instances, vrrp_instance
 
 ARGUMENT_SPEC = {
@@ -71,9 +71,14 @@ def work(host: Host, params: Params) -> Result:
         packages = removable_packages(host, keepalived.package_record)
         plan = keepalived.uninstall_plan(packages, [f"{params['script_dir']}/allow_vrrp"])
         return {**plan, "apt": uses_apt(host), "remove_user": USER_COMMENT in user.stdout.split(":")}
+    vrrp = vrrp_instance(**settings)
+    if routed := routed_peers(vrrp["source"], vrrp["peers"], interfaces()):
+        host.warn(f"pods can forge the VRRP packets of peers outside this host's subnet: {', '.join(routed)}")
     return {
         **keepalived.install_plan(host.check_mode),
-        **vrrp_instance(**settings),
+        **vrrp,
+        "routed_peers": routed,
+        "had_config": keepalived.has_backup or keepalived.needs_backup,
         "interface": params["interface"] or interface_for(settings["vip"], interfaces()),
         "instances": [instance._asdict() for instance in configured_instances(host.read(keepalived.config))],
         "checksums": checksums(host, [script, keepalived.config, keepalived.drop_in]),

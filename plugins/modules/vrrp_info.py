@@ -17,6 +17,7 @@ options:
   address: {type: str, required: true, description: The VIP without a prefix length.}
   interface: {type: str, required: true, description: Interface on which the advertisements arrive.}
   vrid: {type: int, required: true, description: VRRP router ID (C(virtual_router_id) in keepalived.conf).}
+  routed_peers: {type: list, elements: str, default: [], description: Addresses of peers behind a router.}
   listen: {type: float, default: 0.7, description: Seconds to capture. Must exceed the advertisement interval.}
   wait: {type: int, default: 0, description: Seconds to wait until exactly one host holds the VIP.}
 extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
@@ -61,6 +62,7 @@ ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},
     "interface": {"type": "str", "required": True},
     "vrid": {"type": "int", "required": True},
+    "routed_peers": {"type": "list", "elements": "str", "default": []},
     "listen": {"type": "float", "default": 0.7},
     "wait": {"type": "int", "default": 0},
 }
@@ -73,7 +75,7 @@ JUMP_IF_EQUAL = 0x15
 RETURN_VALUE = 0x06
 
 
-def capture(interface: str, ip_version: int, seconds: float) -> Iterator[Advertisement]:
+def capture(interface: str, ip_version: int, seconds: float, routed_peers: list[str]) -> Iterator[Advertisement]:
     """Yield the advertisements that reach the interface. A packet socket receives them before any firewall."""
     only_vrrp = (
         (LOAD_BYTE, 0, 0, PROTOCOL_OFFSETS[ip_version]),
@@ -87,17 +89,19 @@ def capture(interface: str, ip_version: int, seconds: float) -> Iterator[Adverti
         raw.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", len(only_vrrp), ctypes.addressof(code)))
         raw.bind((interface, ETHERTYPES[ip_version]))
         while (remaining := deadline - time.monotonic()) > 0 and select.select([raw], [], [], remaining)[0]:
-            if advertisement := parse_packet(raw.recv(2048), ip_version):
+            if advertisement := parse_packet(raw.recv(2048), ip_version, routed_peers):
                 yield advertisement
 
 
 def work(host: Host, params: Params) -> Result:
     vip = params["address"]
-    if problems := not_addresses({"address": vip}):
+    peers = {f"routed_peers[{index}]": peer for index, peer in enumerate(params["routed_peers"])}
+    if problems := not_addresses({"address": vip, **peers}):
         raise InputError(problems)
 
     def read_state() -> VipState:
-        others = active_routers(capture(params["interface"], 6 if ":" in vip else 4, params["listen"]), params["vrid"])
+        packets = capture(params["interface"], 6 if ":" in vip else 4, params["listen"], params["routed_peers"])
+        others = active_routers(packets, params["vrid"])
         local = [parse_address(entry["address"]) for interface in interfaces() for entry in interface["addresses"]]
         holds_vip = parse_address(vip) in local
         stray = holds_vip and bool(others) and keepalived_stands_by(host)

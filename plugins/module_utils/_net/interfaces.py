@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from .._kube.api.errors import InputError, Problem
+from .parameters import parse_address
 
 
 def interface_for(target: str, interfaces: Iterable[Mapping[str, Any]]) -> str:
@@ -35,3 +36,12 @@ def subnets_with(network: Any, interface: Mapping[str, Any]) -> list[str]:
     subnets = (ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}").network for entry in addresses)
     routable = (subnet for subnet in subnets if subnet.num_addresses > 1 and not subnet.is_link_local)
     return [str(subnet) for subnet in routable if subnet.version == network.version and subnet.overlaps(network)]
+
+
+def routed_peers(source: str, peers: Iterable[str], interfaces: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Return the peers outside the subnet of the local address `source`; none if the host lacks that address."""
+    entries = (entry for interface in interfaces for entry in interface["addresses"])
+    local = (ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries)
+    subnets = [address.network for address in local if address.ip == parse_address(source)]
+    addresses = {peer: parse_address(peer) for peer in peers if subnets}
+    return [peer for peer, address in addresses.items() if address and all(address not in net for net in subnets)]

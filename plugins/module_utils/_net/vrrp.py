@@ -54,11 +54,12 @@ def ip4_payload(packet: bytes) -> tuple[str, bytes]:
     return str(ipaddress.IPv4Address(packet[12:16])), packet[length:]
 
 
-def parse_packet(packet: bytes, ip_version: int) -> Optional[Advertisement]:
-    """Return the advertisement in an IP packet, if it contains one that no router has forwarded."""
-    if packet[_TTL_OFFSETS[ip_version]] != TTL:
-        return None
+def parse_packet(packet: bytes, ip_version: int, routed_peers: Iterable[str] = ()) -> Optional[Advertisement]:
+    """Return the advertisement in an IP packet. Ignore a forwarded one, unless it comes from `routed_peers`."""
     source, payload = ip4_payload(packet) if ip_version == 4 else (ipaddress.IPv6Address(packet[8:24]), packet[40:])
+    is_forwarded = packet[_TTL_OFFSETS[ip_version]] != TTL
+    if is_forwarded and ipaddress.ip_address(source) not in map(ipaddress.ip_address, routed_peers):
+        return None
     return parse_advertisement(payload, str(source))
 
 

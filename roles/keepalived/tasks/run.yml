@@ -23,6 +23,7 @@
     address: "{{ keepalived_virtual_address }}"
     interface: "{{ __keepalived_host.interface }}"
     vrid: "{{ __keepalived_host.vrid }}"
+    routed_peers: "{{ __keepalived_host.routed_peers }}"
     listen: "{{ [0.5, 2.5 * keepalived_advert_interval_seconds | float] | max }}"
     wait: "{{ 0 if ansible_check_mode else 15 }}"
   register: keepalived_state

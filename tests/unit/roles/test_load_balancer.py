@@ -264,3 +264,12 @@ def test_f8_a_reload_keeps_the_state_of_the_servers_that_have_not_moved():
 
     assert expected == state_to_keep(state, haproxy(haproxy_backends=HOSTS6))
     assert "1\n" == state_to_keep("", haproxy())
+
+
+def test_h1_only_peers_in_the_same_subnet_need_the_highest_ttl():
+    addresses = ("127.0.0.1", "127.0.0.2", "192.0.2.3")
+    text = keepalived(
+        keepalived_hosts=[{**host, "address": address} for host, address in zip(HOSTS, addresses, strict=True)]
+    )
+
+    assert ["127.0.0.2 min_ttl 255 max_ttl 255", "192.0.2.3 min_ttl 1 max_ttl 255"] == lines(text, "127.", "192.")
