@@ -70,5 +70,7 @@ lab-up: ## Start the five hosts (QUORUM_LAB_NAME and QUORUM_LAB_SUBNET select an
 lab-down: ## Remove the hosts and their network
 	@molecule/lab/lab down
 
-clean: ## Delete all files that Git ignores, including any etcd CA, backups and kubeconfig in the checkout
-	@git clean -fdXq
+clean: ## Delete caches and build results. An inventory's etcd CA, backups and kubeconfig stay
+	@rm -rf .ansible .cache .hypothesis .*_cache build collections docs/build tests/output \
+		changelogs/.plugin-cache.yaml quorum-kube-*.tar.gz
+	@find . -name __pycache__ -prune -exec rm -r {} +

@@ -29,7 +29,7 @@
       ansible.builtin.assert:
         that:
           - ran.rc == 0
-          - ran.stdout is search('everything is healthy')
+          - ran.stdout is search(healthy_status)
         fail_msg: "{{ ran.stdout }}"
 
     - name: Verify that another run changes nothing

@@ -20,6 +20,6 @@
       ansible.builtin.assert:
         that:
           - ran.rc == 0
-          - ran.stdout is search('everything is healthy')
+          - ran.stdout is search(healthy_status)
         fail_msg: "{{ ran.stdout }}"
         quiet: true

@@ -90,14 +90,21 @@ def test_the_readme_names_every_playbook_and_every_page():
     assert [] == [page for page in pages if f"({page})" not in readme]
 
 
+def ids_in(*roots):
+    tests = [path for root in roots for path in (ROOT / root).rglob("*") if path.suffix in ("", ".py", ".yml")]
+    text = "\n".join(path.read_text(encoding="utf-8") for path in tests if path.is_file()).upper()
+    return set(re.findall(r"(?<![A-Z0-9])[A-Z]\d+(?![A-Z0-9])", text))
+
+
 def test_every_field_report_is_a_test():
     page = (ROOT / "docs/field_reports.md").read_text(encoding="utf-8")
-    folders = ("tests/integration", "tests/unit", "tests/bench", "molecule", ".ci")
-    tests = [path for folder in folders for path in (ROOT / folder).rglob("*") if path.suffix in ("", ".py", ".yml")]
-    text = "\n".join(path.read_text(encoding="utf-8") for path in tests if path.is_file()).upper()
-    told = set(re.findall(r"(?<![A-Z0-9])[A-Z]\d+(?![A-Z0-9])", text))
+    anywhere = ids_in("tests/integration", "tests/unit", "tests/bench", "molecule", ".ci")
+    # Tests of security findings use H and L with one digit too, so these count only in the scenario of their role.
+    tested = {name for name in anywhere if not re.fullmatch(r"[HL]\d", name)}
+    for letter, root in (("H", "molecule/hosts"), ("L", "molecule/haproxy")):
+        tested |= {name for name in ids_in(root) if name.startswith(letter)}
 
-    assert [] == [report for report in re.findall(r"^\| ([A-Z]\d+) \|", page, re.MULTILINE) if report not in told]
+    assert [] == [report for report in re.findall(r"^\| ([A-Z]\d+) \|", page, re.MULTILINE) if report not in tested]
 
 
 def test_every_module_is_in_the_action_group():

@@ -14,12 +14,17 @@
   changed_when: false
   failed_when: false
 
+# All hosts see the disk of the machine, however full it is.
+- name: Save the pattern of a healthy status
+  ansible.builtin.set_fact:
+    healthy_status: 'everything is healthy|problems \(\d+\):(\n  the file system of \S+ on \S+ is \d+% full)+(?!\n  )'
+
 - name: Verify that the run succeeded and changed nothing
   ansible.builtin.assert:
     that:
       - ran.rc == 0
       - ran.stdout is not search('changed=[1-9]')
-      - ran.stdout is search('everything is healthy')
+      - ran.stdout is search(healthy_status)
     fail_msg: "{{ ran.stdout }}"
     quiet: true
   when: unchanged | default(false)
