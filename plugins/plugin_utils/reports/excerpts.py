@@ -27,6 +27,8 @@ REDACTED = "(left out)"
 
 _PATH_SEGMENT = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+_PUBLIC_FIELDS = ("apiVersion", "immutable", "kind", "type")
+_PUBLIC_METADATA = ("annotations", "finalizers", "generateName", "labels", "name", "namespace", "ownerReferences")
 _Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
@@ -175,16 +177,28 @@ def _all_mappings(root: yaml.Node | None) -> Iterator[yaml.MappingNode]:
 
 def _secret_values(node: yaml.MappingNode) -> Iterator[yaml.Node]:
     """Yield the values of a Secret, of environment variables and HTTP headers, and kubectl's copy of a manifest."""
-    entries = {key.value: value for key, value in node.value if isinstance(key, yaml.ScalarNode)}
-    if "kind" in entries and entries["kind"].value == "Secret":
-        yield from _values(entries.get("data")) + _values(entries.get("stringData"))
-    for entry in _values(entries.get("env")) + _values(entries.get("httpHeaders")):
-        if isinstance(entry, yaml.MappingNode):
-            yield from (value for key, value in entry.value if key.value not in ("name", "valueFrom"))
-        else:
-            yield entry
-    if _LAST_APPLIED in entries:
-        yield entries[_LAST_APPLIED]
+    kinds = [value.value for key, value in node.value if key.value == "kind"]
+    if "Secret" in kinds and any(key.value in ("data", "metadata", "stringData") for key, _value in node.value):
+        yield from _secret_content(node)
+    for key, value in node.value:  # A key may repeat.
+        if key.value == "items" and "SecretList" in kinds:
+            yield from (each for item in _values(value) for each in _secret_content(item))
+        elif key.value == _LAST_APPLIED:
+            yield value
+        for entry in _values(value) if key.value in ("env", "httpHeaders") else ():
+            if isinstance(entry, yaml.MappingNode):
+                yield from (each for name, each in entry.value if name.value not in ("name", "valueFrom"))
+            else:
+                yield entry
+
+
+def _secret_content(node: yaml.Node, public: Sequence[str] = _PUBLIC_FIELDS) -> Iterator[yaml.Node]:
+    """Yield all values but the public ones, because a finding often points at misspelled or misplaced data."""
+    for key, value in node.value if isinstance(node, yaml.MappingNode) else ():
+        if key.value == "metadata" and public is _PUBLIC_FIELDS:
+            yield from _secret_content(value, _PUBLIC_METADATA)
+        elif key.value not in public:
+            yield from _values(value)
 
 
 def _values(node: yaml.Node | None) -> list[yaml.Node]:

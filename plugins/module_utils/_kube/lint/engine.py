@@ -31,6 +31,7 @@ from .rules import (
     claim_missing,
     claim_never_binds,
     claim_of_one_node,
+    claim_shared,
     claim_template_without_mount,
     configuration_key_missing,
     configuration_missing,
@@ -42,6 +43,7 @@ from .rules import (
     everything_repels,
     fraction_of_a_byte,
     generated_name_invalid,
+    generated_pod_invalid,
     governing_service_missing,
     governing_service_without_names,
     hook_dependency_missing,
@@ -97,6 +99,7 @@ from .rules import (
     topology_key_without_node,
     unknown_field,
     update_held_back,
+    webhook_blocks_own_pods,
 )
 
 # Rules of the scope OBJECT come first, in the order of an object's warnings. The others are sorted by name.
@@ -139,6 +142,7 @@ RULES: tuple[Rule, ...] = (
     claim_missing.RULE,
     claim_never_binds.RULE,
     claim_of_one_node.RULE,
+    claim_shared.RULE,
     claim_template_without_mount.RULE,
     configuration_key_missing.RULE,
     configuration_missing.RULE,
@@ -146,6 +150,7 @@ RULES: tuple[Rule, ...] = (
     crd_missing.RULE,
     duplicate_object.RULE,
     generated_name_invalid.RULE,
+    generated_pod_invalid.RULE,
     governing_service_missing.RULE,
     governing_service_without_names.RULE,
     hook_dependency_missing.RULE,
@@ -185,6 +190,7 @@ RULES: tuple[Rule, ...] = (
     toleration_without_taint.RULE,
     topology_key_without_node.RULE,
     update_held_back.RULE,
+    webhook_blocks_own_pods.RULE,
 )
 FINDING_RULES = frozenset(rule.id for rule in RULES if not rule.group)
 """The rule IDs that appear in findings, besides the group TRAP."""

@@ -282,7 +282,8 @@ class CheckContext:
 
     @cached_property
     def _admission(self) -> Admission:
-        ranges = [each for each in self.after_apply("LimitRange").values() if self.has_valid_types(each, "LimitRange")]
+        applied = self.after_apply("LimitRange").items()
+        ranges = [in_namespace(each, key[0]) for key, each in applied if self.has_valid_types(each, "LimitRange")]
         priorities = self.after_apply("PriorityClass", "scheduling.k8s.io").values()
         runtimes = self.after_apply("RuntimeClass", "node.k8s.io").values()
         try:

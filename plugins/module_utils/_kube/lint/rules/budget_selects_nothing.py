@@ -15,6 +15,8 @@ from ..support.messages import no_pod_matches
 def check(context: CheckContext) -> Diagnostics:
     fix = "set spec.selector to labels of the pod template"
     for budget in context.of_kind("PodDisruptionBudget"):
+        if budget.spec.get("minAvailable") in (0, "0%") or budget.spec.get("maxUnavailable") == "100%":
+            continue  # It is turned off on purpose.
         # Neither branch applies to a malformed spec or selector, which validation reports.
         spec, selector = budget.value.get("spec") or {}, pod_selector(budget.spec.get("selector"))
         if isinstance(spec, dict) and spec.get("selector") is None:

@@ -17,6 +17,7 @@ from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.claims import claim_references
 from ..support.domains import eligible_domains, one_per_domain
+from ..support.rollouts import hanging_rollout
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -52,7 +53,7 @@ def _check_rollout(context: CheckContext, workload: Workload, field: str, claim:
         message = (
             f"a rollout hangs: the new pod cannot start while the old one uses ReadWriteOncePod claim {claim.name}"
         )
-        yield Diagnostic(workload, BLOCKED, field, message, fix)
+        yield hanging_rollout(context, workload, message, fix)._replace(field=field)
     elif attaches is not False and not (rollout and rollout.stuck) and not _runs_on_one_node(context, workload, claim):
         cause = f"the old pod keeps ReadWriteOnce claim {claim.name} attached (Multi-Attach error)"
         yield Diagnostic(workload, FRAGILE, field, f"a rollout hangs if the new pod gets another node: {cause}", fix)

@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterator
 
-from ...api.findings import IMPOSSIBLE
-from ...api.objects import text
+from ...api.findings import FRAGILE, IMPOSSIBLE
+from ...api.objects import mappings, text
 from ...kubelet.admission import Rejection
 from ...kubelet.containers import hostname_failures, is_image_reference, start_failures
 from ..framework.context import CheckContext
@@ -17,8 +18,11 @@ from ..framework.objects import Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.claims import used_claims
 
-# What a build tool or a template engine replaces: ${IMAGE}, <image>, {{ image }}, IMAGE_NAME.
-PLACEHOLDER = r"[$<{%]|\A[A-Z_-]+(:|\Z)|/[A-Z_-]+/"
+# What a later step may replace: ${IMAGE}, <image>, IMAGE_NAME. A broken chart leaves {{ tag }}, <nil> or <no value>.
+PLACEHOLDER = r"\$|<(?!nil>|no value>)|\A[A-Z_-]+(:|\Z)|/[A-Z_-]+/"
+READ_ONLY_SOURCES = ("configMap", "downwardAPI", "projected", "secret")
+# Most images link /var/run to /run. The kubelet prepares nested mount points, but does not know about that link.
+TOKEN_PARENTS = ("/run", "/run/secrets", "/run/secrets/kubernetes.io")
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -27,6 +31,7 @@ def check(context: CheckContext) -> Diagnostics:
             message = f"the pod never starts: {failure}"
             yield Diagnostic(workload, IMPOSSIBLE, workload.field(failure.field), message, failure.fix)
         yield from _images(workload)
+        yield from _mount_points(context, workload)
     yield from _volume_modes(context)
 
 
@@ -34,10 +39,34 @@ def _images(workload: Workload) -> Diagnostics:
     for path, container in workload.containers:
         image = text(container.get("image")).strip()
         if image and not is_image_reference(image.removeprefix("ko://")):  # `ko apply` builds such an image.
-            note = bool(re.search(PLACEHOLDER, image))
             message = f'the pod never starts: InvalidImageName: couldn\'t parse image name "{image}"'
-            fix = "replace the placeholder before you apply" if note else "write registry/lowercase-name:tag"
-            yield Diagnostic(workload, IMPOSSIBLE, f"{path}.image", message, fix, note)
+            certainty, fix = IMPOSSIBLE, "write registry/lowercase-name:tag"
+            if re.search(PLACEHOLDER, image):
+                certainty, fix = FRAGILE, "replace the placeholder before you apply"
+            yield Diagnostic(workload, certainty, f"{path}.image", message, fix)
+
+
+def _mount_points(context: CheckContext, workload: Workload) -> Diagnostics:
+    """The outcome depends on the container runtime and the image (kubernetes/kubernetes#65835)."""
+    volumes = mappings(workload.spec.get("volumes"))
+    read_only = [each.get("name") for each in volumes if any(map(each.get, READ_ONLY_SOURCES))]
+    mounts = (use for path, each in workload.containers for use in indexed(each, "volumeMounts", path))
+    for path, mount in mounts:
+        target = posixpath.normpath(text(mount.get("mountPath")))
+        if target == "/":
+            message = "a volume cannot replace the root directory, so the container fails or does not see the files"
+        elif target in TOKEN_PARENTS and mount.get("name") in read_only and _mounts_token(context, workload):
+            message = f"most images fail to start: the service account token cannot be mounted below read-only {target}"
+        else:
+            continue
+        yield Diagnostic(workload, FRAGILE, f"{path}.mountPath", message, "mount the volume in a subdirectory")
+
+
+def _mounts_token(context: CheckContext, workload: Workload) -> bool:
+    key = workload.namespace, text(workload.spec.get("serviceAccountName")) or "default"
+    owners = workload.spec, context.after_apply("ServiceAccount").get(key, {})
+    settings = (each.get("automountServiceAccountToken") for each in owners)
+    return bool(next((each for each in settings if each is not None), True))
 
 
 def _hostname(workload: Workload) -> Iterator[Rejection]:

@@ -7,14 +7,13 @@ from __future__ import annotations
 
 from ...api.findings import BLOCKED
 from ...api.objects import field_at, string_map, text
+from ...scheduling.cluster.updates import is_recreated
 from ...validation.updates.kinds import update_rejections
 from ...validation.updates.storage import SIZE, is_expansion
 from ..framework.context import ByName, CheckContext
 from ..framework.objects import InputObject, Object
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
-# With these annotations, Helm, Argo CD and Flux delete the object before they apply it.
-RECREATED = ("argocd.argoproj.io/hook", "helm.sh/hook", "kustomize.toolkit.fluxcd.io/force")
 ALTERNATIVES = {
     "CustomResourceDefinition": "migrate its resources first; deleting a CRD deletes them all",
     "PersistentVolume": "create another volume",
@@ -31,7 +30,6 @@ def check(context: CheckContext) -> Diagnostics:
     for obj in context.by_identity.values() if context.snapshot else ():
         if not obj.is_built_in or (stored := context.stored(obj)) is None:
             continue
-        is_recreated = not string_map(obj.metadata.get("annotations")).keys().isdisjoint(RECREATED)
         alternative = ALTERNATIVES.get(obj.kind, f"delete the {obj.kind} first, or give it a new name")
         # The API server reports some changes twice; its last error is the most specific.
         errors = {
@@ -42,7 +40,7 @@ def check(context: CheckContext) -> Diagnostics:
                 error.text.removeprefix(f"{error.field}: "),
                 f"undo the change of {changed}, or {alternative}",
             )
-            yield Diagnostic(obj, BLOCKED, error.field, message, fix, note=is_recreated)
+            yield Diagnostic(obj, BLOCKED, error.field, message, fix, note=is_recreated(obj.value))
         if obj.kind == "PersistentVolumeClaim" and not errors and is_expansion(obj.value, stored):
             yield from _check_expansion(context, obj, stored, classes)
 

@@ -16,7 +16,8 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.decoded_with("tolerations"):
         if workload.kind == "DaemonSet":  # The pod belongs to its node.
             continue
-        certainty = STYLE if workload.spec.get("priorityClassName") in CRITICAL else FRAGILE
+        is_system = workload.namespace == "kube-system" and workload.spec.get("hostNetwork")  # a cloud controller
+        certainty = STYLE if is_system or workload.spec.get("priorityClassName") in CRITICAL else FRAGILE
         for path, toleration in workload.indexed("tolerations"):
             if toleration.get("operator") == "Exists" and not toleration.get("key") and not toleration.get("effect"):
                 message = "the pod tolerates every taint, so it can land and stay on cordoned or unhealthy nodes"

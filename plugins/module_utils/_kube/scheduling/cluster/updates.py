@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from ...api.objects import Object, int_or_default, integer, items, mapping, mappings, text
+from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.snapshot_fields import prune_object
 from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, WorkloadKey
@@ -16,6 +16,7 @@ from .pod import is_terminal
 from .snapshot import Snapshot, in_namespace, namespaced_name
 
 AUTOSCALER = "HorizontalPodAutoscaler"
+_RECREATED = ("argocd.argoproj.io/hook", "helm.sh/hook", "kustomize.toolkit.fluxcd.io/force")
 
 
 class Updates:
@@ -27,6 +28,7 @@ class Updates:
         by_name = {namespaced_name(each): each for each in (*snapshot.of(AUTOSCALER), *applied)}
         self._autoscalers = {scale_target(each, key[0]): mapping(each.get("spec")) for key, each in by_name.items()}
         self._stored = {(kind, *namespaced_name(each)): each for kind in SCALABLE_KINDS for each in snapshot.of(kind)}
+        self._finished = {("Job", *namespaced_name(each)) for each in snapshot.of("Job") if _is_finished(each)}
 
     def old_pods(self, template: PodTemplateRef) -> list[Object]:
         """Return the pods that the workload's controller counts as active (controller_utils.go IsPodActive)."""
@@ -37,8 +39,10 @@ class Updates:
         """Return the template with the number of replicas that run after it is applied.
 
         Without `spec.replicas`, the current number stays. An autoscaler moves any number but zero into its range
-        (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.37).
+        (Kubernetes pkg/controller/podautoscaler reconcileAutoscaler, 1.28 - 1.37). A finished Job does not run again.
         """
+        if template.key in self._finished and not is_recreated(template.owner):
+            return template._replace(replicas=0)
         if template.kind not in SCALABLE_KINDS:
             return template
         replicas = integer(mapping(template.owner.get("spec")).get("replicas"))
@@ -70,6 +74,16 @@ def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
     """Return the workload that `spec.scaleTargetRef` refers to."""
     target = mapping(mapping(autoscaler.get("spec")).get("scaleTargetRef"))
     return text(target.get("kind")), namespace, text(target.get("name"))
+
+
+def is_recreated(manifest: Object) -> bool:
+    """Return whether an annotation lets Helm, Argo CD or Flux delete the object before they apply it."""
+    return not mapping(field_at(manifest, "metadata.annotations")).keys().isdisjoint(_RECREATED)
+
+
+def _is_finished(job: Object) -> bool:
+    conditions = mappings(field_at(job, "status.conditions"))
+    return any(each.get("type") in ("Complete", "Failed") and each.get("status") == "True" for each in conditions)
 
 
 def _is_complete(pod: Object) -> bool:

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from .cache import Cluster
 from .node_set import NodeSet, group_nodes, node_numbers, node_set, union
 from .pod import PodInfo
-from .storage import NO_PROVISIONER, Claim, PersistentVolume
+from .storage import MANY_NODES, NO_PROVISIONER, Claim, PersistentVolume, parse_volume
 
 Candidates = Mapping[Claim, list[PersistentVolume]]
 
@@ -94,7 +94,12 @@ def assume_volumes(cluster: Cluster, pod_info: PodInfo, number: int) -> None:
         for claim, volume in group.bindings:
             storage.bind(claim, volume)
         for claim in group.provisions:
-            storage.claims[claim.namespace, claim.name] = claim._replace(selected_node=cluster.names[number])
+            if claim.access_modes & MANY_NODES:  # Pods on other nodes wait only until the volume is provisioned.
+                name, driver = f"{claim.namespace}/{claim.name}", storage.classes[claim.storage_class].provisioner
+                spec = {"accessModes": sorted(claim.access_modes), "csi": {"driver": driver, "volumeHandle": name}}
+                storage.bind(claim, parse_volume({"metadata": {"name": name}, "spec": spec}))
+            else:
+                storage.claims[claim.namespace, claim.name] = claim._replace(selected_node=cluster.names[number])
 
 
 def reachable_nodes(cluster: Cluster, volume: PersistentVolume) -> NodeSet:

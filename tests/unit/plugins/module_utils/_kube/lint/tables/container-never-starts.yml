@@ -38,8 +38,8 @@
       field: spec.containers[0].image
       message: 'the pod never starts: InvalidImageName: couldn''t parse image name "team/Web:1"'
       fix: write registry/lowercase-name:tag
-    - severity: note
-      certainty: impossible
+    - severity: warning
+      certainty: fragile
       object: Pod default/web
       field: spec.containers[1].image
       message: 'the pod never starts: InvalidImageName: couldn''t parse image name "web:${TAG}"'
