@@ -23,10 +23,10 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 SCENARIO_GROUPS = (
     ("failover",),
     ("cluster",),
+    ("cluster_external",),
     ("site", "chaos"),
     ("external_lb",),
     ("etcd",),
-    ("cluster_external",),
     ("node_labels", "haproxy"),
     ("ssh_trust",),
     ("etcd_restore",),
@@ -37,6 +37,8 @@ SCENARIO_GROUPS = (
     ("preflight",),
     ("hosts",),
 )
+# These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
+EXCLUSIVE = {"failover", "cluster", "cluster_external"}
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
 HOST_IMAGE = Step("host-image", "molecule/lab/lab image")
@@ -54,8 +56,7 @@ def scenarios(number: int, *names: str, **env: str) -> Step:
         f".ci/scenarios {' '.join(names)}",
         ["python", "host-image", "programs"],
         LABS,
-        # The failover scenario measures tenths of a second, so no other lab may run at the same time.
-        exclusive="failover" in names,
+        exclusive=not EXCLUSIVE.isdisjoint(names),
         env={"QUORUM_LAB_NAME": f"{LAB_NAME}-{number}", "QUORUM_LAB_SUBNET": subnet, **env},
     )
 
