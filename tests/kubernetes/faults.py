@@ -200,8 +200,8 @@ _OF_A_DEPLOYMENT: tuple[tuple[str, dict[str, Any], str, str], ...] = (
                 {"labelSelector": {"matchLabels": {"app": "nobody"}}, "topologyKey": HOSTNAME}
             ]
         },
-        "unschedulable",
-        "pod affinity rules",
+        "affinity-selects-nothing",
+        "no node satisfies the affinity",
     ),
     (
         "three replicas on one host port",
