@@ -53,11 +53,11 @@
         executable: /bin/bash
         cmd: |
           set -o pipefail
-          ls -d /etc/systemd/system/{quorum-kube-lb-*,nftables.service.d} /usr/local/libexec/quorum-kube-lb-* 2>/dev/null
+          ls -d /etc/systemd/system/{,nftables.service.d/}quorum-kube-lb-* /usr/local/libexec/quorum-kube-lb-* 2>/dev/null
           ls -d /etc/quorum.kube/lb-* /run/quorum-kube-lb-* /var/lib/quorum.kube/{quorum-kube-lb-*,nftables.installed} 2>/dev/null
           {{ 'ls /usr/sbin/nft 2>/dev/null' if inventory_hostname == groups.kube_control_plane[2] else '' }}
           {{ 'ss --listening --tcp --no-header --processes | grep haproxy' if inventory_hostname in groups.kube_node else '' }}
-          nft list ruleset 2>/dev/null | grep 'quorum.kube'
+          nft list ruleset 2>/dev/null | grep 'quorum.kube' | grep -v quorum_kube_vrrp
           ip link show dummy-kube-lb 2>/dev/null
           grep 'quorum.kube external_lb' /etc/hosts
           systemctl list-units --all --plain --no-legend 'quorum-kube-lb-*'

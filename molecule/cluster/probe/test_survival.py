@@ -47,7 +47,7 @@ def test_h1_no_pod_takes_the_vip_away():
     active = active_host()
     attack = [(HERE / "forge_vrrp.py").read_text(), VIP, SETTINGS["vrid"], *map(ADDRESSES.get, CONTROL_PLANE)]
     journal = f"journalctl --unit=keepalived --quiet --output=cat --since=@{int(time.time())}"
-    # Other pod networks do not drop VRRP, so keepalived alone must be enough.
+    # Other pod networks do not drop VRRP, so the load balancers must.
     for node in ("node-1", active):
         on(node, "nft flush chain inet quorum_kube_pods prerouting", check=False)
     for node in (*WORKERS, active):
@@ -55,7 +55,7 @@ def test_h1_no_pod_takes_the_vip_away():
     log = on(active, journal)
 
     assert "Entering BACKUP" not in log
-    assert "TTL" in log, "no forged packet has reached keepalived"
+    assert "ttl != 255 counter packets 0 " not in on(active, "nft list table inet quorum_kube_vrrp"), "nothing arrived"
     assert active == active_host()
     for node in ("node-1", active):
         on(node, "systemctl reload quorum-kube-routes")

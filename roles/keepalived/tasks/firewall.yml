@@ -1,15 +1,10 @@
 ---
 - name: Write the script that adds the firewall rules
   quorum.kube.config_files:
-    files: "{{ [__keepalived_script] + ([__keepalived_hook] if keepalived_firewall == 'nft' else []) }}"
-  vars:
-    __keepalived_script:
-      path: "{{ keepalived_script_dir }}/allow_vrrp"
-      content: "{{ lookup('ansible.builtin.file', 'allow_vrrp', rstrip=false) }}"
-      mode: "0755"
-    __keepalived_hook:
-      path: "{{ __keepalived_nftables_drop_in }}"
-      content: "{{ lookup('ansible.builtin.template', 'nftables.service.d.conf.j2') }}"
+    files:
+      - path: "{{ keepalived_script_dir }}/allow_vrrp"
+        content: "{{ lookup('ansible.builtin.file', 'allow_vrrp', rstrip=false) }}"
+        mode: "0755"
 
 - name: Enable VRRP from the other hosts
   ansible.builtin.command:

@@ -42,6 +42,13 @@
   changed_when: __keepalived_rules.stdout | length > 0
   when: keepalived_firewall != 'none'
 
+- name: Remove the filter for forged VRRP packets
+  ansible.builtin.command:
+    cmd: nft delete table inet quorum_kube_vrrp
+  register: __keepalived_rules
+  changed_when: __keepalived_rules.rc == 0
+  failed_when: false # nft or the table may be missing
+
 # Earlier versions of the role added this rule. A restored keepalived may have had it before.
 - name: Remove the VRRP rule for all sources from firewalld
   ansible.posix.firewalld:
@@ -54,7 +61,7 @@
 
 - name: Remove the managed files
   quorum.kube.remove_files:
-    files: "{{ [__keepalived_nftables_drop_in] + __keepalived_host.files }}"
+    files: "{{ [__keepalived_nftables_drop_in, __keepalived_filter] + __keepalived_host.files }}"
     directories: >-
       {{ [keepalived_script_dir, __keepalived_nftables_drop_in | dirname] + __keepalived_host.directories }}
 

@@ -13,7 +13,7 @@
 - name: Configure and start or reload keepalived
   quorum.kube.service_config:
     name: keepalived
-    config: "{{ __keepalived_files if __keepalived_host.configurable else [] }}"
+    config: "{{ __keepalived_files + __keepalived_nftables_files if __keepalived_host.configurable else [] }}"
     files: ["{{ keepalived_config_path }}"]
     drop_ins: ["{{ __keepalived_host.drop_in }}"]
   throttle: "{{ 0 if __keepalived_checksums == __keepalived_host.checksums else 1 }}"

@@ -3,6 +3,7 @@ __keepalived_firewall_args: "{{ 'nft ' ~ keepalived_nft_chain if keepalived_fire
 __keepalived_allow_vrrp: >-
   {{ keepalived_script_dir }}/allow_vrrp {{ __keepalived_firewall_args }}
   {{ ([__keepalived_host] + __keepalived_previous) | map(attribute='peers') | flatten | unique | join(' ') }}
+__keepalived_filter: "{{ keepalived_script_dir }}/drop_forged.nft"
 __keepalived_nftables_drop_in: /etc/systemd/system/nftables.service.d/quorum-kube-vrrp.conf
 
 __keepalived_previous: "{{ __keepalived_host.instances | selectattr('address', 'in', keepalived_previous_addresses) }}"
@@ -18,5 +19,12 @@ __keepalived_files:
     validate: unshare --pid --fork {{ keepalived_binary }} -t -f %s
   - path: "{{ __keepalived_host.drop_in }}"
     content: "{{ lookup('ansible.builtin.template', 'quorum-kube.conf.j2') }}"
+
+# These change only together with the files above, which trigger the reload.
+__keepalived_nftables_files:
+  - path: "{{ __keepalived_filter }}"
+    content: "{{ lookup('ansible.builtin.template', 'drop_forged.nft.j2') }}"
+  - path: "{{ __keepalived_nftables_drop_in }}"
+    content: "{{ lookup('ansible.builtin.template', 'nftables.service.d.conf.j2') }}"
 
 __keepalived_checksums: "{{ __keepalived_files | map(attribute='content') | map('hash', 'sha256') }}"
