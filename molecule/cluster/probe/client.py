@@ -43,7 +43,7 @@ def main():
     }
     results, threads = {name: [] for name in targets}, []
     print("started", flush=True)
-    for _ in range(MAX_REQUESTS):
+    for _round in range(MAX_REQUESTS):
         for name, request in targets.items():
             threads.append(threading.Thread(target=record, args=(request, results[name])))
             threads[-1].start()

@@ -25,7 +25,7 @@ def main():
     vip, vrid, *hosts = sys.argv[1:]
     sources = [socket.gethostbyname(socket.gethostname()), *hosts]
     with socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_RAW) as raw:
-        for _ in range(20):
+        for _round in range(20):
             for source, destination in itertools.product(sources, hosts):
                 raw.sendto(packet(source, destination, vip, int(vrid)), (destination, 0))
             time.sleep(0.1)

@@ -110,10 +110,10 @@ class Outage(NamedTuple):
 
     @classmethod
     def of(cls, requests):
-        failures = [start for start, _, ok in requests if not ok]
-        times = sorted([min(requests)[0], max(requests)[0], *(end for _, end, ok in requests if ok)])
+        failures = [start for start, end, ok in requests if not ok]
+        times = sorted([min(requests)[0], max(requests)[0], *(end for start, end, ok in requests if ok)])
         silence = max(later - earlier for earlier, later in itertools.pairwise(times))
-        slowest = max(end - start for start, end, _ in requests)
+        slowest = max(end - start for start, end, ok in requests)
         return cls(silence, slowest, len(failures), max(failures, default=0) - min(failures, default=0))
 
     def __str__(self):
@@ -133,7 +133,7 @@ def kill_under_load(victim, until_not_ready):
             wait_for(f"{victim} to be NotReady", lambda: nodes()[victim]["status"] != "True")
             time.sleep(5)
         results = json.loads(client.communicate("", timeout=60)[0])
-    assert all(ok for requests in results.values() for _, _, ok in sorted(requests)[-10:]), "the outage has not ended"
+    assert all(ok for requests in results.values() for start, end, ok in sorted(requests)[-10:]), "still down"
     return {target: Outage.of(requests) for target, requests in results.items()}
 
 

@@ -1,45 +1,43 @@
 ---
 apiVersion: v1
-kind: Node
-metadata: {name: n1, labels: {kubernetes.io/hostname: n1, kubernetes.io/os: linux}}
-status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
----
-apiVersion: v1
-kind: Namespace
-metadata: {name: prod}
----
-apiVersion: v1
-kind: ResourceQuota
-metadata: {name: team, namespace: prod}
-spec: {hard: {pods: "5"}}
-status: {hard: {pods: "5"}, used: {pods: "3"}}
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: web-5d9c7b6f44-aaaaa
-  namespace: prod
-  labels: {app: web, pod-template-hash: 5d9c7b6f44}
-  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5d9c7b6f44, uid: u, controller: true}]
-spec: {nodeName: n1, containers: [{name: web, image: example.com/web:1}]}
-status: {phase: Running}
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: web-5d9c7b6f44-bbbbb
-  namespace: prod
-  labels: {app: web, pod-template-hash: 5d9c7b6f44}
-  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5d9c7b6f44, uid: u, controller: true}]
-spec: {nodeName: n1, containers: [{name: web, image: example.com/web:1}]}
-status: {phase: Running}
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: web-5d9c7b6f44-ccccc
-  namespace: prod
-  labels: {app: web, pod-template-hash: 5d9c7b6f44}
-  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5d9c7b6f44, uid: u, controller: true}]
-spec: {nodeName: n1, containers: [{name: web, image: example.com/web:1}]}
-status: {phase: Running}
+kind: List
+items:
+  - apiVersion: v1
+    kind: Node
+    metadata: {name: n1, labels: {kubernetes.io/hostname: n1, kubernetes.io/os: linux}}
+    status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
+  - apiVersion: v1
+    kind: Namespace
+    metadata: {name: prod}
+  - apiVersion: v1
+    kind: ResourceQuota
+    metadata: {name: team, namespace: prod}
+    spec: {hard: {pods: "5"}}
+    status: {hard: {pods: "5"}, used: {pods: "3"}}
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      name: web-5d9c7b6f44-aaaaa
+      namespace: prod
+      labels: {app: web, pod-template-hash: 5d9c7b6f44}
+      ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5d9c7b6f44, uid: u, controller: true}]
+    spec: {nodeName: n1, containers: [{name: web, image: example.com/web:1}]}
+    status: {phase: Running}
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      name: web-5d9c7b6f44-bbbbb
+      namespace: prod
+      labels: {app: web, pod-template-hash: 5d9c7b6f44}
+      ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5d9c7b6f44, uid: u, controller: true}]
+    spec: {nodeName: n1, containers: [{name: web, image: example.com/web:1}]}
+    status: {phase: Running}
+  - apiVersion: v1
+    kind: Pod
+    metadata:
+      name: web-5d9c7b6f44-ccccc
+      namespace: prod
+      labels: {app: web, pod-template-hash: 5d9c7b6f44}
+      ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web-5d9c7b6f44, uid: u, controller: true}]
+    spec: {nodeName: n1, containers: [{name: web, image: example.com/web:1}]}
+    status: {phase: Running}

@@ -1,9 +1,11 @@
 ---
 apiVersion: v1
-kind: Node
-metadata: {name: n1, labels: {kubernetes.io/hostname: n1, kubernetes.io/os: linux}}
-status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
----
-apiVersion: v1
-kind: Namespace
-metadata: {name: default}
+kind: List
+items:
+  - apiVersion: v1
+    kind: Node
+    metadata: {name: n1, labels: {kubernetes.io/hostname: n1, kubernetes.io/os: linux}}
+    status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
+  - apiVersion: v1
+    kind: Namespace
+    metadata: {name: default}

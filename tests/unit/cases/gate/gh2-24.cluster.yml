@@ -1,11 +1,13 @@
 ---
 apiVersion: v1
-kind: Node
-metadata: {name: n1, labels: {kubernetes.io/hostname: n1, kubernetes.io/os: linux}}
-status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
----
-apiVersion: storage.k8s.io/v1
-kind: StorageClass
-metadata: {name: block, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
-provisioner: disk.csi.example.com
-volumeBindingMode: WaitForFirstConsumer
+kind: List
+items:
+  - apiVersion: v1
+    kind: Node
+    metadata: {name: n1, labels: {kubernetes.io/hostname: n1, kubernetes.io/os: linux}}
+    status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
+  - apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: block, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+    provisioner: disk.csi.example.com
+    volumeBindingMode: WaitForFirstConsumer

@@ -1,21 +1,21 @@
 ---
 apiVersion: v1
-kind: Node
-metadata: {name: n1, labels: {kubernetes.io/hostname: n1}}
-status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
----
-apiVersion: v1
-kind: Node
-metadata: {name: n2, labels: {kubernetes.io/hostname: n2}}
-status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
----
-apiVersion: storage.k8s.io/v1
-kind: StorageClass
-metadata: {name: block}
-provisioner: disk.csi.example.com
-volumeBindingMode: WaitForFirstConsumer
----
-apiVersion: storage.k8s.io/v1
-kind: CSIDriver
-metadata: {name: disk.csi.example.com}
-spec: {attachRequired: true}
+kind: List
+items:
+  - apiVersion: v1
+    kind: Node
+    metadata: {name: n1, labels: {kubernetes.io/hostname: n1}}
+    status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
+  - apiVersion: v1
+    kind: Node
+    metadata: {name: n2, labels: {kubernetes.io/hostname: n2}}
+    status: {allocatable: {cpu: "8", memory: 16Gi, pods: "110"}}
+  - apiVersion: storage.k8s.io/v1
+    kind: StorageClass
+    metadata: {name: block}
+    provisioner: disk.csi.example.com
+    volumeBindingMode: WaitForFirstConsumer
+  - apiVersion: storage.k8s.io/v1
+    kind: CSIDriver
+    metadata: {name: disk.csi.example.com}
+    spec: {attachRequired: true}

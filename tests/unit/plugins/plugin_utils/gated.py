@@ -10,6 +10,7 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.gate import GateResult
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import run_checks
@@ -48,6 +49,12 @@ def run_case(name: str, **params: Any) -> GateResult:
     """Check a case of `CASES`, such as `gh2-01`, against its snapshot `<name>.cluster.*` if it has one."""
     snapshot = [str(path) for path in CASES.glob(f"{name}.cluster.*")]
     return run_default(**{"src": [str(CASES / f"{name}.yml")], "snapshot": snapshot, **params})
+
+
+def case_objects(name: str) -> list[Any]:
+    """Return the objects of a case. Several form a List, because ansible-test allows one document per file."""
+    document = yaml.safe_load((CASES / f"{name}.yml").read_text(encoding="utf-8"))
+    return document.get("items", [document])
 
 
 def policy_findings(result: GateResult) -> list[Finding]:

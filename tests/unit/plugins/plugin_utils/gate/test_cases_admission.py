@@ -12,10 +12,15 @@ from random import Random
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import CASES, CHECKOUT, run_case, run_default
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import (
+    CHECKOUT,
+    case_objects,
+    run_case,
+    run_default,
+)
 
-CRD, ISSUER = yaml.safe_load_all((CASES / "gh2-06.yml").read_text())
-CLUSTER = list(yaml.safe_load_all((CASES / "gh2-06.cluster.yml").read_text()))
+CRD, ISSUER = case_objects("gh2-06")
+CLUSTER = case_objects("gh2-06.cluster")
 ODD_VALUES = (None, "", "a", -1, 1.5, 10**30, True, [], [None], [[]], ["a"], [{}], {}, {"a": None}, {"a": {}})
 
 

@@ -6,17 +6,17 @@
 from __future__ import annotations
 
 import pytest
-import yaml
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports.placement import pod_rows
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import CASES, gated, run_case, run_default
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import (
+    case_objects,
+    gated,
+    run_case,
+    run_default,
+)
 
 
 def rules(result):
     return [(each.severity, each.rule) for each in result.findings]
-
-
-def manifests(case):
-    return list(yaml.safe_load_all((CASES / f"{case}.yml").read_text(encoding="utf-8")))
 
 
 EXPECTED = {
@@ -46,7 +46,7 @@ def test_findings(case, expected, version):
     ],
 )
 def test_gh2_11_the_length_decides(kind, length, version, expected):
-    workload = manifests("gh2-11")[0] | {"kind": kind, "metadata": {"name": "x" * length}}
+    workload = case_objects("gh2-11")[0] | {"kind": kind, "metadata": {"name": "x" * length}}
 
     result = run_default(definition=workload, kubernetes_version=version)
 
@@ -55,7 +55,7 @@ def test_gh2_11_the_length_decides(kind, length, version, expected):
 
 @pytest.mark.parametrize(("version", "expected"), [("1.32", [("warning", "service-port-missing")]), ("1.33", [])])
 def test_gh2_13_the_named_port_of_a_sidecar(version, expected):
-    service, _operator, webhook = manifests("gh2-13")
+    service, _operator, webhook = case_objects("gh2-13")
     service["spec"]["ports"][0]["targetPort"] = "proxy"
     sidecar = {"name": "p", "image": "p", "restartPolicy": "Always", "ports": [{"name": "proxy", "containerPort": 1}]}
     webhook["spec"]["template"]["spec"]["initContainers"] = [sidecar]
@@ -66,7 +66,7 @@ def test_gh2_13_the_named_port_of_a_sidecar(version, expected):
 @pytest.mark.parametrize("key", ["dedicated", "node-role.kubernetes.io/infra"])
 @pytest.mark.parametrize(("value", "expected"), [("", False), ("true", True)])
 def test_gh2_26_the_taints_of_the_nodes_decide(key, value, expected):
-    (pod,), (node,) = manifests("gh2-26"), manifests("gh2-09.cluster")
+    (pod,), (node,) = case_objects("gh2-26"), case_objects("gh2-09.cluster")
     pod["spec"]["tolerations"] = [{"key": key}]
     node["spec"] = {"taints": [{"key": key, "value": value, "effect": "NoSchedule"}]}
 
@@ -87,7 +87,7 @@ def test_gh2_28_the_fix_removes_the_term():
     ],
 )
 def test_gh2_29_two_host_ports_of_a_deployment_are_at_most_one_finding(spec, expected):
-    workload = manifests("gh2-29")[0] | {"kind": "Deployment"}
+    workload = case_objects("gh2-29")[0] | {"kind": "Deployment"}
     workload["spec"] |= spec
     workload["spec"]["template"]["spec"]["containers"][0]["ports"].append({"containerPort": 1, "hostPort": 1})
 
@@ -104,19 +104,19 @@ def test_f9_m9_a_network_policy_has_no_effect_in_the_routed_network(network, exp
 
 
 def test_an_invalid_field_gets_no_lint_finding():
-    workload = manifests("gh2-11")[0] | {"metadata": {"name": "x" * 64}}
+    workload = case_objects("gh2-11")[0] | {"metadata": {"name": "x" * 64}}
 
     assert [("error", "invalid")] == rules(run_default(definition=workload))
 
 
 def test_the_page_shows_no_failure_on_the_nodes_that_a_daemon_set_skips():
-    (row,) = pod_rows(gated(definition=manifests("gh2-29")).workloads)
+    (row,) = pod_rows(gated(definition=case_objects("gh2-29")).workloads)
 
     assert {"fits", "NodeAffinity"} == {kind for kind, _tooltip in row.cells.values()}
 
 
 def test_a_missing_selector_is_one_finding():
-    (workload,) = manifests("gh2-11")
+    (workload,) = case_objects("gh2-11")
     del workload["spec"]["selector"]
 
     assert ["spec.selector"] == [each.field for each in run_default(definition=workload).findings]

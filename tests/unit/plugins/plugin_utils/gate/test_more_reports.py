@@ -12,7 +12,7 @@ import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports import FORMATS
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import (
-    CASES,
+    case_objects,
     run_case,
     run_default,
     with_excerpts,
@@ -51,10 +51,6 @@ def check(definition, cluster=(), **params):
     return rules(run_default(definition=definition, cluster_objects=list(cluster), **params))
 
 
-def manifests(case):
-    return list(yaml.safe_load_all((CASES / f"{case}.yml").read_text(encoding="utf-8")))
-
-
 def pod_spec(workload):
     return workload["spec"]["template"]["spec"]
 
@@ -77,28 +73,28 @@ def test_a_report_has_one_finding(case, version):
     ],
 )
 def test_gh3_04_the_access_mode_and_the_nodes_decide(mode, spec, expected):
-    claim, main, worker = manifests("gh3-04")
+    claim, main, worker = case_objects("gh3-04")
     claim["spec"]["accessModes"] = [mode]
     pod_spec(main)["nodeSelector"] = {HOST: "n1"}
     pod_spec(worker).update(spec)
 
-    assert expected == check([claim, main, worker], manifests("gh3-04.cluster"))
+    assert expected == check([claim, main, worker], case_objects("gh3-04.cluster"))
 
 
 @pytest.mark.parametrize(("policy", "expected"), [("Always", ["warning claim-shared"]), ("Never", [])])
 def test_gh3_04_a_pod_of_the_cluster_uses_the_claim(policy, expected):
-    claim, main, worker = manifests("gh3-04")
+    claim, main, worker = case_objects("gh3-04")
     spec = pod_spec(main) | {"nodeName": "n1", "restartPolicy": policy}
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "main"}, "spec": spec}
 
-    assert expected == check(worker, [*manifests("gh3-04.cluster"), claim, pod])
+    assert expected == check(worker, [*case_objects("gh3-04.cluster"), claim, pod])
 
 
 @pytest.mark.parametrize(
     ("path", "token", "count"), [("/run/secrets/", None, 1), ("/run/secrets", False, 0), ("/run/secrets/app", True, 0)]
 )
 def test_gh3_07_a_read_only_volume_above_the_token(path, token, count):
-    config, workload = manifests("gh3-07")
+    config, workload = case_objects("gh3-07")
     pod_spec(workload)["automountServiceAccountToken"] = token
     pod_spec(workload)["containers"][0]["volumeMounts"][0]["mountPath"] = path
 
@@ -114,7 +110,7 @@ def test_gh3_07_a_read_only_volume_above_the_token(path, token, count):
     ],
 )
 def test_gh3_12_a_webhook_that_spares_its_pods(fields):
-    objects = manifests("gh3-12")
+    objects = case_objects("gh3-12")
     objects[-1]["webhooks"][0] |= yaml.safe_load(fields)
 
     assert [] == check(objects)
@@ -127,10 +123,10 @@ def test_gh3_16_is_a_known_limit():
 
 @pytest.mark.parametrize(("version", "rule"), [("1.33", "generated-pod-invalid"), ("1.34", "invalid")])
 def test_gh2_32_invalid_templates_of_a_stateful_set_fail_in_every_version(version, rule):
-    (workload,) = manifests("gh3-06")
+    (workload,) = case_objects("gh3-06")
     del workload["spec"]["volumeClaimTemplates"][0]["spec"]["accessModes"]
 
-    assert [f"error {rule}"] * 2 == check([workload, *manifests("gh2-32")], kubernetes_version=version)
+    assert [f"error {rule}"] * 2 == check([workload, *case_objects("gh2-32")], kubernetes_version=version)
 
 
 def test_gh2_38_a_limit_range_gets_the_namespace_of_the_task():
@@ -145,18 +141,18 @@ def test_gh2_01_a_finished_job_needs_quota_only_if_it_is_recreated(annotations, 
     stored = job | {"status": {"conditions": [{"type": "Complete", "status": "True"}]}}
     quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"}, "spec": {"hard": {"pods": 0}}}
 
-    assert ["error quota-exceeded"] * count == check(job, [*manifests("gh3-04.cluster"), stored, quota])
+    assert ["error quota-exceeded"] * count == check(job, [*case_objects("gh3-04.cluster"), stored, quota])
 
 
 def test_gh2_27_a_cloud_controller_may_tolerate_everything():
-    workload = manifests("gh2-27")[0] | {"kind": "Deployment", "metadata": {"name": "a", "namespace": "kube-system"}}
+    workload = case_objects("gh2-27")[0] | {"kind": "Deployment", "metadata": {"name": "a", "namespace": "kube-system"}}
     pod_spec(workload)["hostNetwork"] = True
 
     assert ["note trap"] == check(workload)
 
 
 def test_a_patch_of_the_selector_points_to_its_kustomization():
-    (workload,) = manifests("gh3-16")
+    (workload,) = case_objects("gh3-16")
     del workload["spec"]["template"]["spec"]
 
     fixes = [each.fix for each in run_default(definition=workload).findings]
