@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -51,8 +52,9 @@ def test_running_kubelets_change_in_order_until_one_fails(tmp_path):
     for name in ("kubelet_update", "service_config"):
         (tmp_path / f"action_plugins/{name}.py").write_text(RECORDER)
 
-    argv = [sys.executable, "-m", "ansible", "playbook", "-clocal", "-inew,same,good,bad,later", "play.yml"]
-    result = subprocess.run(argv, cwd=tmp_path, input="", capture_output=True, text=True, check=False)
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-inew,same,good,bad,later", "play.yml"]
+    env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}  # set by ansible-test
+    result = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False)
 
     assert 2 == result.returncode, result.stdout + result.stderr
     assert ["new new.conf", "same same.conf"] == sorted((tmp_path / "service_config").read_text().splitlines())

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-import runpy
+import importlib.util
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -255,15 +255,17 @@ def test_the_role_fails_unless_it_has_verified_the_vip(result, expected):
 
 
 def test_f8_a_reload_keeps_the_state_of_the_servers_that_have_not_moved():
-    state_to_keep = runpy.run_path(str(ROLES / "haproxy/files/save_state.py"))["state_to_keep"]
+    spec = importlib.util.spec_from_file_location("save_state", ROLES / "haproxy/files/save_state.py")
+    script = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(script)
     state = (
         "1\n# srv_name srv_addr srv_op_state srv_check_status srv_port\n"
         "master-1 fd77::1 0 7 6443\nmaster-2 fd77::2 2 15 6443\nmaster-3 fd77::3 0 7 7443\n\n"
     )
     expected = "1\nmaster-1 fd77::1 0 1 6443\nmaster-2 fd77::2 2 1 6443\n"
 
-    assert expected == state_to_keep(state, haproxy(haproxy_backends=HOSTS6))
-    assert "1\n" == state_to_keep("", haproxy())
+    assert expected == script.state_to_keep(state, haproxy(haproxy_backends=HOSTS6))
+    assert "1\n" == script.state_to_keep("", haproxy())
 
 
 def test_h1_only_peers_in_the_same_subnet_need_the_highest_ttl():
