@@ -45,7 +45,8 @@ def recording(version):
 
 
 @pytest.fixture
-def backup():
+def backup(monkeypatch):
+    monkeypatch.syspath_prepend(PROGRAM.parent)
     spec = importlib.util.spec_from_file_location("etcd_backup", PROGRAM)
     module = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
