@@ -7,7 +7,7 @@ minor_changes:
   - kubeadm - Services drop the pods of a dead node after 20 s instead of 50 s. The next run restarts
     kube-controller-manager.
   - kubeadm - a shutdown gives pods 30 s to terminate.
-  - keepalived - ``keepalived_advert_interval_seconds`` is 0.1 by default, so a failover takes less than 0.5 s.
+  - keepalived - ``keepalived_advert_interval_seconds`` is 0.09 by default, so a failover takes less than 0.5 s.
   - haproxy, keepalived - the kernel kills pods before these services when memory runs out.
 security_fixes:
   - keepalived - pods can no longer take the VIP away with forged VRRP packets. The firewall rules name the peers; with

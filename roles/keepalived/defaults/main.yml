@@ -30,7 +30,7 @@ keepalived_interface: ""
 keepalived_track_interfaces: []
 
 # Seconds between VRRP advertisements, in steps of 0.01. A failover takes three to four intervals.
-keepalived_advert_interval_seconds: 0.1
+keepalived_advert_interval_seconds: 0.09
 
 # Port of haproxy's /healthz on 127.0.0.1, which keepalived checks every second.
 keepalived_check_port: 8404

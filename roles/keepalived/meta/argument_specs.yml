@@ -51,7 +51,7 @@ argument_specs:
       keepalived_advert_interval_seconds:
         description: Seconds between VRRP advertisements, in steps of 0.01. A failover takes three to four intervals.
         type: float
-        default: 0.1
+        default: 0.09
       keepalived_check_port:
         description: Port of haproxy's /healthz on 127.0.0.1, which keepalived checks every second.
         type: int
