@@ -18,5 +18,6 @@ def certificate(*sans: str, year: int = 2040) -> str:
     key, name = Ed25519PrivateKey.generate(), x509.Name.from_rfc4514_string("CN=test")
     names = [x509.IPAddress(ip_address(san)) if san[-1].isdigit() else x509.DNSName(san) for san in sans]
     builder = x509.CertificateBuilder(name, name, key.public_key(), 1, datetime(2020, 1, 1), datetime(year, 1, 1))
-    signed = builder.add_extension(x509.SubjectAlternativeName(names), critical=False).sign(key, None)
-    return signed.public_bytes(Encoding.PEM).decode()
+    if names:
+        builder = builder.add_extension(x509.SubjectAlternativeName(names), critical=False)
+    return builder.sign(key, None).public_bytes(Encoding.PEM).decode()
