@@ -51,6 +51,7 @@ action_groups:
     - kubelet_update
     - load_balancer_info
     - manifest
+    - node_drain
     - node_eviction_info
     - node_labels
     - package_record

@@ -49,12 +49,12 @@ def wait_for(host: Host, place: str, expected: str, error: Callable[[], str]) ->
         raise InputError([Problem(place, found, f"{expected} within {WAIT_SECONDS} s; fix that and repeat the run")])
 
 
-def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "") -> str:
+def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeout: float = WAIT_SECONDS) -> str:
     """Return the output of kubectl with /etc/kubernetes/`user`.conf. Raise OSError if it fails."""
     flags = [f"--kubeconfig=/etc/kubernetes/{user}.conf", "--cache-dir=/run/quorum-kube-kubectl"]
     if local := local_api_server(host):
         flags.append(f"--server={url('https', *local)}")
-    return host.run([_binary(host, "kubectl"), *flags, *args], stdin=stdin, timeout=WAIT_SECONDS, check=True).stdout
+    return host.run([_binary(host, "kubectl"), *flags, *args], stdin=stdin, timeout=timeout, check=True).stdout
 
 
 def edit_config_map(host: Host, namespace: str, name: str, key: str, edit: Callable[[str], str]) -> None:
