@@ -22,6 +22,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 # Long groups come first, so that all labs finish at about the same time.
 SCENARIO_GROUPS = (
     ("failover",),
+    ("operate",),
     ("cluster",),
     ("cluster_external",),
     ("site", "chaos"),
@@ -38,7 +39,7 @@ SCENARIO_GROUPS = (
     ("hosts",),
 )
 # These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
-EXCLUSIVE = {"failover", "cluster", "cluster_external"}
+EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
 HOST_IMAGE = Step("host-image", "molecule/lab/lab image")

@@ -16,6 +16,7 @@ import json
 import ssl
 import sys
 import time
+from collections.abc import Callable
 from pathlib import Path
 
 PKI = "/etc/etcd/pki"
@@ -34,14 +35,17 @@ def context() -> ssl.SSLContext:
 class Client:
     """One connection to one member, reopened after every failure, with the certificates that are there then."""
 
-    def __init__(self, address: str) -> None:
+    def __init__(self, address: str, tls: Callable[[], ssl.SSLContext] = context) -> None:
+        self._tls = tls
         self._address = address
         self._connection: http.client.HTTPSConnection | None = None
 
     def call(self, path: str, body: dict[str, object], seconds: float = PATIENCE) -> dict[str, object] | None:
         try:
             if self._connection is None:
-                self._connection = http.client.HTTPSConnection(self._address, 2379, timeout=seconds, context=context())
+                self._connection = http.client.HTTPSConnection(
+                    self._address, 2379, timeout=seconds, context=self._tls()
+                )
             self._connection.request("POST", path, json.dumps(body))
             answer = self._connection.getresponse()
             text = answer.read()
@@ -108,4 +112,5 @@ def main() -> None:
     (directory / "report.json").write_text(json.dumps(report))
 
 
-main()
+if __name__ == "__main__":
+    main()

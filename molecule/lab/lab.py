@@ -56,6 +56,7 @@ def arguments() -> argparse.ArgumentParser:
     sub.add_argument("words", nargs=argparse.REMAINDER, metavar="-- CMD …")
     command("kill", "stop a host at once, as in a power failure", host=True)
     command("start", "boot a killed host", host=True)
+    command("wipe", "remove a host with its disk; `up` then starts a blank one", host=True)
     command("unplug", "disconnect a host from the network", host=True)
     command("plug", "reconnect a host to the network", host=True)
     command("apiservers", "start etcd and kube-apiserver on the control plane hosts; print the kubeconfig's path")
@@ -168,6 +169,7 @@ HOST_COMMANDS = {
     "start": hosts.start,
     "unplug": hosts.unplug,
     "unstub": unstub,
+    "wipe": hosts.wipe,
 }
 COMMANDS = {
     **dict.fromkeys(HOST_COMMANDS, change_host),

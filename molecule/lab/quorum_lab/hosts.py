@@ -86,6 +86,12 @@ def start(settings: Settings, name: str) -> None:
     _await_boot(engine, settings, host)
 
 
+def wipe(settings: Settings, name: str) -> None:
+    """Remove the host with its disk. The inventory lists it until the next `up`."""
+    engine = open_engine(settings)
+    engine.remove(existing_host(engine, settings, name).container)
+
+
 def unplug(settings: Settings, name: str) -> None:
     """The host runs on with no carrier on its network interface."""
     _set_link(*running_host(settings, name), "down")

@@ -1,0 +1,23 @@
+---
+# Takes one cluster through its life, under load. `molecule/operate/run STEP...` runs single steps.
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --diff
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/private-cloud/inventory
+        - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/operate/variables.yml
+  playbooks:
+    side_effect: upgrade.yml
+scenario:
+  test_sequence:
+    - destroy
+    - create
+    - prepare
+    - converge
+    - side_effect upgrade.yml
+    - side_effect certificates.yml
+    - side_effect nodes.yml
+    - side_effect restore.yml
+    - destroy

@@ -1,0 +1,15 @@
+---
+# All state of the scenario is in operate_dir and on the hosts, so each step can run by itself.
+operate_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}"
+operate_root: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}"
+operate_lab: "{{ operate_root }}/molecule/lab/lab"
+operate_load: "{{ ansible_playbook_python }} {{ operate_root }}/molecule/operate/load.py {{ operate_dir }}/load"
+operate_old_version: 1.33.4
+operate_new_version: 1.34.3
+
+# prepare.yml and upgrade.yml write this file.
+kube_version: "{{ lookup('ansible.builtin.file', operate_dir ~ '/kube_version') }}"
+kube_admin_kubeconfig: "{{ operate_dir }}/admin.conf"
+kubeadm_super_admin_kubeconfig: "{{ operate_dir }}/super-admin.conf"
+etcd_ca_dir: "{{ operate_dir }}/etcd-ca"
+etcd_backup_copy_dir: "{{ operate_dir }}/etcd-backup"
