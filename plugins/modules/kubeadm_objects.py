@@ -90,7 +90,7 @@ def scale_down(host: Host, timeout: int) -> bool:
 
 def work(host: Host, params: Params) -> Result:
     changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
-    dns = find_dns(get(host, *DNS_OBJECTS))
+    dns = find_dns([*get(host, *DNS_OBJECTS), *get(host, "nodes")])
     changes = dns.changes() + policy_changes(host) if dns else []
     for change in [] if host.check_mode else changes:
         verb = "replace" if change.before else "create"

@@ -14,6 +14,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
 from .kubeadm_config import deep_merge
+from .versions import parse_version
 
 Object = Mapping[str, Any]
 
@@ -39,13 +40,14 @@ class Dns(NamedTuple):
     deployment: Object
     service: Object
     daemon_set: Optional[Object]
+    can_prefer_node: bool = True
 
     def changes(self) -> list[Change]:
         """Return the changes after which every node runs CoreDNS and prefers its own pod."""
         desired, changes = _daemon_set(self.deployment["spec"]["template"]), []
         if not self.daemon_set or self.daemon_set["spec"]["template"]["spec"] != desired["spec"]["template"]["spec"]:
             changes.append(Change(self.daemon_set, desired))
-        if self.service["spec"].get("trafficDistribution") != _SAME_NODE:
+        if self.can_prefer_node and self.service["spec"].get("trafficDistribution") != _SAME_NODE:
             changes.append(
                 Change(self.service, deep_merge(self.service, {"spec": {"trafficDistribution": _SAME_NODE}}))
             )
@@ -60,14 +62,17 @@ class Dns(NamedTuple):
 
 
 def find_dns(objects: Iterable[Object]) -> Optional[Dns]:
-    """Return CoreDNS among the objects of kube-system, or None if it is not the add-on of kubeadm."""
+    """Return CoreDNS among the Nodes and the objects of kube-system, or None if it is not the add-on of kubeadm."""
     named = {(item["kind"], item["metadata"]["name"]): item for item in objects}
     deployment, service = named.get(("Deployment", "coredns")), named.get(("Service", "kube-dns"))
     daemon_set = named.get(("DaemonSet", "coredns"))
     if not deployment or not service or service["spec"].get("selector") != {"k8s-app": "kube-dns"}:
         return None
     is_unmanaged = daemon_set and daemon_set["spec"]["selector"] != {"matchLabels": _LABELS}
-    return None if is_unmanaged else Dns(deployment, service, daemon_set)
+    # PreferSameNode needs 1.34 on all API servers, and no kubelet is newer than they are.
+    kubelets = (item.get("status", {}).get("nodeInfo", {}).get("kubeletVersion", "") for item in named.values())
+    can_prefer_node = all(version >= (1, 34) for version in map(parse_version, kubelets) if version)
+    return None if is_unmanaged else Dns(deployment, service, daemon_set, can_prefer_node)
 
 
 def _daemon_set(template: Object) -> Object:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Build the kubeadm configuration.
 
-Kubernetes 1.34 to 1.37 read kubeadm.k8s.io/v1beta4 (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4).
+Kubernetes 1.33 to 1.37 read kubeadm.k8s.io/v1beta4 (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4).
 """
 
 from __future__ import annotations

@@ -10,7 +10,7 @@ from typing import NamedTuple, Optional
 
 from .._kube.api.errors import Problem
 
-OLDEST = (1, 34)
+OLDEST = (1, 33)
 NEWEST = (1, 37)
 
 FIX = "set kube_version to that version; no playbook upgrades a cluster yet, so run kubeadm upgrade first"

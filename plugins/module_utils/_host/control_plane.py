@@ -87,7 +87,7 @@ def _patch_yaml(host: Host, text: str, patch: Mapping[str, Any], output: str) ->
 def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str]) -> None:
     """Replace the API server's key and certificate, with its present SANs and `added`, and wait until it serves these.
 
-    It needs no restart, because it watches both files (k8s.io/apiserver pkg/server/dynamiccertificates, 1.34 to 1.37).
+    It needs no restart, because it watches both files (k8s.io/apiserver pkg/server/dynamiccertificates, 1.33 to 1.37).
     """
     address, port = _required_api_server(host)
     staging = os.path.join(host.tmpdir(), "pki")

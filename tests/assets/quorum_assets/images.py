@@ -15,12 +15,12 @@ from quorum_assets.archives import Image, write_archive
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import install
 from quorum_assets.golang import UNOPTIMIZED, linker_flags, toolchain
-from quorum_assets.projects import COREDNS, COREDNS_OF, ETCD, KUBERNETES, minor
+from quorum_assets.projects import COREDNS_OF, ETCD, KUBERNETES, minor
 
 REGISTRY = "registry.k8s.io"
 # What containerd starts by the role's default, and what kubeadm of an older release asks for besides.
 PAUSE = "3.10.2"
-PAUSE_OF = {"v1.34": "3.10.1", "v1.35": "3.10.1"}
+PAUSE_OF = {"v1.33": "3.10", "v1.34": "3.10.1", "v1.35": "3.10.1"}
 WEB = "quorum.invalid/web:1"
 
 CONTROL_PLANE = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
@@ -37,10 +37,10 @@ TABLES_LINKS = [f"ip{family}tables{verb}" for family in ("", "6") for verb in ("
 
 
 def coredns_version(kubernetes: str) -> str:
-    """Return the version of CoreDNS that kubeadm of this Kubernetes version deploys."""
+    """Return the version of the CoreDNS binary for this Kubernetes version. 1.33 shares the build of 1.34."""
     if minor(kubernetes) not in COREDNS_OF:
         raise AssetError(f"the lab cannot run Kubernetes {kubernetes} (expected one of {', '.join(COREDNS_OF)})")
-    return COREDNS_OF[minor(kubernetes)]
+    return COREDNS_OF[max(minor(kubernetes), "v1.34")]
 
 
 def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path, cache: Path) -> None:
@@ -59,7 +59,8 @@ def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path
 
 def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict[str, Image]:
     """Name of the archive → image."""
-    kubernetes, coredns = versions[KUBERNETES.name], versions[COREDNS.name]
+    kubernetes = versions[KUBERNETES.name]
+    coredns = COREDNS_OF[minor(kubernetes)]
 
     def image(name: str, entrypoint: str, *names: str, directory: str = "usr/local/bin/") -> Image:
         files = {f"{directory}{each}": programs[each] for each in names}

@@ -206,7 +206,7 @@ CNI_PLUGINS = Project(
     probe_url=CNI_URL.replace("{file}", "cni-plugins-linux-{arch}-{version}.tgz.sha256"),
 )
 # The CoreDNS version that kubeadm deploys, by Kubernetes minor version. `kubeadm upgrade` expects it.
-COREDNS_OF = {"v1.34": "v1.12.1", "v1.35": "v1.13.1", "v1.36": "v1.14.2", "v1.37": "v1.14.6"}
+COREDNS_OF = {"v1.33": "v1.12.0", "v1.34": "v1.12.1", "v1.35": "v1.13.1", "v1.36": "v1.14.2", "v1.37": "v1.14.6"}
 COREDNS = Project("coredns", COREDNS_OF["v1.37"], ("coredns",), download_coredns, prepare_coredns, coredns_command)
 # What the benchmark of the gate compares it with.
 OTHER_TOOLS = (

@@ -535,7 +535,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
         pytest.param(
             changed(kube_bootstrap="kubeadm", kube_version=1.37),
             GROUPS,
-            [("error value inventory kube_version: 1.37 (a quoted patch version from 1.34 to 1.37, such as '1.37.2')")],
+            [("error value inventory kube_version: 1.37 (a quoted patch version from 1.33 to 1.37, such as '1.37.2')")],
             id="a release that YAML reads as a number",
         ),
         pytest.param(

@@ -54,3 +54,10 @@ def test_the_deployment_runs_until_the_daemon_set_can_take_over(serving, ready, 
 )
 def test_other_dns_setups_stay_unchanged(objects):
     assert find_dns(objects) is None
+
+
+@pytest.mark.parametrize(("version", "expected"), [("v1.33.4", []), ("v1.34.0", ["Service kube-dns"])])
+def test_service_prefers_the_same_node_from_1_34(version, expected):
+    node = {"kind": "Node", "metadata": {"name": "node-1"}, "status": {"nodeInfo": {"kubeletVersion": version}}}
+
+    assert ["DaemonSet coredns", *expected] == list(map(str, find_dns([deployment(), SERVICE, node]).changes()))

@@ -32,7 +32,7 @@ def test_a_version_needs_a_patch_number(text, expected):
 
 
 @pytest.mark.parametrize(
-    ("text", "expected"), [("1.33.9", False), ("1.34.0", True), ("1.37.9", True), ("1.38.0", False), ("2.35.0", False)]
+    ("text", "expected"), [("1.32.9", False), ("1.33.0", True), ("1.37.9", True), ("1.38.0", False), ("2.35.0", False)]
 )
 def test_four_minor_versions_are_supported(text, expected):
     assert expected is supported(parse_version(text))
