@@ -16,8 +16,9 @@ from ..module_utils._kube.api.errors import InputError
 from ..module_utils._kube.api.log_text import one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
 from ..plugin_utils.gate.k8s_results import ModuleFailedError, ansible_diff
-from ..plugin_utils.gate.options import GATE_ARGUMENT_SPEC, GateOptions, type_problems
+from ..plugin_utils.gate.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..plugin_utils.gate.run import run_gate
+from ..plugin_utils.option_values import type_problems
 from ..plugin_utils.plain import plain
 from ..plugin_utils.reports import text
 
@@ -34,7 +35,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         # Ansible stops at a mistyped option. Continue with its default, to report all problems at once.
-        problems = list(type_problems(plain(self._task.args)))
+        problems = list(type_problems(GATE_ARGUMENT_SPEC, plain(self._task.args)))
         defaults = {each.place: GATE_ARGUMENT_SPEC[each.place].get("default") for each in problems}
         dummy, params = self.validate_argument_spec(
             {**GATE_ARGUMENT_SPEC, **{name: {"type": "raw"} for name in defaults}},

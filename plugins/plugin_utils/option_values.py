@@ -12,6 +12,8 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from ..module_utils._kube.api.errors import Problem
+
 MAX_SHOWN_LENGTH = 120
 # The texts that mean the same in a configuration file, in a module and after the filters bool, int and float.
 _SPELLINGS = {"bool": "true|false|yes|no|on|off|1|0", "float": r"-?\d+(\.\d+)?", "int": r"-?\d+"}
@@ -24,6 +26,14 @@ _TYPE_NAMES = {
     "path": "a path",
     "str": "a string",
 }
+
+
+def type_problems(specs: Mapping[str, Any], arguments: Mapping[str, Any]) -> Iterator[Problem]:
+    """Yield a problem for each wrong type or choice. Skip options with suboptions, which may contain secrets."""
+    for name, value in arguments.items():
+        spec = specs.get(name, {})
+        if "options" not in spec and ArgumentSpecValidator({name: spec}).validate({name: value}).errors:
+            yield from (Problem(name, *problem) for problem in value_errors(name, spec, value))
 
 
 def value_errors(name: str, spec: Mapping[str, Any], value: Any, *, raw: bool = False) -> Iterator[tuple[str, str]]:

@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any, BinaryIO, Optional
 
-from .._kube.api.documents import Document, Documents
+from .._kube.api.documents import DEFINITION, STDIN, Document, Documents
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.interning import Interner
 from .._kube.api.objects import Object
@@ -32,6 +32,15 @@ _JSON_START = re.compile(rb'\s*(?:\{\s*"|\[\s*["{\[])')
 _WILDCARD = re.compile(r"[*?\[]")
 
 ObjectFilter = Callable[[Object], bool]
+
+
+class StandardInput(bytes):
+    """A `definition` that was read from standard input."""
+
+
+def source_name(definition: Any) -> str:
+    """Return what stands in place of a file name for the objects of a `definition`."""
+    return STDIN if isinstance(definition, StandardInput) else DEFINITION
 
 
 def load(src: Iterable[str] = (), definition: Any = None, include: Optional[ObjectFilter] = None) -> Documents:
@@ -58,7 +67,7 @@ def load_interned(src: Iterable[str]) -> Documents:
 
 
 def _documents(src: Iterable[str], definition: Any, unreadable: list[dict[str, Any]]) -> Iterator[Document]:
-    sources = [*((path, _read(path)) for path in _files(src)), ("definition", _parse_definition(definition))]
+    sources = [*((path, _read(path)) for path in _files(src)), (source_name(definition), _parse_definition(definition))]
     for file, documents in sources:
         for each in chain.from_iterable(map(_objects, documents)):
             if each.message:
@@ -181,7 +190,7 @@ def _files(src: Iterable[str]) -> list[str]:
     problems: list[Problem] = []
     distinct: dict[str, None] = {}
     for index, path in enumerate(src):
-        files = list(_files_at(os.path.expanduser(path)))
+        files = list(files_at(os.path.expanduser(path)))
         if not files:
             expected = f"a file, a directory with {', '.join(SUFFIXES)} files, or a glob that matches files"
             found = "contains no manifests" if os.path.isdir(path) else "matches no file"
@@ -192,8 +201,11 @@ def _files(src: Iterable[str]) -> list[str]:
     return list(distinct)
 
 
-def _files_at(path: str) -> Iterator[str]:
-    """Special files such as pipes count only if named explicitly. Dangling links count, so that they are reported."""
+def files_at(path: str) -> Iterator[str]:
+    """Yield the manifest files of a path or glob, including those in subdirectories.
+
+    Special files such as pipes count only if named explicitly. Dangling links count, so that they are reported.
+    """
     if os.path.isdir(path):
         for directory, subdirectories, names in os.walk(path):
             subdirectories[:] = sorted(name for name in subdirectories if not name.startswith("."))
@@ -204,7 +216,7 @@ def _files_at(path: str) -> Iterator[str]:
     elif _WILDCARD.search(path):
         for match in sorted(glob.glob(path, recursive=True)):
             if os.path.isfile(match) or (os.path.isdir(match) and os.path.basename(path) != "**"):
-                yield from _files_at(match)
+                yield from files_at(match)
 
 
 def _type_name(value: Any) -> str:

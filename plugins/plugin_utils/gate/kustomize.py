@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from ...module_utils._input.manifests import load
 from ...module_utils._input.yaml_text import parse_yaml
-from ...module_utils._kube.api.documents import Document, Documents
+from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ...module_utils._kube.api.objects import Object, items, mapping, mappings, string_map, text
@@ -22,9 +22,11 @@ from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ...module_utils._kube.api.workloads import api_group
 from ..policy.model import UNBUILT
 
-HOW_TO_BUILD = "kube_gate_kustomize=true (in a task, kustomize: true), which needs kustomize or kubectl"
+HOW_TO_BUILD = (
+    "kubectl gate -k or kube_gate_kustomize=true (in a task, kustomize: true), which needs kustomize or kubectl"
+)
 BUILD_SECONDS = 120
-_FILES = ("kustomization.yaml", "kustomization.yml")
+KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml")
 _BUILDERS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _PATCHES = ("patches", "patchesJson6902", "patchesStrategicMerge")
 _POD_LABELS = "spec.template.metadata.labels"
@@ -62,7 +64,9 @@ def find_kustomizations(loaded: Documents) -> list[Kustomization]:
     files = {str(entry["file"]) for entry in loaded.unreadable}
     files |= {each.file for each in loaded.documents if api_group(each.value) == "kustomize.config.k8s.io"}
     paths = sorted(map(Path, files), key=lambda path: (-len(path.parts), path))
-    return [Kustomization(path, value) for path in paths if path.name in _FILES for value in _read(path)[:1]]
+    return [
+        Kustomization(path, value) for path in paths if path.name in KUSTOMIZATION_FILES for value in _read(path)[:1]
+    ]
 
 
 def build(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documents:
@@ -179,7 +183,7 @@ def _parse(source: str) -> list[Object]:
 
 
 def _files(loaded: Documents) -> set[str]:
-    return {*(each.file for each in loaded.documents), *(entry["file"] for entry in loaded.unreadable)} - {"definition"}
+    return {*(each.file for each in loaded.documents), *(entry["file"] for entry in loaded.unreadable)} - INLINE_SOURCES
 
 
 def _without(loaded: Documents, files: set[str]) -> Documents:

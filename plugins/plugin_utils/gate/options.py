@@ -5,19 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
-
-from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options
 from ...module_utils._input.snapshot import ClusterOptions
-from ...module_utils._kube.api.errors import Problem
 from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.results.schedule import ScheduleOptions
-from ..option_values import value_errors
 
 _K8S_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "apply": {"type": "bool", "default": False},
@@ -76,11 +72,3 @@ class GateOptions(NamedTuple):
             k8s_arguments={name: params[name] for name in passed_through if params[name] is not None},
             **{name: params[name] for name in cls._fields if name in GATE_ARGUMENT_SPEC},
         )
-
-
-def type_problems(arguments: Mapping[str, Any]) -> Iterator[Problem]:
-    """Yield a problem for each wrong type or choice. Skip options with suboptions, which may contain secrets."""
-    for name, value in arguments.items():
-        spec = GATE_ARGUMENT_SPEC.get(name, {})
-        if "options" not in spec and ArgumentSpecValidator({name: spec}).validate({name: value}).errors:
-            yield from (Problem(name, *problem) for problem in value_errors(name, spec, value))

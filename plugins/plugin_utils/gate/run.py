@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
+from ...module_utils._input.manifests import source_name
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.results.apply import ObjectResult
@@ -28,26 +29,43 @@ class GateRun(NamedTuple):
 
     result: GateResult
     changes: list[ObjectResult]
-    passed: bool
+    report_failures: list[str]
     message: str
 
+    @property
+    def passed(self) -> bool:
+        return not (self.result.has_errors or self.report_failures)
 
-def run_gate(options: GateOptions, run_k8s: RunK8s, check_mode: bool, problems: Iterable[Problem] = ()) -> GateRun:
-    """Run all steps. Invalid options raise one `InputError`, together with the known `problems`."""
+
+def run_gate(
+    options: GateOptions,
+    run_k8s: RunK8s | None = None,
+    check_mode: bool = False,
+    problems: Iterable[Problem] = (),
+    *,
+    excerpts: bool = False,
+) -> GateRun:
+    """Run all steps. Invalid options raise one `InputError`, together with the known `problems`.
+
+    Only `run_k8s` can change a cluster. With `excerpts` or a report, findings come with the lines around them.
+    """
     request = read_request(options, problems)
     create_directories(request.reports)
     result = run_checks(request, date.today())
     sent: list[ObjectResult] | None = None
-    if options.state != GATED and not result.has_errors:
+    if run_k8s and options.state != GATED and not result.has_errors:
         result, sent = _apply(request, result, run_k8s, check_mode)
 
     definition = options.manifests.definition
-    inline = {"definition": definition} if isinstance(definition, str) else {}
-    result = result._replace(excerpts=find_excerpts(result.findings, inline, with_text=bool(request.reports)))
+    text = definition.decode("utf-8-sig", "replace") if isinstance(definition, bytes) else definition
+    inline = {source_name(definition): text} if isinstance(text, str) else {}
+    result = result._replace(
+        excerpts=find_excerpts(result.findings, inline, with_text=excerpts or bool(request.reports))
+    )
     failures = write_reports(request.reports, result)
     parts = [policy_test_counts(result), finding_counts(result.summary()), _describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
-    return GateRun(result, changes, not (result.has_errors or failures), "; ".join(filter(None, parts)))
+    return GateRun(result, changes, failures, "; ".join(filter(None, parts)))
 
 
 def _apply(

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from bisect import bisect_right
 from collections import deque
@@ -67,6 +68,8 @@ def find_excerpts(
     # In source order, each document is parsed once and only one is in memory.
     ordered = sorted((each for each in findings if each.object.line), key=attrgetter("object.file", "object.line"))
     for file, in_file in groupby(ordered, key=attrgetter("object.file")):
+        if file not in inline and not os.path.isfile(file):  # A pipe can be read only once.
+            continue
         try:
             lines = (inline[file] if file in inline else Path(file).read_text(encoding="utf-8-sig")).splitlines()
         except (OSError, UnicodeDecodeError):

@@ -16,6 +16,7 @@ from pathlib import PurePath
 from typing import Any
 from urllib.parse import quote
 
+from ...module_utils._kube.api.documents import INLINE_SOURCES
 from ...module_utils._kube.api.findings import SEVERITIES, Finding
 from ...module_utils._kube.api.log_text import safe_json
 from ...module_utils._kube.lint.engine import FINDING_RULES
@@ -85,7 +86,7 @@ def _location(finding: Finding, line: int | None) -> dict[str, Any]:
     subject = finding.object
     full_name = f"{subject.title} {finding.field}" if finding.field else subject.title
     logical = {"logicalLocations": [{"fullyQualifiedName": full_name, "name": subject.name, "kind": "resource"}]}
-    if subject.file in ("", "definition"):
+    if subject.file in ("", *INLINE_SOURCES):
         return logical
     path = PurePath(subject.file)  # A relative path stays relative (3.4.4, RFC 3986).
     uri = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")

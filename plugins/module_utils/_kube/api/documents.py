@@ -9,6 +9,10 @@ from typing import Any, NamedTuple, Optional
 
 from .objects import Object
 
+DEFINITION, STDIN = "definition", "<stdin>"
+INLINE_SOURCES = frozenset([DEFINITION, STDIN])
+"""The values of `Document.file` that are not files."""
+
 
 class Document(NamedTuple):
     """An object and its source. `line` is None if it was not read from text."""

@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The command line of `kubectl-gate`. The `dest` of a flag is the option of the action `manifest` that it sets."""
+
+from __future__ import annotations
+
+import os
+from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormatter
+
+from ..reports import FORMATS
+
+USAGE = "kubectl gate (-f PATH | -k DIR) [options]"
+DESCRIPTION = """\
+Predict what Kubernetes does with manifests. All of them are checked together,
+as one release. The command never changes a cluster.
+
+examples:
+  kubectl gate -R -f manifests/
+  kubectl gate -k overlays/prod --context prod
+  helm template . | kubectl gate -f -
+"""
+EPILOG = "exit code: 0 accepted, 1 errors found, 2 wrong use or unreadable input"
+
+
+def build_parser() -> ArgumentParser:
+    """Return the parser of all flags."""
+    parser = ArgumentParser(
+        "kubectl-gate", USAGE, DESCRIPTION, EPILOG, formatter_class=RawDescriptionHelpFormatter, allow_abbrev=False
+    )
+    parser.add_argument("--version", action="store_true", help="show the version and exit")
+
+    add = parser.add_argument_group("manifests").add_argument
+    add("-f", "--filename", action="extend", nargs="+", metavar="PATH", help="file, directory, glob, or - for stdin")
+    add("-R", "--recursive", action="store_true", help="also read the subdirectories of -f")
+    add("-k", "--kustomize", action="append", metavar="DIR", help="build a kustomization with kustomize or kubectl")
+    add("-n", "--namespace", metavar="NAME", help="namespace of objects that have none")
+    add("--pod-template-paths", action="append", type=_pair, metavar="KIND=PATH", help="pods in a custom resource")
+
+    add = parser.add_argument_group("cluster (without one, scheduling is not checked)").add_argument
+    add("--context", metavar="NAME", help="read the cluster of this kubeconfig context")
+    add("--kubeconfig", metavar="FILE", help="read the cluster of this kubeconfig")
+    add("--live", action="store_const", const=True, help="read the cluster of the current context")
+    add("--snapshot", action="append", metavar="PATH", help="read the cluster's objects from files")
+    add("--snapshot-complete", action="store_true", help="objects that the snapshot lacks do not exist")
+    add("--kubernetes-version", metavar="VERSION", help="such as 1.36 (default: the cluster's, or the newest)")
+    add("--feature-gates", action="extend", type=_switches, metavar="NAME=BOOL,...", help="the cluster's feature gates")
+    add("--scheduler-config", metavar="FILE", help="the cluster's KubeSchedulerConfiguration")
+    add("--pod-network", choices=("none", "routed"), help="the cluster's kube_network")
+
+    add = parser.add_argument_group("checks").add_argument
+    add("--policy", metavar="FILE", help="check your own rules, too")
+    add("--policy-test", action="store_true", help="run the test cases of the policy")
+    add("--rollout", action="store_true", help="simulate the next rollout of new workloads")
+    add("--survive", type=int, metavar="N", help="simulate the loss of N nodes")
+    add("--survive-key", metavar="LABEL", help="lose domains of this node label instead, such as zones")
+    add("--mode", choices=("each", "sequence"), help="check each pod alone, or place all in turn (default)")
+
+    add = parser.add_argument_group("output").add_argument
+    add("-o", "--output", choices=FORMATS, metavar="FORMAT", help=", ".join(FORMATS))
+    add("-v", "--verbose", action="store_true", help="show all findings and tables instead of one screen")
+    add("--report", action="append", type=_report, metavar="[FORMAT=]FILE", help="also write a report to a file")
+    add("--scores", action="store_true", help="add the scores of the nodes to the JSON report")
+    add("--node-memory", metavar="QUANTITY", help="add oom_score_adj on such a node to the JSON report")
+    return parser
+
+
+def _pair(text: str) -> tuple[str, str]:
+    name, separator, value = text.partition("=")
+    if not separator:
+        raise ArgumentTypeError(f"{text!r} (expected NAME=VALUE)")
+    return name, value
+
+
+def _switches(text: str) -> list[tuple[str, bool | str]]:
+    """Parse `A=true,B=false`. Other values stay text, for the gate to report."""
+    return [(name, {"true": True, "false": False}.get(value, value)) for name, value in map(_pair, text.split(","))]
+
+
+def _report(text: str) -> dict[str, str] | str:
+    name, separator, path = text.partition("=")
+    return {"format": name, "path": path} if separator and os.sep not in name else text

@@ -1,0 +1,129 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`kubectl-gate`: convert flags to the options of the action `manifest`, run the gate, and print a report."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import sys
+from argparse import Namespace
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import TextIO
+
+from ...module_utils._input.manifests import StandardInput, files_at
+from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._kube.api.log_text import one_line
+from ...module_utils._kube.results.gate import GateResult
+from ..gate.kustomize import KUSTOMIZATION_FILES
+from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
+from ..gate.run import run_gate
+from ..reports import FORMATS, text
+from ..reports.wording import plural
+from .arguments import build_parser
+
+ACCEPTED, REJECTED, UNUSABLE = 0, 1, 2
+_FLAGS = {**{name: "--" + name.replace("_", "-") for name in GATE_ARGUMENT_SPEC}, "src": "-f", "definition": "-f -"}
+
+
+def run(argv: Sequence[str]) -> int:
+    """Return the exit code. Only the report goes to standard output. Invalid flags raise `SystemExit`."""
+    parser = build_parser()
+    flags = parser.parse_args(argv)
+    if flags.version:
+        _write(sys.stdout, f"kubectl-gate {_version()}\n")
+        return ACCEPTED
+    if not (flags.filename or flags.kustomize or flags.policy_test):
+        parser.error("no manifests (expected -f PATH, -f - or -k DIR; see --help)")
+    try:
+        problems: list[Problem] = []
+        options = _options(flags, problems)
+        outcome = run_gate(options, problems=problems, excerpts=flags.output in ("html", "json"))
+        _write(sys.stdout, _render(outcome.result, flags))
+    except InputError as error:
+        errors = [str(each._replace(place=_with_flag(each.place))) for each in error.problems]
+    except OSError as error:
+        errors = [str(error)]
+    else:
+        errors = outcome.report_failures
+        if not (errors or outcome.result.unreadable):
+            return ACCEPTED if outcome.passed else REJECTED
+    _write(sys.stderr, "".join(f"error: {one_line(each)}\n" for each in errors))
+    return UNUSABLE
+
+
+def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
+    # Like kubectl, accept several paths separated by commas.
+    paths = [path for each in flags.filename or () for path in ([each] if os.path.exists(each) else each.split(","))]
+    src = [
+        file for path in paths if path != "-" for file in ([path] if flags.recursive else _top_level(path, problems))
+    ]
+    src += _kustomizations(flags.kustomize or (), problems)
+    if problems and not src:
+        raise InputError(problems)
+    params = {name: spec.get("default") for name, spec in GATE_ARGUMENT_SPEC.items()}
+    params.update((name, value) for name, value in vars(flags).items() if name in params and value is not None)
+    params.update(
+        src=src,
+        definition=StandardInput(sys.stdin.buffer.read() if sys.stdin else b"") if "-" in paths else None,
+        kustomize=bool(flags.kustomize),
+        feature_gates=dict(flags.feature_gates or ()),
+        pod_template_paths=dict(flags.pod_template_paths or ()),
+        live=flags.live or flags.context is not None or flags.kubeconfig is not None,
+    )
+    return GateOptions.from_params(params)
+
+
+def _top_level(path: str, problems: list[Problem]) -> list[str]:
+    """Replace a directory by its own files, as kubectl does without -R, but never skip the others silently."""
+    files = list(files_at(path)) if os.path.isdir(path) else []
+    own = [file for file in files if file == os.path.join(path, os.path.basename(file))]
+    if own == files:
+        return [path]
+    if own:
+        skipped = plural(len(files) - len(own), "file")
+        _write(sys.stderr, f"warning: skipped {skipped} in subdirectories of {one_line(path)}; add -R to check all\n")
+    else:
+        problems.append(Problem("-f", f"{path} has manifests only in subdirectories", "-R to read them"))
+    return own
+
+
+def _kustomizations(directories: Sequence[str], problems: list[Problem]) -> Iterator[str]:
+    for directory in directories:
+        files = (os.path.normpath(os.path.join(directory, name)) for name in KUSTOMIZATION_FILES)
+        if file := next(filter(os.path.isfile, files), None):
+            yield file
+        else:
+            problems.append(Problem("-k", f"{directory} is not a kustomization", "a directory with kustomization.yaml"))
+
+
+def _with_flag(place: str) -> str:
+    """Replace an option such as `src[0]` at the start of a place by its flag. A file such as `policy.yml` stays."""
+    return re.sub(r"^(\w+)(\[\d+\])?(?=$|: )", lambda match: _FLAGS.get(match[1], match[0]), place)
+
+
+def _render(result: GateResult, flags: Namespace) -> str:
+    if flags.output not in (None, "text"):
+        return FORMATS[flags.output].render(result)
+    render = text.render if flags.verbose or flags.output else text.render_brief
+    color = sys.stdout.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+    return render(result, color, shutil.get_terminal_size((100, 0)).columns)
+
+
+def _write(stream: TextIO, content: str) -> None:
+    """Write UTF-8 in any locale. A reader that stops early, such as `head`, does not change the exit code."""
+    with suppress(BrokenPipeError):
+        stream.buffer.write(content.encode(errors="backslashreplace"))
+        stream.buffer.flush()
+
+
+def _version() -> str:
+    from importlib.metadata import PackageNotFoundError, version
+
+    try:
+        return version("quorum-kube")
+    except PackageNotFoundError:
+        return "(not installed with pip)"
