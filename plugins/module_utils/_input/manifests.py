@@ -111,7 +111,7 @@ def _list_errors(value: Object, place: str = "items") -> Iterator[str]:
 def _parse_definition(definition: Any) -> Iterator[ParsedDocument]:
     if isinstance(definition, (str, bytes)):
         yield from _parse_text(
-            definition.encode("utf-8", "surrogatepass") if isinstance(definition, str) else definition
+            definition.encode("utf-8", "surrogatepass") if isinstance(definition, str) else bytes(definition)
         )
         return
     for index, value in enumerate(definition if isinstance(definition, list) else [definition]):

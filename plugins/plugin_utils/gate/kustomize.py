@@ -22,9 +22,7 @@ from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ...module_utils._kube.api.workloads import api_group
 from ..policy.model import UNBUILT
 
-HOW_TO_BUILD = (
-    "kubectl gate -k or kube_gate_kustomize=true (in a task, kustomize: true), which needs kustomize or kubectl"
-)
+HOW_TO_BUILD = "kube_gate_kustomize=true (task: kustomize: true; kubectl gate: -k), which needs kustomize or kubectl"
 BUILD_SECONDS = 120
 KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml")
 _BUILDERS = (("kustomize", "build"), ("kubectl", "kustomize"))
