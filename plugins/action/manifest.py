@@ -54,6 +54,8 @@ class ActionModule(ActionBase):
             return dict(result, failed=True, passed=False, msg=message, problems=listed)
         except ModuleFailedError as error:
             return {**result, "failed": True, "msg": one_line(f"{K8S}: {error}")}
+        for warning in run.warnings:
+            self._display.warning(warning)
         render = text.render if self._display.verbosity else text.render_brief
         self._show(render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
         result["_ansible_verbose_override"] = True  # With -v, the return values would bury the report.

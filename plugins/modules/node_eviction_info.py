@@ -85,7 +85,7 @@ version:
 
 from typing import Any
 
-from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess
+from ..module_utils._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._clients.kubelet import KubeletStats, read_kubelet_stats
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.quantity import parse_quantity

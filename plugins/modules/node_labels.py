@@ -186,7 +186,8 @@ unjoined:
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, connect
+from ..module_utils._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
+from ..module_utils._clients.kube_api import connect
 from ..module_utils._host.host import Host
 from ..module_utils._host.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
 from ..module_utils._kube.api.errors import InputError, Problem

@@ -264,7 +264,7 @@ unreadable:
 
 from typing import Any
 
-from ..module_utils._clients.kube_api import ClusterAccess
+from ..module_utils._clients.access import ClusterAccess
 from ..module_utils._host.host import Host
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, ManifestOptions
 from ..module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options, schedule_request

@@ -73,7 +73,7 @@ import filecmp
 import os
 import tempfile
 
-from ..module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess
+from ..module_utils._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._clients.snapshot_writer import write_snapshot
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem

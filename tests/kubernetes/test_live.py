@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api
+from ansible_collections.quorum.kube.plugins.module_utils._clients import api_reader, kube_api
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -100,7 +100,7 @@ def test_the_result_equals_the_event_and_that_for_a_snapshot(plane: ControlPlane
     event = event_of(plane.client, PENDING)
     lists = [
         {"apiVersion": version, "kind": f"{kind}List", "items": plane.client.list(kind, version)}
-        for version, kind in kube_api.KINDS
+        for version, kind in api_reader.KINDS
         if kind in RESOURCES.get(version, {})
     ]
 
@@ -116,7 +116,7 @@ def test_the_result_equals_the_event_and_that_for_a_snapshot(plane: ControlPlane
 
 @pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
 def test_paged_lists_are_complete(plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(kube_api, "PAGE_SIZE", 2)
+    monkeypatch.setattr(api_reader, "PAGE_SIZE", 2)
     access = kube_api.ClusterAccess.from_params({"kubeconfig": str(plane.kubeconfig)})
 
     found = {each["kind"]: len(each["items"]) for each in kube_api.live_objects(access).lists}
@@ -160,3 +160,12 @@ def test_an_unreachable_cluster_is_one_clear_error() -> None:
 
     assert nowhere["msg"].startswith("the live cluster: ")
     assert both["msg"].startswith("live: true together with cluster_objects (expected a live cluster or a snapshot")
+
+
+@pytest.mark.filterwarnings("ignore:Unverified HTTPS request")
+def test_every_kind_of_a_snapshot_is_found(plane: ControlPlane) -> None:
+    access = kube_api.ClusterAccess.from_params({"kubeconfig": str(plane.kubeconfig)})
+
+    found = [each["kind"] for each in kube_api.live_objects(access).lists]
+
+    assert [f"{kind}List" for _version, kind in api_reader.KINDS] == found

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api, snapshot_writer
+from ansible_collections.quorum.kube.plugins.module_utils._clients import api_reader, kube_api, snapshot_writer
 from ansible_collections.quorum.kube.tests.kubernetes import faults
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -71,7 +71,7 @@ def test_the_page_size_does_not_change_the_objects(plane: ControlPlane, monkeypa
     unpaged, paged = io.BytesIO(), io.BytesIO()
 
     counts = snapshot_writer.write_snapshot(admin, unpaged).counts
-    monkeypatch.setattr(kube_api, "PAGE_SIZE", 1)
+    monkeypatch.setattr(api_reader, "PAGE_SIZE", 1)
 
     assert counts == snapshot_writer.write_snapshot(admin, paged).counts
     assert objects(unpaged) == objects(paged)

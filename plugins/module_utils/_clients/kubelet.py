@@ -12,7 +12,8 @@ from urllib.parse import quote
 
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.objects import mapping, mappings, text
-from .kube_api import ApiError, ClusterAccess, cluster_version, connect, list_objects
+from .access import ClusterAccess
+from .kube_api import ApiError, cluster_version, connect, list_objects
 
 
 class KubeletStats(NamedTuple):

@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from typing import Any, BinaryIO, NamedTuple
 
 from .._kube.api.snapshot_fields import snapshot_header
-from .kube_api import ClusterAccess, cluster_version, connect, snapshot_pages
+from .access import ClusterAccess
+from .kube_api import cluster_version, connect, reader_of
 
 
 class SnapshotSummary(NamedTuple):
@@ -27,7 +28,7 @@ def write_snapshot(access: ClusterAccess, file: BinaryIO) -> SnapshotSummary:
     warnings: list[str] = []
     with connect(access) as client:
         version = cluster_version(client)
-        for api_version, kind, page in snapshot_pages(client, warnings):
+        for api_version, kind, page in reader_of(client).snapshot_pages(warnings):
             counts[kind] = counts.get(kind, 0) + len(page)
             if page:
                 _write_line(file, {"apiVersion": api_version, "kind": f"{kind}List", "items": page})

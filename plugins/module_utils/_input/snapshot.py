@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._clients.kube_api import ACCESS_ARGUMENT_SPEC, ClusterAccess, check_access, live_objects
+from .._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from .._kube.api.documents import Documents
 from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
@@ -65,7 +65,9 @@ def read_cluster(options: ClusterOptions) -> ClusterInput:
     offline = " and ".join(name for name in ("snapshot", "cluster_objects") if getattr(options, name))
     if options.live and offline:
         collector.problems.append(Problem("live", f"true together with {offline}", "a live cluster or a snapshot"))
-    elif options.live:
+    elif options.live and not options.access.reader:
+        from .._clients.kube_api import check_access
+
         collector.collect(lambda: check_access(options.access), None)
     objects = [*(document.value for document in files.documents), *options.cluster_objects]
     snapshot = Snapshot(objects, complete=options.snapshot_complete)
@@ -81,7 +83,12 @@ def fetch_live(cluster: ClusterInput) -> ClusterInput:
     """Return a live cluster with its current objects, and any other cluster unchanged."""
     if not cluster.live:
         return cluster
-    lists, warnings, version = live_objects(cluster.access)
+    if cluster.access.reader:
+        lists, warnings, version = cluster.access.reader.live_objects()
+    else:
+        from .._clients.kube_api import live_objects
+
+        lists, warnings, version = live_objects(cluster.access)
     return cluster._replace(snapshot=Snapshot(lists, cluster.snapshot.complete, version), warnings=warnings)
 
 

@@ -14,6 +14,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import TextIO
 
+from ...module_utils._clients.api_reader import ApiReader
 from ...module_utils._input.manifests import StandardInput, files_at
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.log_text import one_line
@@ -42,6 +43,7 @@ def run(argv: Sequence[str]) -> int:
         problems: list[Problem] = []
         options = _options(flags, problems)
         outcome = run_gate(options, problems=problems, excerpts=flags.output in ("html", "json"))
+        _write(sys.stderr, "".join(f"warning: {one_line(each)}\n" for each in outcome.warnings))
         _write(sys.stdout, _render(outcome.result, flags))
     except InputError as error:
         errors = [str(each._replace(place=_with_flag(each.place))) for each in error.problems]
@@ -74,7 +76,22 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
         pod_template_paths=dict(flags.pod_template_paths or ()),
         live=flags.live or flags.context is not None or flags.kubeconfig is not None,
     )
-    return GateOptions.from_params(params)
+    options = GateOptions.from_params(params)
+    return _with_context(options, flags, problems) if options.cluster.live else options
+
+
+def _with_context(options: GateOptions, flags: Namespace, problems: list[Problem]) -> GateOptions:
+    """Read the cluster without kubernetes.core. As in kubectl, the context also has the default namespace."""
+    from .connection import Connection, StatusError
+    from .kubeconfig import read_context
+
+    try:
+        context = read_context(flags.kubeconfig, flags.context)
+    except InputError as error:
+        raise InputError([*problems, *error.problems]) from None
+    access = options.cluster.access._replace(reader=ApiReader(Connection(context).get, StatusError))
+    manifests = options.manifests._replace(namespace=flags.namespace or context.namespace or "default")
+    return options._replace(cluster=options.cluster._replace(access=access), manifests=manifests)
 
 
 def _top_level(path: str, problems: list[Problem]) -> list[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._clients.kube_api import ACCESS_ARGUMENT_SPEC
+from ...module_utils._clients.access import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options
 from ...module_utils._input.snapshot import ClusterOptions

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ...module_utils._input.manifests import source_name
 from ...module_utils._kube.api.errors import InputError, Problem
@@ -16,12 +16,13 @@ from ...module_utils._kube.results.apply import ObjectResult
 from ...module_utils._kube.results.gate import GATED, GateResult
 from ..reports.excerpts import find_excerpts
 from ..reports.wording import finding_counts, policy_test_counts
-from .apply import Applier, RunK8s, server_findings
 from .checks import run_checks
 from .options import GateOptions
 from .report_files import create_directories, write_reports
 from .request import Request, read_request
-from .rollout import rollout_finding, wait_for_rollouts
+
+if TYPE_CHECKING:
+    from .apply import RunK8s
 
 
 class GateRun(NamedTuple):
@@ -31,6 +32,7 @@ class GateRun(NamedTuple):
     changes: list[ObjectResult]
     report_failures: list[str]
     message: str
+    warnings: list[str]  # What could not be read from the live cluster.
 
     @property
     def passed(self) -> bool:
@@ -65,12 +67,17 @@ def run_gate(
     failures = write_reports(request.reports, result)
     parts = [policy_test_counts(result), finding_counts(result.summary()), _describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
-    return GateRun(result, changes, failures, "; ".join(filter(None, parts)))
+    return GateRun(
+        result, changes, failures, "; ".join(filter(None, parts)), request.cluster.warnings if request.cluster else []
+    )
 
 
 def _apply(
     request: Request, result: GateResult, run_k8s: RunK8s, check_mode: bool
 ) -> tuple[GateResult, list[ObjectResult] | None]:
+    from .apply import Applier, server_findings
+    from .rollout import rollout_finding, wait_for_rollouts
+
     applier = Applier(result.documents, request.options, run_k8s)
     planned = applier.dry_run()
     after_dry_run = result.with_findings(server_findings(planned))

@@ -6,11 +6,9 @@
 from __future__ import annotations
 
 import json
-from typing import NamedTuple
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api
-from ansible_collections.quorum.kube.plugins.module_utils._input import snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._clients import access, api_reader, kube_api
 from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_options import (
     SCHEDULE_ARGUMENT_SPEC,
 )
@@ -44,7 +42,7 @@ def test_the_options_are_those_of_kubernetes_core():
     name = "ansible_collections.kubernetes.core.plugins.module_utils.args_common"
     upstream = pytest.importorskip(name, exc_type=ImportError, reason="the collection kubernetes.core is not installed")
 
-    assert bare(upstream.AUTH_ARG_SPEC) == bare(kube_api.ACCESS_ARGUMENT_SPEC)
+    assert bare(upstream.AUTH_ARG_SPEC) == bare(access.ACCESS_ARGUMENT_SPEC)
 
 
 def test_only_a_live_cluster_needs_kubernetes_core(monkeypatch):
@@ -84,8 +82,8 @@ def test_when_the_live_cluster_is_read(monkeypatch, is_live, options):
         calls.append(params)
         return kube_api.LiveObjects([{"kind": "NodeList", "items": [NODE]}], ["a warning"])
 
-    monkeypatch.setattr(snapshot, "live_objects", lists)
-    monkeypatch.setattr(snapshot, "check_access", lambda _params: None)
+    monkeypatch.setattr(kube_api, "live_objects", lists)
+    monkeypatch.setattr(kube_api, "check_access", lambda _params: None)
 
     found = schedule_info.work(None, {**DEFAULTS, "definition": POD, **options})
 
@@ -102,14 +100,10 @@ def test_objects_and_a_running_cluster_exclude_each_other():
 def test_secrets_of_a_kubeconfig_mapping():
     users = [{"name": "u", "user": {"token": "t", "exec": {"env": []}, "auth-provider": {"config": {"id-token": "i"}}}}]
 
-    assert {"t", "i"} == kube_api.ClusterAccess.from_params(
+    assert {"t", "i"} == access.ClusterAccess.from_params(
         {"kubeconfig": {"users": users, "clusters": [{"name": "c"}]}}
     ).secrets()
-    assert set() == kube_api.ClusterAccess.from_params({"kubeconfig": "/path"}).secrets()
-
-
-class Response(NamedTuple):
-    data: bytes
+    assert set() == access.ClusterAccess.from_params({"kubeconfig": "/path"}).secrets()
 
 
 class ApiError(Exception):
@@ -121,16 +115,15 @@ class ApiError(Exception):
 class Pods:
     """A fake resource that returns or raises its pages in turn, and records the requests."""
 
-    def __init__(self, monkeypatch, *pages):
+    def __init__(self, *pages):
         self.pages, self.requests = list(pages), []
-        monkeypatch.setattr(kube_api, "ApiError", ApiError)
 
-    def get(self, **options):
+    def get(self, _path, options):
         self.requests.append(options)
         page = self.pages.pop(0)
         if isinstance(page, ApiError):
             raise page
-        return Response(json.dumps(page).encode())
+        return page
 
 
 def page(*names, token=None):
@@ -138,16 +131,20 @@ def page(*names, token=None):
 
 
 def names(pods):
-    return [item["metadata"]["name"] for found in kube_api._pages(pods) for item in found]
+    return [
+        item["metadata"]["name"]
+        for found in api_reader.ApiReader(pods.get, ApiError).pages("/pods", {})
+        for item in found
+    ]
 
 
-def test_an_expired_list_continues_with_the_new_token(monkeypatch):
+def test_an_expired_list_continues_with_the_new_token():
     gone = ApiError(410, json.dumps({"metadata": {"continue": "newer"}}))
-    pods = Pods(monkeypatch, page("a", token="older"), gone, page("b", token="more"), page())
+    pods = Pods(page("a", token="older"), gone, page("b", token="more"), page())
 
     assert ["a", "b"] == names(pods)
-    every = {"limit": kube_api.PAGE_SIZE, "serialize": False}
-    tokens = [{}, {"_continue": "older"}, {"_continue": "newer"}, {"_continue": "more"}]
+    every = {"limit": api_reader.PAGE_SIZE}
+    tokens = [{}, {"continue": "older"}, {"continue": "newer"}, {"continue": "more"}]
     assert [{**every, **token} for token in tokens] == pods.requests
 
 
@@ -160,9 +157,9 @@ def test_an_expired_list_continues_with_the_new_token(monkeypatch):
         ApiError(500, json.dumps({"metadata": {"continue": "newer"}})),
     ],
 )
-def test_a_list_without_a_new_token_fails(monkeypatch, error):
+def test_a_list_without_a_new_token_fails(error):
     with pytest.raises(ApiError):
-        names(Pods(monkeypatch, page("a", token="older"), error))
+        names(Pods(page("a", token="older"), error))
 
 
 def busy(status, seconds):
@@ -171,19 +168,19 @@ def busy(status, seconds):
 
 def test_retry_after_is_honored(monkeypatch):
     slept = []
-    monkeypatch.setattr(kube_api.time, "sleep", slept.append)
+    monkeypatch.setattr(api_reader.time, "sleep", slept.append)
 
-    assert ["a"] == names(Pods(monkeypatch, busy(504, "1"), busy(429, "7"), page("a")))
+    assert ["a"] == names(Pods(busy(504, "1"), busy(429, "7"), page("a")))
     assert [1, 7] == slept
 
 
 @pytest.mark.parametrize(
     ("error", "times"),
-    [(busy(504, "0"), kube_api.ATTEMPTS), (busy(403, "1"), 1), (ApiError(504), 1), (busy(504, "soon"), 1)],
+    [(busy(504, "0"), api_reader.ATTEMPTS), (busy(403, "1"), 1), (ApiError(504), 1), (busy(504, "soon"), 1)],
 )
 def test_retries_are_limited(monkeypatch, error, times):
-    monkeypatch.setattr(kube_api.time, "sleep", lambda seconds: None)
-    pods = Pods(monkeypatch, *[error] * 20)
+    monkeypatch.setattr(api_reader.time, "sleep", lambda seconds: None)
+    pods = Pods(*[error] * 20)
 
     with pytest.raises(ApiError):
         names(pods)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._input import snapshot as _snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import snapshot_header
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate import request as gate_request
@@ -106,7 +106,7 @@ def test_feature_gates_follow_the_version_of_the_live_cluster(monkeypatch, expec
         return given
 
     monkeypatch.setattr(gate_request, "fetch_live", read_live)
-    monkeypatch.setattr(_snapshot, "check_access", lambda _params: None)
+    monkeypatch.setattr(kube_api, "check_access", lambda _params: None)
     given = {"definition": POD, "live": True, "feature_gates": gates}
 
     if expected:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.gate import PRESENT
-from ansible_collections.quorum.kube.plugins.plugin_utils.gate import run
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate import rollout, run
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.k8s_results import ansible_diff
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports import text
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import options
@@ -81,7 +81,7 @@ def test_a_cluster_that_goes_away_takes_no_result_with_it(gate, monkeypatch):
     def watch(_request, _changes):
         raise InputError([Problem("the live cluster", "connection refused", "a cluster")])
 
-    monkeypatch.setattr(run, "wait_for_rollouts", watch)
+    monkeypatch.setattr(rollout, "wait_for_rollouts", watch)
 
     returned, _calls = gate(CONFIG)
 

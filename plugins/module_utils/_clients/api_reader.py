@@ -1,0 +1,156 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""List the objects of a cluster page by page, with any HTTP client."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from .._kube.api.errors import InputError, Problem
+from .._kube.api.interning import Interner
+from .._kube.api.objects import text
+from .._kube.api.snapshot_fields import prune_object, server_version
+
+KINDS = (
+    ("v1", "Node"),
+    ("v1", "Pod"),
+    ("v1", "Namespace"),
+    ("v1", "PersistentVolume"),
+    ("v1", "PersistentVolumeClaim"),
+    ("v1", "Service"),
+    ("v1", "LimitRange"),
+    ("v1", "ResourceQuota"),
+    ("v1", "ServiceAccount"),
+    ("v1", "ReplicationController"),
+    ("apps/v1", "DaemonSet"),
+    ("apps/v1", "Deployment"),
+    ("apps/v1", "ReplicaSet"),
+    ("apps/v1", "StatefulSet"),
+    ("batch/v1", "CronJob"),
+    ("batch/v1", "Job"),
+    ("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
+    ("apiregistration.k8s.io/v1", "APIService"),
+    ("networking.k8s.io/v1", "Ingress"),
+    ("networking.k8s.io/v1", "IngressClass"),
+    ("rbac.authorization.k8s.io/v1", "ClusterRoleBinding"),
+    ("rbac.authorization.k8s.io/v1", "RoleBinding"),
+    ("autoscaling/v2", "HorizontalPodAutoscaler"),
+    ("policy/v1", "PodDisruptionBudget"),
+    ("scheduling.k8s.io/v1", "PriorityClass"),
+    ("node.k8s.io/v1", "RuntimeClass"),
+    ("storage.k8s.io/v1", "StorageClass"),
+    ("storage.k8s.io/v1", "CSINode"),
+    ("storage.k8s.io/v1", "CSIDriver"),
+    ("storage.k8s.io/v1", "CSIStorageCapacity"),
+    ("storage.k8s.io/v1", "VolumeAttachment"),
+    ("storage.k8s.io/v1", "VolumeAttributesClass"),
+    ("resource.k8s.io/v1", "DeviceClass"),
+    ("resource.k8s.io/v1", "ResourceClaimTemplate"),
+)
+"""The kinds in a cluster snapshot: those that validation, scheduling and the lint rules read."""
+
+PAGE_SIZE = 500
+ATTEMPTS = 10
+_FORBIDDEN, _NOT_FOUND, _GONE = 403, 404, 410
+_BUSY = frozenset([429, 500, 503, 504])
+
+Page = list[dict[str, Any]]
+
+
+class LiveObjects(NamedTuple):
+    """A List object for each readable kind, a warning for each other kind, and the API server's version."""
+
+    lists: list[dict[str, Any]]
+    warnings: list[str]
+    version: str = ""
+
+
+class ApiReader(NamedTuple):
+    """`get(path, query)` returns decoded JSON, or raises `error` with `status`, `reason`, `headers` and `body`."""
+
+    get: Callable[[str, Mapping[str, Any]], Any]
+    error: Any
+
+    def live_objects(self) -> LiveObjects:
+        """Return the cluster's objects of all `KINDS`, or raise InputError."""
+        lists: dict[str, dict[str, Any]] = {}
+        warnings: list[str] = []
+        interner = Interner()
+        for version, kind, page in self.snapshot_pages(warnings):
+            lists.setdefault(kind, {"apiVersion": version, "kind": f"{kind}List", "items": []})
+            lists[kind]["items"] += map(interner.intern, page)
+        try:
+            return LiveObjects(list(lists.values()), warnings, server_version(self._get_with_retries("/version", {})))
+        except self.error as error:
+            raise cluster_error(f"cannot get the version: {error.status} {error.reason}") from None
+
+    def snapshot_pages(self, warnings: list[str]) -> Iterator[tuple[str, str, Page]]:
+        """Yield the API version, the kind and the pruned objects of each page of all `KINDS`.
+
+        Skip a kind that is not served. Skip a forbidden kind with a warning, but raise InputError for nodes and pods.
+        """
+        for version, kind in KINDS:
+            try:
+                for page in self.pages(f"/{'apis' if '/' in version else 'api'}/{version}/{_plural(kind)}", {}):
+                    yield version, kind, [prune_object({"apiVersion": version, "kind": kind, **item}) for item in page]
+            except self.error as error:  # noqa: PERF203
+                failure = f"cannot list {_plural(kind)}: {error.status} {error.reason}"
+                if error.status not in (_FORBIDDEN, _NOT_FOUND) or kind in ("Node", "Pod"):
+                    raise cluster_error(failure) from None
+                if error.status == _FORBIDDEN:
+                    warnings.append(f"{failure}; results that depend on them are unknown")
+
+    def pages(self, path: str, query: Mapping[str, str]) -> Iterator[Page]:
+        """Yield the pages of a list.
+
+        If the continue token expires, go on with the newer one in the error (apiserver `storage/etcd3/errors.go`): the
+        alternative, one request for the complete list, does not scale.
+        """
+        token = ""
+        while True:
+            position = {"continue": token} if token else {}
+            try:
+                response = self._get_with_retries(path, {"limit": PAGE_SIZE, **query, **position})
+            except self.error as error:
+                replacement = _replacement_token(error)
+                if replacement in ("", token):
+                    raise
+                token = replacement
+                continue
+            yield response.get("items") or []
+            token = (response.get("metadata") or {}).get("continue") or ""
+            if not token:
+                return
+
+    def _get_with_retries(self, path: str, query: Mapping[str, Any], attempts: int = ATTEMPTS) -> Any:
+        """Retry if an overloaded server sends Retry-After."""
+        try:
+            return self.get(path, query)
+        except self.error as error:
+            seconds = str((error.headers or {}).get("Retry-After", ""))
+            if attempts == 1 or error.status not in _BUSY or not seconds.isdecimal():
+                raise
+        time.sleep(int(seconds))
+        return self._get_with_retries(path, query, attempts - 1)
+
+
+def cluster_error(found: str) -> InputError:
+    """Return the error for a cluster that cannot be read."""
+    return InputError([Problem("the live cluster", found, "access through kubeconfig, context or host")])
+
+
+def _plural(kind: str) -> str:
+    """Return the resource of a kind in `KINDS`."""
+    name = kind.lower()
+    return f"{name[:-1]}ies" if name.endswith("y") else f"{name}es" if name.endswith("s") else f"{name}s"
+
+
+def _replacement_token(error: Any) -> str:
+    try:
+        return text(json.loads(error.body)["metadata"]["continue"]) if error.status == _GONE else ""
+    except (KeyError, TypeError, ValueError):
+        return ""
