@@ -5,17 +5,24 @@
 
 from __future__ import annotations
 
+import json
+import time
+from pathlib import Path
 from typing import Any
 
 from ansible import constants
+from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
+from ..plugin_utils.inventory.nodes import declared_nodes
 from ..plugin_utils.plain import plain
-from ..plugin_utils.status.cluster import problems, render
+from ..plugin_utils.status.certificates import read_admin_certificate
+from ..plugin_utils.status.cluster import as_dict, render
 from ..plugin_utils.status.context import StatusContext, host_status
 from ..plugin_utils.topology_fact import topology
 
 OPTIONS = ("host", "haproxy", "endpoint", "logins", "etcd", "backup")
+FAILING_STATES = {"never": (), "problem": ("problem",), "warning": ("problem", "warning")}
 
 
 class ActionModule(ActionBase):
@@ -34,10 +41,24 @@ class ActionModule(ActionBase):
         names = [host["name"] for host in cluster["hosts"]]
         failed = set(variables["ansible_play_hosts_all"]) - set(variables["ansible_play_hosts"])
         results = {name: self._results(hostvars[name], options) for name in names}
-        context = StatusContext(cluster, [host_status(name, results[name], name in failed) for name in names])
-        lines = problems(context)
-        self._display.display(render(context), color=constants.COLOR_WARN if lines else constants.COLOR_OK)
-        return {**result, "changed": False, "problems": lines}
+        hosts, now = [host_status(name, results[name], name in failed) for name in names], time.time()
+        admin = read_admin_certificate(cluster["kubeconfig"], now)
+        context = StatusContext(cluster, hosts, now, admin, declared_nodes(hostvars, variables["groups"]))
+        report = as_dict(context)
+        color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
+        self._display.display(render(context), color=color)
+        if cluster["status_json"]:
+            self._write(Path(cluster["status_json"]).expanduser(), report)
+        if report["state"] in FAILING_STATES[cluster["status_fail_on"]]:
+            result.update(failed=True, msg=f"the cluster has a {report['state']}; see above")
+        return {**result, "changed": False, "problems": report["problems"]}
+
+    @staticmethod
+    def _write(path: Path, report: dict[str, Any]) -> None:
+        try:
+            path.write_text(json.dumps(report, indent=2) + "\n", encoding="utf-8")
+        except OSError as error:
+            raise AnsibleActionFail(f"kube_status_json: {path}: {error.strerror} (expected a writable file)") from None
 
     @staticmethod
     def _results(variables: Any, options: dict[str, list[str]]) -> dict[str, Any]:

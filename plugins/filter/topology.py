@@ -48,7 +48,8 @@ _value:
     - C(bootstrap), C(cluster_name), C(domain), C(etcd_allow_even_members), C(external_lb_method),
       C(external_lb_proxy_address), C(external_lb_proxy_port), C(network), C(network_manifests) (as absolute paths),
       C(pod_subnet), C(preflight_clock_seconds), C(preflight_ignore), C(service_subnet), C(source), C(source_dir),
-      C(source_remote) and C(version) have the value or default of the variable C(kube_<key>).
+      C(source_remote), C(version), C(certificate_*) and C(status_*)
+      have the value or default of the variable C(kube_<key>).
     - C(address), C(address_only), C(mode), C(name), C(port) and C(vrid) have that of C(kube_ha_<key>), and
       C(kubeconfig) has that of C(kube_admin_kubeconfig).
     - C(url) is the URL of the API endpoint with its IP address. C(api_port) is the port of kube-apiserver.

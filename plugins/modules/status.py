@@ -12,7 +12,8 @@ short_description: "Internal: show the state of the cluster"
 author:
   - The quorum.kube authors (@quorum-kube)
 description:
-  - Shows the VIP, services, API servers, SSH logins, nodes and problems. Never fails because of a problem.
+  - Shows the VIP, services, API servers, SSH logins, nodes, warnings and problems.
+  - Writes the file C(kube_status_json), and fails as C(kube_status_fail_on) requests.
   - Runs on the Ansible controller. Each option lists registered variables; the first that was not skipped is used.
 extends_documentation_fragment:
   - quorum.kube.attributes

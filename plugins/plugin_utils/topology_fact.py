@@ -21,6 +21,9 @@ from .preflight.role_options import role_options
 
 _PLAIN_SETTINGS = (
     "bootstrap",
+    "certificate_renew_all",
+    "certificate_renew_before_days",
+    "certificate_timer",
     "cluster_name",
     "domain",
     "external_lb_method",
@@ -31,6 +34,8 @@ _PLAIN_SETTINGS = (
     "source",
     "source_dir",
     "source_remote",
+    "status_fail_on",
+    "status_json",
     "version",
 )
 """Keys that hold the value of the variable `kube_<key>`."""

@@ -45,13 +45,15 @@ def _node(node: Object) -> Node:
         not_ready_reason="" if ready.get("status") == "True" else ready.get("message") or "no status from the kubelet",
         cordoned=bool(node["spec"].get("unschedulable")),
         version=node.get("status", {}).get("nodeInfo", {}).get("kubeletVersion", ""),
-        labels=len(node["metadata"].get("labels", {})),
-        taints=tuple(map(_format_taint, node["spec"].get("taints", []))),
+        labels=tuple(map("=".join, node["metadata"].get("labels", {}).items())),
+        taints=tuple(map(format_taint, node["spec"].get("taints", []))),
         conditions=tuple(name for name in _BAD_CONDITIONS if _condition(node, name).get("status") == "True"),
+        addresses=tuple(entry["address"] for entry in node.get("status", {}).get("addresses", ())),
     )
 
 
-def _format_taint(taint: Mapping[str, str]) -> str:
+def format_taint(taint: Mapping[str, str]) -> str:
+    """Return a taint as kubectl shows it."""
     value = f"={taint['value']}" if taint.get("value") else ""
     return f"{taint['key']}{value}:{taint['effect']}"
 

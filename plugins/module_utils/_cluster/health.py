@@ -7,6 +7,9 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple, Optional
 
+DAY = 86400
+YEAR = 365 * DAY
+
 
 class UnitHealth(NamedTuple):
     """A systemd unit. `active` is its ActiveState, and `text` its state for people."""
@@ -42,18 +45,25 @@ class Certificate(NamedTuple):
     path: str
     seconds_left: float
     lifetime_seconds: float
+    next_validity_seconds: float = YEAR  # of the certificate that replaces it
+
+    @property
+    def valid(self) -> bool:
+        """Whether its validity has begun and has not ended."""
+        return 0 < self.seconds_left <= self.lifetime_seconds
 
 
 class Node(NamedTuple):
-    """A node. `labels` is the number of its labels; `conditions` are the true ones besides Ready."""
+    """A node. `labels` are `key=value`; `conditions` are the true ones besides Ready."""
 
     name: str
     not_ready_reason: str
     cordoned: bool
     version: str
-    labels: int
+    labels: tuple[str, ...]
     taints: tuple[str, ...]
     conditions: tuple[str, ...]
+    addresses: tuple[str, ...] = ()
 
 
 class Pod(NamedTuple):

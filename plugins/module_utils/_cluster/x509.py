@@ -31,6 +31,12 @@ class Element(NamedTuple):
     encoded: bytes
 
 
+def client_certificate(kubeconfig: str, part: str = "certificate") -> str:
+    """Return the embedded client certificate of a kubeconfig in PEM, or its "key"; "" if it has none."""
+    embedded = re.search(rf"client-{part}-data: (\S+)", kubeconfig)
+    return base64.b64decode(embedded[1]).decode("ascii") if embedded else ""
+
+
 def public_key_hash(pem: str) -> str:
     """Return kubeadm's CA certificate hash: `sha256:` and the digest of the SubjectPublicKeyInfo (RFC 7469)."""
     fields = [element for element in _fields(pem) if element.tag != _VERSION]

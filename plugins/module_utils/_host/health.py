@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import base64
 import json
 import math
 import os
@@ -16,14 +15,15 @@ from typing import Optional
 
 from .._clients.https import HttpClient, tls_context
 from .._cluster.api_health import cluster_health
-from .._cluster.health import Certificate, ClusterHealth, Component, FileSystem, UnitHealth
-from .._cluster.x509 import validity
+from .._cluster.expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, parse_certificate
+from .._cluster.health import YEAR, Certificate, ClusterHealth, Component, FileSystem, UnitHealth
 from .._net.host_facts import memory_bytes
 from .host import CommandResult, Host
 from .services import Service
 
 ADMIN_CONF = "/etc/kubernetes/admin.conf"
 MANIFESTS = "/etc/kubernetes/manifests"
+TIMER_SETTINGS = "/etc/quorum.kube/certificates.json"
 
 _UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
 _COMPONENTS = (
@@ -39,7 +39,8 @@ _CERTIFICATES = (
     "/etc/kubernetes/etcd/*.crt",
     "/etc/kubernetes/pki/*.crt",
     "/etc/kubernetes/pki/etcd/*.crt",
-    "/var/lib/kubelet/pki/kubelet-client-current.pem",
+    KUBELET_CLIENT,
+    KUBELET_SERVING,
 )
 _QUERIES = (
     ("nodes,pods,leases,services,deployments,daemonsets", "--namespace=kube-system"),
@@ -118,16 +119,17 @@ def _used_percent(used: int, available: int) -> int:
     return math.ceil(100 * used / (used + available)) if used > 0 else 0
 
 
-def certificates(host: Host) -> Iterator[Certificate]:
-    """Yield the certificates of Kubernetes and etcd. Skip files without one, such as the kubelet's kubeconfig."""
+def certificates(host: Host, validity_seconds: Optional[float] = None) -> Iterator[Certificate]:
+    """Yield the certificates of Kubernetes and etcd. Skip files without one, such as the kubelet's kubeconfig.
+
+    `validity_seconds` is that of the next control plane certificates; by default, of those that the timer issues.
+    """
+    with suppress(ValueError, LookupError, TypeError):
+        validity_seconds = validity_seconds or json.loads(host.read(TIMER_SETTINGS))["validity_seconds"]
     for path in (path for pattern in _CERTIFICATES for path in host.glob(pattern)):
-        text = host.read(path)
-        embedded = re.search(r"client-certificate-data: (\S+)", text)
-        try:
-            not_before, not_after = validity(base64.b64decode(embedded[1]).decode() if embedded else text)
-        except (ValueError, IndexError, StopIteration):
-            continue
-        yield Certificate(path, not_after - host.clock.time(), not_after - not_before)
+        if certificate := parse_certificate(path, host.read(path), host.clock.time()):
+            validity = validity_seconds if validity_seconds and path in CONTROL_PLANE else YEAR
+            yield certificate._replace(next_validity_seconds=validity)
 
 
 def kubectl(host: Host, kubeconfig: str, *args: str) -> CommandResult:

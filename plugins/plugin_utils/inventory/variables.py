@@ -185,6 +185,9 @@ class Variable(NamedTuple):
 VARIABLES: Mapping[str, Variable] = {
     "kube_admin_kubeconfig": Variable(_string, ""),
     "kube_bootstrap": Variable(_one_of("kubeadm", "none"), "kubeadm"),
+    "kube_certificate_renew_all": Variable(_boolean, False),
+    "kube_certificate_renew_before_days": Variable(_integer(1, 36500), 90),
+    "kube_certificate_timer": Variable(_boolean, True),
     "kube_cluster_name": Variable(_name, "kubernetes"),
     "kube_control_plane_schedulable": Variable(_boolean, per_host=True),
     "kube_domain": Variable(_domain, ""),
@@ -246,6 +249,8 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_source": Variable(_one_of("urls", "local", "packages"), "urls"),
     "kube_source_dir": Variable(_directory, ""),
     "kube_source_remote": Variable(_boolean, False),
+    "kube_status_fail_on": Variable(_one_of("never", "problem", "warning"), "never"),
+    "kube_status_json": Variable(_string, ""),
     "kube_version": Variable(_version, "1.37.2"),
 }
 

@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
 
 from ...module_utils._cluster.expiry import describe
-from ...module_utils._cluster.health import Node
+from ...module_utils._cluster.health import Certificate, Node, as_data
 from ..table import table
-from .checks import endpoint, etcd, hosts, kubernetes, resilience
+from .certificates import timestamp
+from .checks import endpoint, etcd, hosts, kubernetes, outlook, resilience
 from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
@@ -41,6 +43,7 @@ CHECKS = (
     resilience.protections,
 )
 """Causes come before their effects. Each check yields one line for each problem."""
+WARNING_CHECKS = (outlook.version_support, outlook.version_drift, outlook.node_drift)
 
 
 def problems(context: StatusContext) -> list[str]:
@@ -48,16 +51,57 @@ def problems(context: StatusContext) -> list[str]:
     return [line for check in CHECKS for line in check(context)]
 
 
+def warnings(context: StatusContext) -> list[str]:
+    """Return the lines of all checks for what works today, but needs attention."""
+    return [line for check in WARNING_CHECKS for line in check(context)]
+
+
+def as_dict(context: StatusContext) -> dict[str, Any]:
+    """Return the JSON report, which docs/status.md describes."""
+    found = {"problems": problems(context), "warnings": warnings(context)}
+    return {
+        "cluster": context.topology["cluster_name"],
+        "time": timestamp(context.now),
+        "state": "problem" if found["problems"] else "warning" if found["warnings"] else "healthy",
+        **found,
+        "hosts": [
+            {
+                "name": host.name,
+                "unknown_reason": host.unknown_reason,
+                "holds_vip": host.health.holds_vip,
+                "file_systems": as_data(host.health.file_systems),
+                "etcd_backup_age_seconds": host.backup.get("age_seconds"),
+            }
+            for host in context.hosts
+        ],
+        "nodes": as_data(context.cluster.nodes),
+        "certificates": [
+            {"host": name, "path": entry.path, "seconds_left": round(entry.seconds_left)}
+            for entry, name in _certificates(context)
+        ],
+    }
+
+
+def _certificates(context: StatusContext) -> list[tuple[Certificate, str]]:
+    """Return all certificates with their hosts, in the order in which they expire."""
+    pairs = [(entry, host.name) for host in context.hosts for entry in host.health.certificates]
+    pairs += [(context.admin_certificate, "localhost")] if context.admin_certificate else []
+    return sorted(pairs, key=lambda pair: pair[0].seconds_left)
+
+
 def render(context: StatusContext) -> str:
     """Return the complete status text. It ends with the problems, or with one line if there are none."""
     lines = [f"  {problem}" for problem in problems(context)]
     scope = " on the hosts of this run" if any(host.unknown_reason == EXCLUDED for host in context.hosts) else ""
+    notes = [f"  {warning}" for warning in warnings(context)]
+    scope += ", but see the warnings" if notes else ""
     sections = [
         list(_header(context)),
         table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(host) for host in context.hosts]),
         _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in context.hosts}),
         _matrix("SSH logins, from row to column", {host.name: _login_cells(host) for host in context.hosts}),
         _node_table(context.cluster.nodes),
+        [f"warnings ({len(notes)}):", *notes] if notes else [],
         [f"problems ({len(lines)}):", *lines] if lines else [f"everything is healthy{scope}"],
     ]
     return "\n\n".join("\n".join(section) for section in sections if section)
@@ -75,8 +119,7 @@ def _header(context: StatusContext) -> Iterator[str]:
     yield from etcd.summary(context)
     if context.kubeadm_nodes and topology["network"] == "routed":
         yield "pod network: routed, which does not enforce NetworkPolicy"
-    if certificates := [(entry, host.name) for host in context.hosts for entry in host.health.certificates]:
-        first, name = min(certificates, key=lambda pair: pair[0].seconds_left)
+    for first, name in _certificates(context)[:1]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
 
 
@@ -93,7 +136,7 @@ def _node_table(nodes: Sequence[Node]) -> list[str]:
     rows = []
     for node in nodes:
         state = ("not ready" if node.not_ready_reason else "ready") + (", cordoned" if node.cordoned else "")
-        rows.append([node.name, state, node.version, str(node.labels), ", ".join(node.taints) or "-"])
+        rows.append([node.name, state, node.version, str(len(node.labels)), ", ".join(node.taints) or "-"])
     return table(("node", "state", "version", "labels", "taints"), rows) if rows else []
 
 

@@ -10,7 +10,7 @@ from functools import cache
 from typing import Any, NamedTuple, Union, get_args, get_origin, get_type_hints
 
 from ...module_utils._cluster import clocks
-from ...module_utils._cluster.health import ClusterHealth, HostHealth, UnitHealth
+from ...module_utils._cluster.health import Certificate, ClusterHealth, HostHealth, UnitHealth
 
 API_BACKEND = "kube_api"
 EXCLUDED = "excluded from this run"
@@ -42,6 +42,9 @@ class StatusContext(NamedTuple):
 
     topology: Mapping[str, Any]
     hosts: Sequence[HostStatus]
+    now: float = 0  # seconds since the epoch
+    admin_certificate: Certificate | None = None  # in the controller's kubeconfig
+    declared_nodes: Sequence[Mapping[str, Any]] = ()  # the result of the filter with this name
 
     def inspected_hosts(self, only: Container[str] | None = None) -> list[HostStatus]:
         """Return the hosts on which health_info succeeded, in inventory order."""

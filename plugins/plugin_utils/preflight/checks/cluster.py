@@ -9,7 +9,7 @@ import os
 from collections.abc import Iterator
 from ipaddress import ip_address
 
-from ....module_utils._cluster.expiry import expiring
+from ....module_utils._cluster.expiry import HORIZON_DAYS, expiring
 from ....module_utils._cluster.health import Certificate
 from ....module_utils._kube.api.versions import default_feature_gates
 from ....module_utils._kube.nodes.declarations import DeclarationParser
@@ -55,9 +55,11 @@ def network_policy(topology: Topology) -> Findings:
 
 
 def certificates(context: PreflightContext) -> Findings:
-    """Warn about certificates that expire soon. An expired one of an API server is an error."""
+    """Warn about certificates that are due. An expired API server that site cannot renew is an error."""
+    before_days = context.topology.settings["kube_certificate_renew_before_days"] or HORIZON_DAYS
     for host, info in context.inspected_hosts():
-        for found, fix, blocks_site in expiring(Certificate(**entry) for entry in info.get("certificates", ())):
+        entries = (Certificate(**entry) for entry in info.get("certificates", ()))
+        for found, fix, blocks_site in expiring(entries, before_days, context.topology.uses_kubeadm):
             severity = ERROR if blocks_site else WARNING
             yield PreflightFinding("certificates", host.name, "certificates", found, "a timely renewal", fix, severity)
 

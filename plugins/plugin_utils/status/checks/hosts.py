@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....module_utils._cluster import clocks
-from ....module_utils._cluster.expiry import expiring
+from ....module_utils._cluster.expiry import RENEW, describe, expiring, is_due
+from ....module_utils._cluster.health import YEAR
 from ..context import EXCLUDED, StatusContext, group_by_error
 
 MAX_DISK_PERCENT = 85
@@ -31,7 +32,9 @@ def units(context: StatusContext) -> Iterator[str]:
         for unit in host.health.units:
             if unit.name not in required and not unit.name.startswith("quorum-kube-"):
                 continue
-            if unit.active == "failed" or (unit.permanent and unit.active not in ("active", "reloading")):
+            if unit.active == "failed" and not unit.permanent:
+                yield f"the last run of {unit.name} on {host.name} failed; see journalctl --unit={unit.name}"
+            if unit.permanent and unit.active not in ("active", "reloading"):
                 yield f"{unit.name} on {host.name} is {unit.text}"
             if unit.suspended:
                 yield f"{unit.name} on {host.name} is suspended; run systemctl kill --signal=CONT {unit.name}"
@@ -94,10 +97,16 @@ def clock_skew(context: StatusContext) -> Iterator[str]:
 
 
 def certificates(context: StatusContext) -> Iterator[str]:
-    """Report certificates that have expired or expire soon."""
+    """Report certificates that have expired or are due for renewal."""
+    before_days, managed = context.topology["certificate_renew_before_days"], bool(context.kubeadm_nodes)
     for host in context.hosts:
-        for expiry in expiring(host.health.certificates):
+        for expiry in expiring(host.health.certificates, before_days, managed):
             yield f"on {host.name}, the certificate {expiry.found}; {expiry.fix}"
+    if admin := context.admin_certificate:
+        validities = (entry.next_validity_seconds for host in context.hosts for entry in host.health.certificates)
+        if is_due(admin._replace(next_validity_seconds=min(validities, default=YEAR)), before_days):
+            fix = RENEW if managed else "replace it"
+            yield f"on the controller, the kubeconfig {admin.path} {describe(admin)}; {fix}"
 
 
 def logins(context: StatusContext) -> Iterator[str]:

@@ -88,6 +88,11 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
     hosts = found.pop("hosts")
     assert [3, 6, 5] == [len(found.pop(key)) for key in ("etcd_members", "hosts_entries", "ssh_trust_hosts")]
     assert {
+        "certificate_renew_all": False,
+        "certificate_renew_before_days": 90,
+        "certificate_timer": True,
+        "status_fail_on": "never",
+        "status_json": "",
         "cluster_name": "guide",
         "domain": "k8s.lan",
         "mode": "keepalived",

@@ -42,7 +42,7 @@ def test_f7_the_validity_of_a_certificate_is_read(host):
     host.write("/etc/kubernetes/admin.conf", "client-certificate-data: damaged")
     month = pytest.approx(30 * 86400, abs=600)
 
-    assert [("/etc/kubernetes/pki/ca.crt", month, month)] == list(health.certificates(host))
+    assert [("/etc/kubernetes/pki/ca.crt", month, month, 365 * 86400)] == list(health.certificates(host))
 
 
 @pytest.mark.parametrize(
@@ -83,5 +83,5 @@ def test_nodes_and_leases_are_parsed(host):
 
     cluster = read_cluster(host, node, *leases)
 
-    assert (("n1", "down", True, "", 0, ("a=b:NoExecute",), ("PIDPressure",)),) == cluster.nodes
+    assert (("n1", "down", True, "", (), ("a=b:NoExecute",), ("PIDPressure",), ()),) == cluster.nodes
     assert ("kube-scheduler",) == cluster.leaderless

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from datetime import datetime
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.expiry import DAY
@@ -20,8 +21,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import
     UnitHealth,
     as_data,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.versions import NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes, resilience
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import CHECKS, render
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks.outlook import END_OF_LIFE
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import CHECKS, as_dict, render, warnings
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 
@@ -34,9 +37,9 @@ VARIABLES = {
     "kube_network": "routed",
 }
 TOPOLOGY = topology({"m1": VARIABLES}, {"all": ["m1"], "kube_control_plane": ["m1"]})
-NODE = Node("m1", "", False, "v1.37.2", 2, (), ())
+NODE = Node("m1", "", False, "v1.37.2", ("disk=ssd", "zone=a"), (), ())
 PROXY = Pod("kube-proxy-x", "kube-proxy", "m1", "", False)
-RENEW = "no playbook renews it: run kubeadm certs renew all and restart the control plane, see docs/certificates.md"
+RENEW = "run quorum.kube.certificates"
 KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 
 
@@ -109,7 +112,7 @@ CASES = {
     "a failed service of a timer": (
         hosts.units,
         units("quorum-kube-x", "failed", permanent=False),
-        ["quorum-kube-x on m1 is failed"],
+        ["the last run of quorum-kube-x on m1 failed; see journalctl --unit=quorum-kube-x"],
     ),
     "resources at their limits": (
         hosts.resources,
@@ -142,7 +145,7 @@ CASES = {
     "F7 an expired etcd certificate": (
         hosts.certificates,
         certificates(-3 * DAY, "/etc/etcd/pki/peer.crt"),
-        ["on m1, the certificate /etc/etcd/pki/peer.crt expired 3 days ago; run quorum.kube.etcd"],
+        [f"on m1, the certificate /etc/etcd/pki/peer.crt expired 3 days ago; {RENEW}"],
     ),
     "F7 the kubelet still has time to renew": (hosts.certificates, certificates(37 * DAY, KUBELET_CERT), []),
     "a broken control plane": (
@@ -240,3 +243,47 @@ def test_the_nodes_are_shown():
 
     assert "  m1    ready, cordoned  v1.37.2  2       dedicated=db:NoExecute" in shown.splitlines()
     assert "everything is healthy" not in shown
+
+
+DECLARED = {"name": "m1", "address": "10.0.0.1", "labels": {"zone": "a"}, "taints": []}
+UPGRADE = "raise kube_version and run quorum.kube.upgrade"
+
+
+@pytest.mark.parametrize(
+    ("day", "changes", "expected"),
+    [
+        ("2027-07-30", {}, []),
+        ("2027-07-31", {}, [f"Kubernetes 1.37 reaches its end of life on 2027-10-28; {UPGRADE}"]),
+        ("2027-10-29", {}, [f"Kubernetes 1.37 reached its end of life on 2027-10-28; {UPGRADE}"]),
+        (
+            "2027-01-01",
+            {"version": "v1.37.1"},
+            ["kube_version is 1.37.2, but 1.37.1 runs on m1; run quorum.kube.upgrade"],
+        ),
+        ("2027-01-01", {"labels": ("zone=b",)}, ["the node m1 lacks zone=a; run quorum.kube.node_labels"]),
+        ("2027-01-01", {"addresses": ("10.0.0.9",)}, ["the node m1 has the address 10.0.0.9, not 10.0.0.1"]),
+        (
+            "2027-01-01",
+            {"name": "x"},
+            ["the node x is not in the inventory; add it there, or remove it from the cluster"],
+        ),
+    ],
+)
+def test_warnings(day, changes, expected):
+    now = datetime.fromisoformat(f"{day}T12:00Z").timestamp()
+
+    assert expected == warnings(context(cluster(NODE._replace(**changes)))._replace(now=now, declared_nodes=[DECLARED]))
+
+
+def test_every_supported_version_has_an_end_of_life():
+    assert [(1, minor) for minor in range(OLDEST[1], NEWEST[1] + 1)] == list(END_OF_LIFE)
+
+
+def test_o14_the_report_includes_the_kubeconfig_of_the_controller():
+    admin = Certificate("/site/guide.conf", 89 * DAY, 365 * DAY)
+
+    report = as_dict(context(HostHealth())._replace(admin_certificate=admin))
+
+    assert "problem" == report["state"]
+    assert f"on the controller, the kubeconfig /site/guide.conf expires in 89 days; {RENEW}" in report["problems"]
+    assert [{"host": "localhost", "path": admin.path, "seconds_left": 89 * DAY}] == report["certificates"]
