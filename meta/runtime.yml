@@ -11,9 +11,13 @@ plugin_routing:
       action_plugin: quorum.kube.host_info
     host_probe:
       redirect: quorum.kube.host_info
+    node_certificates:
+      action_plugin: quorum.kube.host_info
 action_groups:
   kube:
     - affinity_info
+    - certificate_plan
+    - certificate_timer
     - config_files
     - container_images
     - container_runtime_info
@@ -51,6 +55,7 @@ action_groups:
     - kubelet_update
     - load_balancer_info
     - manifest
+    - node_certificates
     - node_drain
     - node_eviction_info
     - node_labels

@@ -34,6 +34,7 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
+  vars_files: [steps/etcd_values.yml]
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
@@ -47,7 +48,5 @@
         tasks_from: client
         apply:
           tags: etcd
-      vars:
-        etcd_cluster_name: "{{ __topology.cluster_name }}"
       when: __topology.etcd_mode == 'external'
       tags: always

@@ -29,6 +29,8 @@
     kubeadm_cert_sans: >-
       {{ [__topology.address] + __control_plane | map(attribute='name') + __control_plane | map(attribute='fqdn')
          + __control_plane | map(attribute='addresses') | flatten }}
+    kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
+    kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
     kubeadm_cluster_name: "{{ __topology.cluster_name }}"
     kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
     kubeadm_service_subnet: "{{ __topology.service_subnet }}"

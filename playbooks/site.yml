@@ -28,6 +28,30 @@
 - name: Set up etcd
   ansible.builtin.import_playbook: etcd.yml
 
+# Before the plays that need the API. The plays of etcd and kubeadm do the rest of the playbook certificates.
+- name: Renew the certificates of the nodes
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  tags: certificates
+  vars:
+    __quiet: true
+  tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+
+    - name: Stop unless the collection manages the cluster
+      ansible.builtin.meta: end_play
+      when: __topology.bootstrap != 'kubeadm'
+
+    - name: Check the certificates
+      ansible.builtin.import_tasks: steps/certificate_plan.yml
+
+    - name: Renew the certificates that are due
+      ansible.builtin.include_tasks: steps/certificate_renewal.yml
+      when: __renewal.steps | length > 0 and not ansible_check_mode
+
 # Check mode cannot preview the plays that need the new endpoint and its certificates.
 - name: Set up the API endpoint
   ansible.builtin.import_playbook: load_balancer.yml

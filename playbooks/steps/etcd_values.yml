@@ -7,3 +7,6 @@ etcd_source: "{{ __topology.source }}"
 etcd_source_dir: "{{ __topology.source_dir }}"
 etcd_source_remote: "{{ __topology.source_remote }}"
 etcd_stacked: "{{ __topology.etcd_mode == 'stacked' }}"
+etcd_cert_renew_before_days: >-
+  {{ 36500 if __topology.certificate_renew_all else hostvars[inventory_hostname].etcd_cert_renew_before_days
+     | default(__topology.certificate_renew_before_days) }}

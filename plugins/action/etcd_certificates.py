@@ -44,11 +44,11 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         host = self._key_files(task_vars, directory=options["directory"], owners=owners)
 
         issued: dict[str, dict[str, Any]] = {}
-        files = {}
+        files, lifetime = {}, ca.lifetime(options["valid_days"], now())
         for name, certificate in desired.items():
             public_key = host["public_keys"][name]
             current = ca.inspect(host["certificates"][name], public_key)
-            if reasons := renewal_reasons(current, certificate, now(), options["renew_days"]):
+            if reasons := renewal_reasons(current, certificate, now(), options["renew_days"], lifetime):
                 issued[name] = {"reasons": reasons}
                 if not check_mode:
                     files[name], expires = ca.sign(public_key, certificate, options["valid_days"], now())

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The action of the modules `host_info` and `health_info`, which adds the controller's time to reveal clock skew."""
+"""The action of `host_info` and similar modules, which adds the controller's time to reveal clock skew."""
 
 from __future__ import annotations
 

@@ -76,11 +76,16 @@ class CertificateAuthority:
             usages=frozenset(usage for usage, oid in USAGES.items() if oid in usages),
         )
         matches_key = _public_pem(certificate) == public_key.strip()
-        return CurrentCertificate(content, self._has_signed(certificate), matches_key, certificate.not_valid_after_utc)
+        start, end = certificate.not_valid_before_utc, certificate.not_valid_after_utc
+        return CurrentCertificate(content, self._has_signed(certificate), matches_key, end, end - start)
+
+    def lifetime(self, days: int, now: datetime) -> timedelta:
+        """Return how long a new certificate is valid."""
+        return min(timedelta(days=days), self._certificate.not_valid_after_utc - now)
 
     def sign(self, public_key: str, desired: DesiredCertificate, days: int, now: datetime) -> tuple[str, datetime]:
         """Return a PEM certificate and its expiration, which is not later than that of the CA."""
-        expires = min(now + timedelta(days=days), self._certificate.not_valid_after_utc)
+        expires = now + self.lifetime(days, now)
         key: Any = serialization.load_pem_public_key(public_key.encode())
         subject = {NameOID.ORGANIZATION_NAME: desired.organization, NameOID.COMMON_NAME: desired.common_name}
         builder = (

@@ -88,6 +88,12 @@ class HttpClient(NamedTuple):
                 head += chunk
         return status_code(head), certificate
 
+    def certificate(self, timeout: float) -> bytes:
+        """Return the server's certificate in DER."""
+        tcp = socket.create_connection((self.address, self.port), timeout)
+        with tcp, self.context.wrap_socket(tcp, server_hostname=self.server_name or self.address) as connection:
+            return connection.getpeercert(binary_form=True) or b""
+
     @contextmanager
     def _send(self, path: str, json_body: Optional[str], timeout: Callable[[], float]) -> Iterator[ssl.SSLSocket]:
         name = self.server_name or self.address

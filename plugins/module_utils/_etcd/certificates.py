@@ -35,6 +35,7 @@ class CurrentCertificate(NamedTuple):
     signed_by_ca: bool
     matches_key: bool
     expires: datetime
+    lifetime: timedelta
 
 
 API_SERVER_CERTIFICATES = {"client": DesiredCertificate("kube-apiserver-etcd-client")}
@@ -62,9 +63,13 @@ def trusts_other_ca(host_bundle: str, controller_bundle: str) -> bool:
 
 
 def renewal_reasons(
-    current: Optional[CurrentCertificate], desired: DesiredCertificate, now: datetime, renew_days: int
+    current: Optional[CurrentCertificate],
+    desired: DesiredCertificate,
+    now: datetime,
+    renew_days: int,
+    lifetime: timedelta = timedelta(),
 ) -> list[str]:
-    """Return all reasons to issue the certificate."""
+    """Return all reasons to issue the certificate. `lifetime` is that of a new one."""
     if current is None:
         return ["it does not exist"]
     reasons = []
@@ -76,6 +81,8 @@ def renewal_reasons(
         reasons.append(f"it expired on {current.expires.date()}")
     elif current.expires - now < timedelta(days=renew_days):
         reasons.append(f"it expires on {current.expires.date()}, in less than {renew_days} days")
+    elif current.lifetime < lifetime / 2:
+        reasons.append(f"it lasts {current.lifetime.days} days, and a new one {lifetime.days}")
     actual = current.content
     if (actual.common_name, actual.organization) != (desired.common_name, desired.organization):
         reasons.append(f"its subject is {actual.common_name}, not {desired.common_name}")

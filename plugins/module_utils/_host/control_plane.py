@@ -25,6 +25,7 @@ from .info import listening
 
 WAIT_SECONDS = 120
 
+_BACK_OFF_SECONDS = 30
 _ADVERTISED = re.compile(r"kube-apiserver\.advertise-address\.endpoint: \W*([\da-f.:]+)\]?:(\d+)")
 # Kubernetes documentation, "Ports and Protocols".
 _PORTS = {"kube-controller-manager": 10257, "kube-scheduler": 10259}
@@ -119,7 +120,14 @@ def restart_component(host: Host, name: str) -> None:
     old = component_processes(host, name)
     for pid in old:
         host.run(["sh", "-c", f"kill -TERM {pid}"])  # minimal hosts have only the shell's kill
+    end_back_off(host, name, old)
     wait_for_component(host, name, old)
+
+
+def end_back_off(host: Host, name: str, old: set[int]) -> None:
+    """Restart the kubelet unless a component soon has a new process. After repeated exits, it waits up to 5 minutes."""
+    if not host.poll(lambda: component_processes(host, name) - old, bool, _BACK_OFF_SECONDS, interval=0.5):
+        host.run(["systemctl", "restart", "kubelet"])
 
 
 def component_processes(host: Host, name: str) -> set[int]:

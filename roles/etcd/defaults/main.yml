@@ -65,8 +65,8 @@ etcd_secure_logging: true
 # Lifetime of a new CA in days.
 etcd_ca_valid_days: 3650
 
-# Lifetime of a new certificate in days.
-etcd_cert_valid_days: 365
+# Lifetime of a new certificate in days. Only a run can renew it, so the default is that of the CA.
+etcd_cert_valid_days: 3650
 
 # Remaining lifetime in days below which a run renews a certificate.
 etcd_cert_renew_before_days: 90

@@ -115,9 +115,9 @@ argument_specs:
         type: int
         default: 3650
       etcd_cert_valid_days:
-        description: Lifetime of a new certificate in days.
+        description: Lifetime of a new certificate in days. Only a run can renew it, so the default is that of the CA.
         type: int
-        default: 365
+        default: 3650
       etcd_cert_renew_before_days:
         description: Remaining lifetime in days below which a run renews a certificate.
         type: int
@@ -271,6 +271,10 @@ argument_specs:
   remove:
     short_description: Remove members from the cluster
     description: Runs on a remaining member. Fails if the cluster would lose its quorum.
+    options: *options
+  renew:
+    short_description: Renew the certificates of a member
+    description: Restarts nothing, and works without a quorum.
     options: *options
   restart_api_servers:
     short_description: Restart the control plane

@@ -49,6 +49,12 @@ kubeadm_endpoint_required: true
 # Additional subject alternative names (SANs) of the API server certificates.
 kubeadm_cert_sans: []
 
+# Whether a control plane node renews its certificates by itself.
+kubeadm_certificate_timer: true
+
+# The timer renews a certificate at least this long before it expires.
+kubeadm_certificate_renew_before_days: 90
+
 # Name of the cluster.
 kubeadm_cluster_name: kubernetes
 
@@ -65,7 +71,7 @@ kubeadm_etcd_endpoints: []
 # nftables.
 kubeadm_proxy_mode: ""
 
-# Fields to merge into the ClusterConfiguration of a new cluster.
+# Fields to merge into the ClusterConfiguration of a new cluster. Renewals use it too.
 kubeadm_cluster_configuration: {}
 
 # Fields of the KubeletConfiguration of a new cluster. Reservations also apply to existing nodes.

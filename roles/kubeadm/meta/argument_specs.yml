@@ -77,6 +77,14 @@ argument_specs:
         type: list
         elements: str
         default: []
+      kubeadm_certificate_timer: &certificate_timer
+        description: Whether a control plane node renews its certificates by itself.
+        type: bool
+        default: true
+      kubeadm_certificate_renew_before_days: &renew_before_days
+        description: The timer renews a certificate at least this long before it expires.
+        type: int
+        default: 90
       kubeadm_cluster_name:
         description: Name of the cluster.
         type: str
@@ -100,7 +108,7 @@ argument_specs:
         default: ""
         choices: ["", iptables, ipvs, nftables]
       kubeadm_cluster_configuration:
-        description: Fields to merge into the ClusterConfiguration of a new cluster.
+        description: Fields to merge into the ClusterConfiguration of a new cluster. Renewals use it too.
         type: dict
         default: {}
       kubeadm_kubelet_configuration:
@@ -164,6 +172,13 @@ argument_specs:
         type: list
         elements: str
         default: []
+  certificate_timer:
+    short_description: Install or remove the timer that renews certificates
+    description: Runs on a control plane node. The entry point C(main) includes it.
+    author: [The quorum.kube authors]
+    options:
+      kubeadm_certificate_timer: *certificate_timer
+      kubeadm_certificate_renew_before_days: *renew_before_days
   kubeconfig:
     short_description: Save the admin kubeconfig on the controller
     description: Writes the file with mode 0600, if the CA or the endpoint differs or the host's certificate is newer.

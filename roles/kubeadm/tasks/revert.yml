@@ -1,4 +1,10 @@
 ---
+- name: Remove the certificate timer
+  quorum.kube.certificate_timer:
+    enabled: false
+    node_name: "{{ kubeadm_node_name }}"
+    address: "{{ kubeadm_address }}"
+
 - name: Reset the node
   quorum.kube.kubeadm:
     command: reset

@@ -58,6 +58,10 @@
     apply: restart
   when: not (ansible_check_mode and kubeadm_state.state != 'joined')
 
+- name: Set up the renewal of certificates
+  ansible.builtin.import_tasks: certificate_timer.yml
+  when: __kubeadm_is_control_plane
+
 - name: Wait for an API server
   ansible.builtin.include_tasks:
     file: inspect.yml

@@ -18,7 +18,9 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates imp
 
 NOW = datetime(2026, 11, 30, tzinfo=timezone.utc)
 DESIRED = DesiredCertificate("m1", "", frozenset({"m1"}), frozenset({"10.77.0.1"}), frozenset({"server", "client"}))
-BASELINE = CurrentCertificate(DESIRED, signed_by_ca=True, matches_key=True, expires=NOW + timedelta(days=364))
+BASELINE = CurrentCertificate(
+    DESIRED, signed_by_ca=True, matches_key=True, expires=NOW + timedelta(days=364), lifetime=timedelta(days=365)
+)
 
 
 def pem(text):
@@ -95,3 +97,8 @@ def test_a_member_has_a_certificate_for_each_of_its_tasks():
         "backup": ("etcd-backup", "", set(), set(), {"client"}),
     } == found
     assert ["etcd", "etcd", "root", "root"] == [certificate.key_owner for certificate in found.values()]
+
+
+@pytest.mark.parametrize(("days", "expected"), [(400, []), (3650, ["it lasts 365 days, and a new one 3650"])])
+def test_o14_a_much_longer_lifetime_applies_at_once(days, expected):
+    assert expected == renewal_reasons(BASELINE, DESIRED, NOW, 90, timedelta(days=days))

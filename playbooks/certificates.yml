@@ -1,0 +1,61 @@
+---
+# Shows when each certificate expires, and renews those that are due, even if the API is down. See docs/certificates.md.
+- name: Renew the certificates
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  tags: certificates
+  vars_files: [steps/etcd_values.yml]
+  pre_tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+
+  tasks:
+    - name: Check the certificates
+      ansible.builtin.import_tasks: steps/certificate_plan.yml
+
+    - name: Stop after the plan in check mode
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode
+
+    - name: Renew the certificates of the external etcd
+      ansible.builtin.include_role:
+        name: quorum.kube.etcd
+        tasks_from: renew
+        apply:
+          any_errors_fatal: true
+      when: inventory_hostname in __renewal.etcd and inventory_hostname in __topology.etcd
+
+    - name: Renew the API server's client certificate for etcd
+      ansible.builtin.include_role:
+        name: quorum.kube.etcd
+        tasks_from: client
+      when: inventory_hostname in __renewal.etcd and inventory_hostname in __topology.control_plane
+
+    - name: Renew the certificates of the nodes
+      ansible.builtin.import_tasks: steps/certificate_renewal.yml
+
+    - name: Update the timer and the controller's kubeconfig
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: "{{ item }}"
+      loop: [certificate_timer, kubeconfig]
+      vars:
+        __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
+        kubeadm_node_name: "{{ __node.node_name }}"
+        kubeadm_address: "{{ __node.address }}"
+        kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
+        kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
+        kubeadm_control_plane_host: "{{ inventory_hostname }}"
+        kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
+        kubeadm_api_url: "{{ __topology.url }}"
+      when:
+        - __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane
+        - __certificates.ca_cert_hash | length > 0
+
+    - name: Show the new certificates
+      ansible.builtin.include_tasks: steps/certificate_plan.yml
+      vars:
+        __renew_all: false
+      when: __renewal.etcd | length > 0 or __renewal.steps | length > 0

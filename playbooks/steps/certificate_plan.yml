@@ -1,0 +1,20 @@
+---
+- name: Get the certificates of the host
+  quorum.kube.node_certificates:
+    step: inspect
+    node_name: "{{ __node.node_name }}"
+    address: "{{ __node.address }}"
+    before_days: "{{ __topology.certificate_renew_before_days }}"
+    renew_all: "{{ __renew_all | default(__topology.certificate_renew_all) }}"
+    cluster_configuration: "{{ kubeadm_cluster_configuration | default({}) }}"
+  vars:
+    __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
+  register: __certificates
+
+- name: Show the certificates and the plan
+  quorum.kube.certificate_plan:
+    states: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__certificates'))) }}"
+    topology: "{{ __topology }}"
+    quiet: "{{ __quiet | default(false) }}"
+  run_once: true
+  register: __renewal

@@ -1,0 +1,73 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The program that the certificate timer of a control plane node runs."""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import sys
+import zipfile
+from collections.abc import Callable
+from typing import Any
+
+from .._cluster.renewal import Settings
+from .._kube.api.errors import InputError
+from . import certificate_renewal
+from .cluster_state import host_lock
+from .control_plane import local_api_server
+from .health import TIMER_SETTINGS
+from .host import Host
+
+SERVICE = "quorum-kube-certificates"
+
+_MAIN = """import sys
+from quorum_kube._host.certificate_timer import main
+sys.exit(main(print))
+"""
+
+
+def archive() -> bytes:
+    """Return the loaded files of module_utils as a Python zip application. The same sources give the same bytes."""
+    package = __name__.rsplit(".", 2)[0]
+    sources = {"__main__.py": _MAIN}
+    modules: dict[str, Any] = dict(sys.modules)
+    for name, module in modules.items():
+        if name.startswith(package):
+            path = name.replace(package, "quorum_kube").replace(".", "/")
+            path += "/__init__.py" if hasattr(module, "__path__") else ".py"
+            sources[path] = module.__spec__.loader.get_source(name) or ""
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as file:
+        for path, text in sorted(sources.items()):
+            file.writestr(zipfile.ZipInfo(path), text)
+    return buffer.getvalue()
+
+
+def renew(host: Host) -> str:
+    """Renew what is due, and return a line for the journal, or "". Skip a control plane that a playbook has stopped."""
+    settings = Settings(**json.loads(host.read(TIMER_SETTINGS)))
+    with host_lock(host):
+        renewal = certificate_renewal.inspect(host, settings)
+        if not (local_api_server(host) and (renewal.due or renewal.restart)):
+            return ""
+        certificate_renewal.issue(host, settings, renewal)
+        certificate_renewal.activate(host, settings, renewal)
+    return f"renewed: {', '.join(renewal.due or renewal.restart)}"
+
+
+def main(log: Callable[[str], None]) -> int:
+    """Run as the systemd service, and return its exit code."""
+    try:
+        log(renew(Host(warn=log, tmpdir=lambda: os.environ["RUNTIME_DIRECTORY"], atomic_move=os.replace)))
+    except json.JSONDecodeError:
+        log(f"{TIMER_SETTINGS} is missing or damaged; run quorum.kube.certificates")
+    except InputError as error:
+        log(str(error))
+    except OSError as error:
+        log(f"{error.filename or 'the host'}: {error.strerror or error}")
+    else:
+        return 0
+    return 1
