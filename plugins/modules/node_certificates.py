@@ -57,10 +57,11 @@ import signal
 from ..module_utils._cluster.expiry import Kind, kind
 from ..module_utils._cluster.health import as_data
 from ..module_utils._cluster.renewal import OPTIONS, Settings, parse_settings
-from ..module_utils._host import certificate_renewal, health
+from ..module_utils._host import certificate_renewal
 from ..module_utils._host.certificate_files import sign_kubelet_client
 from ..module_utils._host.certificate_timer import SERVICE
 from ..module_utils._host.cluster_state import PKI, ca_cert_hash, host_lock
+from ..module_utils._host.health import certificates, components
 from ..module_utils._host.host import Host
 from ..module_utils._host.services import Service
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -76,12 +77,12 @@ ARGUMENT_SPEC = {
 
 
 def inspect(host: Host, settings: Settings) -> Result:
-    started, certificates = host.clock.time(), tuple(health.certificates(host, settings.validity_seconds))
+    started, found = host.clock.time(), tuple(certificates(host, settings.validity_seconds))
     return {
-        "certificates": as_data(certificates),
+        "certificates": as_data(found),
         "renewal": as_data(certificate_renewal.inspect(host, settings)),
-        "etcd_due": [entry.path for entry in certificates if kind(entry.path) is Kind.ETCD and settings.selects(entry)],
-        "unhealthy": [component.name for component in health.components(host) if component.error],
+        "etcd_due": [entry.path for entry in found if kind(entry.path) is Kind.ETCD and settings.selects(entry)],
+        "unhealthy": [component.name for component in components(host) if component.error],
         "ca_cert_hash": ca_cert_hash(host),
         "clock": {"started": started, "ended": host.clock.time()},
     }

@@ -30,8 +30,9 @@ from .._cluster.expiry import (
 from .._cluster.health import YEAR, Certificate
 from .._cluster.renewal import Settings
 from .._kube.api.errors import InputError, Problem
-from . import certificate_files, control_plane, health
+from . import certificate_files, control_plane
 from .cluster_state import PKI, read_record
+from .health import MANIFESTS, certificates
 from .host import Host
 from .services import Service
 
@@ -59,7 +60,7 @@ def inspect(host: Host, settings: Settings) -> Renewal:
     """Return what the node needs; nothing unless the collection has made the host a node."""
     if not (read_record(host) or {}).get("done"):
         return Renewal()
-    found = {entry.path: entry for entry in health.certificates(host, settings.validity_seconds)}
+    found = {entry.path: entry for entry in certificates(host, settings.validity_seconds)}
     is_control_plane = control_plane.local_api_server(host) is not None
     paths = [*(CONTROL_PLANE if is_control_plane else ()), KUBELET_CLIENT]
     paths += [KUBELET_SERVING] if _is_self_signed(host) else []
@@ -146,7 +147,7 @@ def activate(host: Host, settings: Settings, renewal: Renewal) -> None:
         for name in _outdated_components(host):
             control_plane.restart_component(host, name)
         _wait_until_served(host, "kube-apiserver", API_SERVER, *api_server)
-        if host.exists(f"{health.MANIFESTS}/etcd.yaml"):
+        if host.exists(f"{MANIFESTS}/etcd.yaml"):
             _wait_until_served(host, "etcd", f"{PKI}/etcd/server.crt", api_server[0], 2379)
     if host.poll(lambda: _kubelet_is_outdated(host, settings), lambda outdated: not outdated, 3, interval=0.5):
         host.run(["systemctl", "restart", "kubelet"], check=True)
