@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo defaults test test-all lint unit integration sanity package reports kubernetes fidelity fuzz scenario scenarios bench assets lab-up lab-down clean
+.PHONY: help demo defaults test test-all lint unit integration sanity package reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION or STEPS for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -57,6 +57,10 @@ scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepali
 
 scenarios: ## Run all molecule scenarios, several labs in parallel
 	@.ci/pipeline scenarios $(STEPS)
+
+chaos: ## Inject random faults into the demo's cluster, under load (SEED=7 repeats a run, FAULTS=3 shortens it)
+	@.ci/pipeline chaos
+	@.ci/demo chaos
 
 bench: ## Run the benchmarks that need no lab, and check their limits (only one: make bench NAME=gate)
 	@$(WITH_PROGRESS) .ci/bench $(NAME)

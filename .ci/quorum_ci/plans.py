@@ -62,10 +62,13 @@ def scenarios(number: int, *names: str, **env: str) -> Step:
     )
 
 
-DEMO = (
+DEMO_LAB = (
     Step("python", '. .ci/lib.sh; venv "$(oldest_core)"'),
     Step("programs", "molecule/lab/lab programs", env=PREBUILT),
     Step("hosts", "molecule/lab/lab up"),
+)
+DEMO = (
+    *DEMO_LAB,
     Step("offline-gate", ".ci/demo offline_gate", ["python"], verbose=True),
     Step("cluster", ".ci/demo cluster", ["python", "programs", "hosts"]),
     Step("failover", ".ci/demo failover", ["cluster"], verbose=True),
@@ -104,6 +107,7 @@ TEST_ALL = (
 )
 
 PLANS = {
+    "chaos": (*DEMO_LAB, Step("cluster", ".ci/demo chaos_cluster", ["python", "programs", "hosts"])),
     "demo": DEMO,
     "test": TEST,
     "test-all": TEST_ALL,
