@@ -18,6 +18,11 @@ options:
     description: Unit to install just before the restart. Until then, a reboot cannot activate a bad change.
     type: path
     default: /etc/etcd/etcd.service
+  postpone:
+    description: Whether a new unit stays staged, with a warning, while another member is unhealthy. A new binary
+      or CA bundle fails regardless, because the next steps of an upgrade or rotation depend on it.
+    type: bool
+    default: false
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the etcd binary.}
   timeout: {type: int, default: 120, description: Seconds to wait until the member is healthy.}
 extends_documentation_fragment:
@@ -56,6 +61,7 @@ from ..module_utils._net.unit_state import Unit, required_verbs
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,
     "staged_unit": {"type": "path", "default": "/etc/etcd/etcd.service"},
+    "postpone": {"type": "bool", "default": False},
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "timeout": {"type": "int", "default": 120},
 }
@@ -99,7 +105,11 @@ def work(host: Host, params: Params) -> Result:
             member = check_restart(cluster, client.peer_url, len(client.addresses))
             result["new_leader"] = transfer_leadership(host, client, cluster, member)
         except RestartError as error:
-            return {**result, "changed": False, "steps": [], "failed": True, "msg": f"{place}: not attempted: {error}"}
+            result.update(changed=False, steps=[])
+            if params["postpone"] and local.fingerprint() == local.service.loaded_fingerprint():
+                host.warn(f"{place}: postponed until the next run: {error}")
+                return result
+            return {**result, "failed": True, "msg": f"{place}: not attempted: {error}"}
     if unit_changes:
         host.write(UNIT, staged)
     try:

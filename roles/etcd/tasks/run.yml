@@ -6,6 +6,8 @@
       member_name: "{{ etcd_member_name }}"
       bin_dir: "{{ __etcd_bin_dir }}"
       timeout: "{{ etcd_start_timeout_seconds }}"
+      # A member that was down before must not block the rest of the run. One that this run breaks must.
+      postpone: "{{ not __etcd_cluster.healthy }}"
   block:
     - name: Start the first members together
       quorum.kube.etcd_service:
