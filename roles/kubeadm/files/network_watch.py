@@ -9,13 +9,15 @@ links that go down, which is why this service compares the kernel instead of fol
 
 from __future__ import annotations
 
+import base64
+import json
 import re
 import shutil
 import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from typing import NamedTuple
@@ -25,6 +27,8 @@ CONFLIST = Path("/etc/cni/net.d/10-quorum-kube.conflist")
 ROUTES = Path("/etc/quorum.kube/pods.routes")
 RULES = Path("/etc/quorum.kube/pods.nft")
 POD_LOGS = Path("/var/log/pods")
+CNI_CACHE = Path("/var/lib/cni/results")
+CONTAINERD_CONFIG = Path("/etc/containerd/config.toml")
 SYSCTLS = {
     "-4": ("net/ipv4/ip_forward", "net/bridge/bridge-nf-call-iptables"),
     "-6": ("net/ipv6/conf/all/forwarding", "net/bridge/bridge-nf-call-ip6tables"),
@@ -38,6 +42,9 @@ class Loss(NamedTuple):
 
     what: str
     repair: tuple[str, ...]
+    stdin: str = ""
+    owner: Path | None = None  # `undo` runs once this file is gone.
+    undo: tuple[str, ...] = ()
 
 
 def output(*argv: str) -> str:
@@ -58,6 +65,36 @@ def routed_network_losses() -> Iterator[Loss]:
         path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"
         if path.exists() and path.read_bytes().strip() == b"0":
             yield Loss(setting, ("sysctl", "--write", setting))
+
+
+def host_port_losses() -> Iterator[Loss]:
+    """Find the pods whose hostPort has no rule. The cache of libcni has all that is needed to call portmap again."""
+    rules = None
+    for path in sorted(CNI_CACHE.glob("quorum-kube-*")):
+        with suppress(OSError, ValueError, LookupError):  # The pod starts or ends right now.
+            entry = json.loads(path.read_bytes())
+            ports, result = entry["capabilityArgs"].get("portMappings"), entry["result"]
+            links = (Path("/sys/class/net", link["name"]) for link in result["interfaces"] if "sandbox" not in link)
+            if not ports or not all(link.exists() for link in links):  # Entries outlive a power failure.
+                continue
+            rules = host_port_rules() if rules is None else rules
+            if entry["containerId"] in rules:
+                continue
+            network = json.loads(base64.b64decode(entry["config"]))
+            config = {**network.pop("plugins")[-1], **network, "runtimeConfig": {"portMappings": ports}}
+            directory = re.findall(r'bin_dirs = \["([^"]+)', CONTAINERD_CONFIG.read_text(encoding="utf-8"))[0]
+            variables = (f"CNI_{key.upper()}={entry[key]}" for key in ("containerId", "netns", "ifName"))
+            portmap = (*variables, f"CNI_PATH={directory}", f"{directory}/portmap")
+            add, delete = (("env", f"CNI_COMMAND={command}", *portmap) for command in ("ADD", "DEL"))
+            what = "the hostPort of {K8S_POD_NAMESPACE}/{K8S_POD_NAME}".format_map(dict(entry["cniArgs"]))
+            yield Loss(what, add, json.dumps({**config, "prevResult": result}), path, delete)
+
+
+def host_port_rules() -> str:
+    """Return the rules of both backends of portmap. Their comments have the IDs of the sandboxes."""
+    commands = [("nft", "list", "table", family, "cni_hostport") for family in ("ip", "ip6")]
+    commands += [(name, "--wait", "-t", "nat", "-S", "CNI-HOSTPORT-DNAT") for name in ("iptables", "ip6tables")]
+    return "".join(output(*command) for command in commands if shutil.which(command[0]))
 
 
 def kube_proxy_page(path: str) -> str:
@@ -95,16 +132,27 @@ def losses() -> list[Loss]:
     """Return all that is missing. A host that is being reset, or has not joined, needs nothing."""
     if not KUBECONFIG.exists():
         return []
-    return [*(routed_network_losses() if CONFLIST.exists() and RULES.exists() else ()), *kube_proxy_losses()]
+    routed = routed_network_losses() if CONFLIST.exists() and RULES.exists() else ()
+    return [*routed, *kube_proxy_losses(), *host_port_losses()]
+
+
+def execute(argv: tuple[str, ...], stdin: str) -> None:
+    command = ("timeout", "--verbose", "30", *argv)
+    subprocess.run(command, input=stdin, stdout=subprocess.DEVNULL, text=True, check=False)
 
 
 def watch() -> None:
+    restored: dict[Path, Loss] = {}
     while True:
         found = losses()
         for loss in found:
             print(f"restoring {loss.what}", flush=True)
-        for repair in dict.fromkeys(loss.repair for loss in found):
-            subprocess.run(("timeout", "--verbose", "30", *repair), check=False)  # noqa: S607
+        for repair, stdin in {loss.repair: loss.stdin for loss in found}.items():
+            execute(repair, stdin)
+        # A pod that ends loses its rules first. Restored at that moment, they would capture the port of its successor.
+        restored.update({loss.owner: loss for loss in found if loss.owner})
+        for loss in [restored.pop(owner) for owner in list(restored) if not owner.exists()]:
+            execute(loss.undo, loss.stdin)
         time.sleep(INTERVAL_SECONDS)
 
 
