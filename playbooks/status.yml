@@ -19,6 +19,8 @@
       quorum.kube.health_info:
         address: "{{ __topology.address }}"
         service_subnet: "{{ __topology.service_subnet if __topology.bootstrap == 'kubeadm' else '' }}"
+        etcd_members: >-
+          {{ [] if __topology.etcd_mode == 'none' else __topology.etcd_members | map(attribute='address') }}
         directories: "{{ [etcd_data_dir, etcd_wal_dir, etcd_backup_dir] | select('defined') | select }}"
       register: __status_host
       ignore_unreachable: true

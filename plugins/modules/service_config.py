@@ -112,9 +112,8 @@ def converge(host: Host, params: Params) -> Result:
         service.save_fingerprint("")  # if this run is interrupted, the next one reloads again
     result = apply_verbs(host, service, verbs, params["timeout"])
     if on_disk and not result.get("failed"):
-        service.save_fingerprint(
-            on_disk, [file["path"] for file in params["config"] if file["path"] in params["files"]]
-        )
+        loaded = (*params["files"], *drop_ins)
+        service.save_fingerprint(on_disk, [file["path"] for file in params["config"] if file["path"] in loaded])
     return result
 
 

@@ -30,7 +30,10 @@ ROW = "{:<42} {:>6} {:>7} {:>7} {:>11} {:>9}  {}"
 def run(*argv: object) -> str:
     """Return the output of a command. Exit if it fails."""
     words = list(map(str, argv))
-    result = subprocess.run(["timeout", "600", *words], input="", capture_output=True, text=True, check=False)
+    try:
+        result = subprocess.run(words, input="", capture_output=True, text=True, check=False, timeout=600)
+    except subprocess.TimeoutExpired as error:
+        sys.exit(str(error))
     if result.returncode:
         sys.exit(f"{' '.join(words)}: exit code {result.returncode}\n{result.stdout[-3000:]}{result.stderr}")
     return result.stdout.strip()
@@ -55,7 +58,9 @@ class Cluster:
         deadline = time.monotonic() + RECOVERY_SECONDS
         while problems := self.problems():
             if time.monotonic() > deadline:
-                sys.exit("\n  ".join([f"FAILED: the cluster is still unhealthy after {RECOVERY_SECONDS} s:", *problems]))
+                sys.exit(
+                    "\n  ".join([f"FAILED: the cluster is still unhealthy after {RECOVERY_SECONDS} s:", *problems])
+                )
             time.sleep(5)
 
     def load(self, *args: object) -> str:

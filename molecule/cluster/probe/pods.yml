@@ -13,6 +13,7 @@ spec:
       containers:
         - name: probe
           image: quorum.invalid/web:1
+          ports: [{containerPort: 8080, hostPort: 8098}]
           lifecycle: {preStop: {exec: {command: [/usr/bin/touch, /shared/pre-stop]}}}
           volumeMounts:
             - {name: usr, mountPath: /usr, readOnly: true}

@@ -2,6 +2,7 @@
 
 import itertools
 import json
+import re
 import subprocess
 import time
 from typing import NamedTuple
@@ -61,11 +62,14 @@ def test_h1_no_pod_takes_the_vip_away():
         on(node, "systemctl reload quorum-kube-routes")
 
 
-def test_f3_status_shows_what_the_kernel_has_lost():
+def test_f3_x1_status_shows_what_the_kernel_has_lost_or_drops():
+    on("master-1", "nft 'add table inet x; add chain inet x x { type filter hook forward priority 0; policy drop; }'")
     on("node-1", f"systemctl stop {WATCH} || true; systemctl restart nftables")
     status = playbook("quorum.kube.status", "--limit=master-1,node-1")
     on("node-1", f"systemctl start {WATCH}")
+    on("master-1", "nft delete table inet x")
 
+    assert re.search(r"pods on master-1.* cannot use .*: timed out", status)
     assert "node-1 has lost the nftables table quorum_kube_pods, the nftables table of kube-proxy" in status
     assert "no connection to the Service kubernetes from node-1" in status
     wait_for_pod_network("node-1")
@@ -80,7 +84,7 @@ def test_f3_status_shows_what_the_kernel_has_lost():
         ),
     ],
 )
-def test_the_pod_network_comes_back_without_a_run(fault):
+def test_x7_the_pod_network_and_host_ports_come_back_without_a_run(fault):
     on("node-1", fault)
     start = time.monotonic()
     wait_for_pod_network("node-1")
@@ -91,6 +95,7 @@ def wait_for_pod_network(node):
     wait_for("kube-proxy", lambda: "ip kube-proxy" in on(node, "nft list tables"), 60)
     wait_for("both replicas", lambda: run(*python_in_pod(node, BOTH_REPLICAS), check=False) == "2", 30)
     assert "masquerade" in on(node, "nft list table inet quorum_kube_pods")
+    wait_for("the hostPort", lambda: "probe" in on(node, f"curl --max-time 2 {ADDRESSES[node]}:8098", check=False), 30)
 
 
 def test_f2_node_local_dns_survives_the_add_on_phase_of_kubeadm_upgrade():

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -17,13 +17,14 @@ Object = Mapping[str, Any]
 START_SECONDS = 90
 """How long a new pod may need to pull its image and pass its first probe."""
 _STARTING = ("ContainerCreating", "PodInitializing")
+_SANDBOX_SECONDS = 30
 _ELECTED = ("kube-controller-manager", "kube-scheduler")
 _ELECTION_SECONDS = 60  # four times the default duration of a lease
 _BAD_CONDITIONS = ("DiskPressure", "MemoryPressure", "NetworkUnavailable", "PIDPressure")
 
 
-def cluster_health(objects: Iterable[Object], now: float) -> ClusterHealth:
-    """Return the health of Nodes, NetworkPolicies, and the objects of kube-system; each sorted by name."""
+def cluster_health(objects: Iterable[Object], now: float, pending_pods: Iterable[Object] = ()) -> ClusterHealth:
+    """Return the health of Nodes, NetworkPolicies, APIServices, Events and the objects of kube-system, by name."""
     kinds: dict[str, list[Object]] = {}
     for item in sorted(objects, key=lambda item: item["metadata"]["name"]):
         kinds.setdefault(item["kind"], []).append(item)
@@ -35,7 +36,41 @@ def cluster_health(objects: Iterable[Object], now: float) -> ClusterHealth:
         leaderless=tuple(lease["metadata"]["name"] for lease in kinds.get("Lease", ()) if _is_abandoned(lease, now)),
         network_policies=tuple(f"{policy['namespace']}/{policy['name']}" for policy in policies),
         outdated_dns=tuple(map(str, dns.changes())) if dns else (),
+        missing_objects=_missing_objects(kinds),
+        unavailable_apis=tuple(_unavailable_apis(kinds.get("APIService", ()), now)),
+        sandbox_errors=tuple(sorted(dict(_sandbox_errors(kinds.get("Event", ()), pending_pods, now)).items())),
     )
+
+
+def _missing_objects(kinds: Mapping[str, list[Object]]) -> tuple[str, ...]:
+    """Return what kubeadm needs to join a node, and what the running pods need to start again."""
+    needed = {("ConfigMap", "kubeadm-config"), ("ConfigMap", "kubelet-config")}
+    for spec in (pod["spec"] for pod in kinds.get("Pod", ()) if not _has_ended(pod)):
+        sources = (volume["configMap"] for volume in spec.get("volumes", ()) if "configMap" in volume)
+        needed |= {("ConfigMap", source["name"]) for source in sources if not source.get("optional")}
+        needed |= {("ServiceAccount", spec["serviceAccountName"])} if "serviceAccountName" in spec else set()
+    present = {(kind, item["metadata"]["name"]) for kind, items in kinds.items() for item in items}
+    return tuple(f"{kind} {name}" for kind, name in sorted(needed - present))
+
+
+def _unavailable_apis(services: Iterable[Object], now: float) -> Iterator[str]:
+    for service in services:
+        metadata, available = service["metadata"], _condition(service, "Available")
+        if available.get("status") == "False" and now - _seconds(metadata["creationTimestamp"]) > START_SECONDS:
+            yield f"{metadata['name']} ({available.get('reason')})"
+
+
+def _sandbox_errors(events: Iterable[Object], pods: Iterable[Object], now: float) -> Iterator[tuple[str, str]]:
+    """Yield the node and message for the pods that still have no sandbox. Some failures are normal on a new node."""
+    waiting = {
+        pod["metadata"]["uid"]
+        for pod in pods
+        if _condition(pod, "PodReadyToStartContainers").get("status") == "False"
+        and now - _seconds(pod["status"].get("startTime") or pod["metadata"]["creationTimestamp"]) > _SANDBOX_SECONDS
+    }
+    for event in events:
+        if event["involvedObject"].get("uid") in waiting:
+            yield event.get("source", {}).get("host", ""), event.get("message", "")
 
 
 def _node(node: Object) -> Node:
@@ -84,7 +119,7 @@ def _pod(pod: Object, now: float) -> Pod:
 
 def _is_abandoned(lease: Object, now: float) -> bool:
     renewed = lease.get("spec", {}).get("renewTime") or lease["metadata"]["creationTimestamp"]
-    return lease["metadata"]["name"] in _ELECTED and now - _seconds(renewed) > _ELECTION_SECONDS
+    return lease["metadata"]["name"] in _ELECTED and abs(now - _seconds(renewed)) > _ELECTION_SECONDS
 
 
 def _condition(item: Object, name: str) -> Object:

@@ -76,6 +76,15 @@ class Pod(NamedTuple):
     starting: bool  # It is new, and nothing has failed so far.
 
 
+class FailedConnection(NamedTuple):
+    """A connection from a host. `place` is the node name or address of the server's host; empty for a Service."""
+
+    client: str
+    server: str
+    place: str
+    error: str
+
+
 class ClusterHealth(NamedTuple):
     """What the API returns to a control plane node, or the error of kubectl."""
 
@@ -85,6 +94,11 @@ class ClusterHealth(NamedTuple):
     leaderless: tuple[str, ...] = ()  # the components whose lease no instance renews
     network_policies: tuple[str, ...] = ()  # namespace/name
     outdated_dns: tuple[str, ...] = ()  # the objects that keep nodes from using a current CoreDNS of their own
+    missing_objects: tuple[str, ...] = ()  # kind and name, in kube-system
+    denied: tuple[str, ...] = ()  # the permissions that components lack
+    unavailable_apis: tuple[str, ...] = ()
+    admission_error: str = ""  # of a dry run that creates a pod
+    sandbox_errors: tuple[tuple[str, ...], ...] = ()  # node and message
 
 
 class HostHealth(NamedTuple):
@@ -92,11 +106,23 @@ class HostHealth(NamedTuple):
 
     holds_vip: bool = False
     keepalived_stands_by: bool = False
+    keepalived_fault: bool = False
     endpoint_changing: bool = False
     units: tuple[UnitHealth, ...] = ()
     components: tuple[Component, ...] = ()
     control_plane_stopped: bool = False  # by a playbook that has moved the manifests aside
-    missing_files: tuple[str, ...] = ()  # what the kubelet or a static pod needs at its next start
+    missing_files: tuple[str, ...] = ()  # what a service or a static pod needs at its next start
+    missing_binaries: tuple[str, ...] = ()
+    damaged_keys: tuple[str, ...] = ()
+    inaccessible_files: tuple[str, ...] = ()  # for the user of etcd
+    shared_files: tuple[tuple[str, ...], ...] = ()  # path and checksum
+    unloaded_files: tuple[tuple[str, ...], ...] = ()  # service and path
+    etcd_unit_differs: bool = False
+    etcd_quota_percent: int = 0
+    failed_connections: tuple[FailedConnection, ...] = ()
+    failed_pod_connections: tuple[FailedConnection, ...] = ()
+    kube_proxy_error: str = ""
+    corefile_error: str = ""
     file_systems: tuple[FileSystem, ...] = ()
     memory_used_percent: int = 0
     swap: bool = False

@@ -14,6 +14,7 @@ from contextlib import suppress
 from typing import Optional
 
 from .._clients.https import HttpClient, tls_context
+from .._cluster import api_requests
 from .._cluster.api_health import cluster_health
 from .._cluster.expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, parse_certificate
 from .._cluster.health import YEAR, Certificate, ClusterHealth, Component, FileSystem, UnitHealth
@@ -22,16 +23,17 @@ from .host import CommandResult, Host
 from .services import Service
 
 ADMIN_CONF = "/etc/kubernetes/admin.conf"
+KUBELET_CONF = "/etc/kubernetes/kubelet.conf"
+KUBELET_CONFIG = "/var/lib/kubelet/config.yaml"
 MANIFESTS = "/etc/kubernetes/manifests"
 TIMER_SETTINGS = "/etc/quorum.kube/certificates.json"
 
-_UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
+UNITS = ("containerd", "etcd", "haproxy", "keepalived", "kubelet")
 _COMPONENTS = (
     ("kube-apiserver", 6443, "/readyz"),
     ("kube-controller-manager", 10257, "/healthz"),
     ("kube-scheduler", 10259, "/healthz"),
 )
-_KUBELET_FILES = ("/etc/kubernetes/kubelet.conf", "/etc/kubernetes/pki/ca.crt", "/var/lib/kubelet/config.yaml")
 _DIRECTORIES = ("/", "/etc", "/run", "/var/lib", "/var/lib/containerd", "/var/lib/etcd", "/var/lib/kubelet", "/var/log")
 _CERTIFICATES = (
     "/etc/etcd/pki/*.crt",
@@ -43,15 +45,16 @@ _CERTIFICATES = (
     KUBELET_SERVING,
 )
 _QUERIES = (
-    ("nodes,pods,leases,services,deployments,daemonsets", "--namespace=kube-system"),
-    ("networkpolicies.networking.k8s.io", "--all-namespaces"),
+    ("nodes,pods,leases,services,deployments,daemonsets,configmaps,serviceaccounts", "--namespace=kube-system"),
+    ("networkpolicies.networking.k8s.io,apiservices", "--all-namespaces"),
+    ("events", "--all-namespaces", "--field-selector=reason=FailedCreatePodSandBox"),
 )
 
 
 def units(host: Host) -> Iterator[UnitHealth]:
     """Yield the units of the cluster's programs, and those named quorum-kube-*, if they exist and are not masked."""
     paths = (path for path in host.glob("/etc/systemd/system/quorum-kube-*") if not os.path.isdir(host.path(path)))
-    for name in (*_UNITS, *(os.path.basename(path).removesuffix(".service") for path in paths)):
+    for name in (*UNITS, *(os.path.basename(path).removesuffix(".service") for path in paths)):
         service = Service(host, name)
         unit = service.show()
         if unit.loaded:
@@ -69,13 +72,21 @@ def components(host: Host) -> Iterator[Component]:
     """Probe each control plane component that has a manifest. This works while the API is down."""
     for name, default_port, path in _COMPONENTS:
         if host.exists(f"{MANIFESTS}/{name}.yaml"):
-            flags = _flags(host, name)
+            flags = manifest_flags(host, name)
             address = flags.get("advertise-address") or flags.get("bind-address", "localhost")
             yield Component(name, _probe_error(address, flags.get("secure-port", str(default_port)), path))
 
 
-def _flags(host: Host, component: str) -> dict[str, str]:
+def manifest_flags(host: Host, component: str) -> dict[str, str]:
+    """Return the flags of a static pod, without their dashes; none if it has no manifest."""
     return dict(re.findall(r"^ *- --([\w-]+)=(\S+)$", host.read(f"{MANIFESTS}/{component}.yaml"), re.MULTILINE))
+
+
+def kubelet_setting(host: Host, key: str) -> str:
+    """Return a top-level value of the kubelet's configuration, or the first entry of a list; "" if it is unset."""
+    text = "\n".join(map(host.read, (KUBELET_CONFIG, *host.glob("/etc/quorum.kube/kubelet.conf.d/*.conf"))))
+    values: list[str] = re.findall(rf"""^{key}:\s+(?:- )?["']?([\w.:-]+)""", text, re.MULTILINE)
+    return values[-1] if values else ""
 
 
 def _probe_error(address: str, port: str, path: str) -> str:
@@ -86,13 +97,6 @@ def _probe_error(address: str, port: str, path: str) -> str:
     failed = ", ".join(re.findall(r"^\[-\](\S+)", body.decode(errors="replace"), re.MULTILINE))
     # A server that rejects anonymous requests reveals only that it runs.
     return "" if status in (200, 401, 403) else f"{path} returns {status}" + (f" for {failed}" if failed else "")
-
-
-def missing_files(host: Host) -> list[str]:
-    """Return the missing or empty files of the kubelet, and those below /etc/kubernetes that a static pod names."""
-    values = {value for component in _COMPONENTS for value in _flags(host, component[0]).values()}
-    paths = {value for value in values if re.fullmatch(r"/etc/kubernetes/[^,]+\.(conf|crt|key|pub|yaml)", value)}
-    return sorted(path for path in {*paths, *_KUBELET_FILES, *([ADMIN_CONF] if values else [])} if not host.read(path))
 
 
 def file_systems(host: Host, more_directories: Iterable[str]) -> list[FileSystem]:
@@ -132,13 +136,15 @@ def certificates(host: Host, validity_seconds: Optional[float] = None) -> Iterat
             yield certificate._replace(next_validity_seconds=validity)
 
 
-def kubectl(host: Host, kubeconfig: str, *args: str) -> CommandResult:
+def kubectl(host: Host, kubeconfig: str, *args: str, stdin: str = "") -> CommandResult:
     """Run kubectl for at most 20 seconds."""
     options = [f"--kubeconfig={kubeconfig}", "--cache-dir=/run/quorum-kube-kubectl", "--request-timeout=10s"]
-    return host.run([host.which("kubectl", prefer=["/usr/local/bin"]) or "kubectl", *options, *args], timeout=20)
+    return host.run(
+        [host.which("kubectl", prefer=["/usr/local/bin"]) or "kubectl", *options, *args], stdin=stdin, timeout=20
+    )
 
 
-def cluster(host: Host) -> Optional[ClusterHealth]:
+def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
     """Query the API with the admin kubeconfig of the host. Return None if it has none."""
     if not host.exists(ADMIN_CONF):
         return None
@@ -148,4 +154,28 @@ def cluster(host: Host) -> Optional[ClusterHealth]:
         if result.rc:
             return ClusterHealth(error=result.error.splitlines()[-1])
         objects += json.loads(result.stdout)["items"]
-    return cluster_health(objects, now)
+    state = cluster_health(
+        objects, now, _pending_pods(host) if any(item["kind"] == "Event" for item in objects) else ()
+    )
+    if not is_managed:
+        return state
+    return state._replace(denied=_denied(host, objects), admission_error=_admission_error(host))
+
+
+def _pending_pods(host: Host) -> list[api_requests.Object]:
+    result = kubectl(host, ADMIN_CONF, "get", "--raw=/api/v1/pods?fieldSelector=status.phase%3DPending")
+    return [] if result.rc else json.loads(result.stdout)["items"]
+
+
+def _denied(host: Host, objects: Iterable[api_requests.Object]) -> tuple[str, ...]:
+    reviews = api_requests.access_reviews(objects)
+    create = ("create", "--filename=-", "--validate=false", "--output=jsonpath={.status.allowed} ")
+    result = kubectl(host, ADMIN_CONF, *create, stdin=json.dumps(reviews))
+    return () if result.rc else tuple(api_requests.denied(reviews, result.stdout.split()))
+
+
+def _admission_error(host: Host) -> str:
+    # The server gives up before kubectl does, and so can name a webhook that hangs.
+    create = ("create", "--request-timeout=0", "--raw=/api/v1/namespaces/default/pods?dryRun=All&timeout=15s")
+    result = kubectl(host, ADMIN_CONF, *create, "--filename=-", stdin=json.dumps(api_requests.DRY_RUN_POD))
+    return api_requests.admission_failure(result.error)

@@ -6,17 +6,24 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 import sys
 from collections.abc import Iterator
+from datetime import datetime
 
 from .._clients.https import HttpClient, tls_context
+from .health import KUBELET_CONF
 from .host import Host
 from .info import installed_roles
 
 _CA = "/etc/kubernetes/pki/ca.crt"
-_KUBELET_CONF = "/etc/kubernetes/kubelet.conf"
 _KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
 _NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
+_RELOAD = re.compile(
+    r"^([\dT:-]{19})[.\d]*(Z|[+-]\d\d:\d\d) \w+ F \[\w+\] plugin/reload: "
+    r"(?:Running configuration|Corefile parse failed: (.*)|Corefile changed but reload failed: (.*))",
+    re.MULTILINE,
+)
 _ATTEMPTS = 4  # A dead API server remains an endpoint for some seconds.
 
 
@@ -29,7 +36,7 @@ def kernel_losses(host: Host) -> list[str]:
 
 def service_error(host: Host, service_subnet: str) -> str:
     """Return why a node cannot connect to the Service kubernetes, which has the subnet's first address, or ""."""
-    if not (service_subnet and host.exists(_KUBELET_CONF)):
+    if not (service_subnet and host.exists(KUBELET_CONF)):
         return ""
     address, errors = str(ipaddress.ip_network(service_subnet, strict=False)[1]), list[OSError]()
     while len(errors) < _ATTEMPTS:
@@ -43,9 +50,22 @@ def service_error(host: Host, service_subnet: str) -> str:
     return f"{address}: {errors[-1].strerror or errors[-1]}"
 
 
+def corefile_error(host: Host) -> str:
+    """Return why CoreDNS still runs with a previous Corefile, or "". Only its log shows that (plugin/reload, 1.13)."""
+    logs = "".join(map(host.read, host.glob("/var/log/pods/kube-system_coredns-*/coredns/*.log")))
+    entries = [
+        (datetime.fromisoformat(at + zone.replace("Z", "+00:00")), *rest) for at, zone, *rest in _RELOAD.findall(logs)
+    ]
+    if not entries:
+        return ""
+    at, syntax_error, error = max(reversed(entries), key=lambda entry: entry[0])
+    # It repeats a syntax error every 15 to 45 s, and logs nothing if the previous Corefile returns.
+    return str(error or (syntax_error if host.clock.time() - at.timestamp() < 50 else ""))
+
+
 def missing_protections(host: Host, is_managed_node: bool) -> Iterator[str]:
     """Yield what a host lacks because an earlier version has set it up, or its files were changed."""
-    if is_managed_node and host.exists(_KUBELET_CONF):
+    if is_managed_node and host.exists(KUBELET_CONF):
         if not host.exists(_KUBELET_DROP_IN):
             yield "memory reservations and graceful shutdown"
         if not host.exists(_NETWORK_WATCH):

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterable, Sequence
 
 from .._net.unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit
@@ -63,12 +64,17 @@ class Service:
 
 
 def keepalived_stands_by(host: Host) -> bool:
-    """Return whether keepalived certainly does not claim the VIP. It publishes its state only in its journal."""
+    """Return whether keepalived certainly does not claim the VIP."""
+    return keepalived_state(host) in ("BACKUP", "FAULT", "STOP")
+
+
+def keepalived_state(host: Host) -> str:
+    """Return the VRRP state, which keepalived publishes only in its journal; "" if it is no longer there."""
     if Service(host, "keepalived").show().active != "active":
-        return True
-    transition = r"\(kube_api\) Entering \w+ STATE"  # not that of a previous VIP, which may be on another host
+        return "STOP"
+    transition = r"\(kube_api\) Entering (\w+) STATE"  # not that of a previous VIP, which may be on another host
     last = host.run(["journalctl", "-q", "-b", "-r", "-n", "1", "-u", "keepalived", "--grep", transition])
-    return not {"BACKUP", "FAULT"}.isdisjoint(last.stdout.split())
+    return "".join(re.findall(transition, last.stdout)[:1])
 
 
 def fingerprint_files(host: Host, paths: Iterable[str]) -> str:

@@ -68,6 +68,15 @@ def frontend_binds(config: str) -> list[dict[str, Any]]:
     return [{"address": address.strip("[]"), "port": int(port)} for address, port in binds]
 
 
+def other_load_balancers(config: str) -> list[tuple[str, int]]:
+    """Return the address and port of the peers in a managed configuration, unless they may listen only on the VIP."""
+    if all(bind["address"] not in ("*", "::") for bind in frontend_binds(config)):
+        return []
+    backend = config.partition("\nbackend other_balancers\n")[2].partition("\n\n")[0]
+    servers = re.findall(r"^ +server \S+ (\S+):(\d+)", backend, re.MULTILINE)
+    return [(address.strip("[]"), int(port)) for address, port in servers]
+
+
 class Server(NamedTuple):
     """A server of a haproxy backend. `seconds` is the time since its status changed."""
 

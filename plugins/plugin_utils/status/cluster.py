@@ -13,7 +13,7 @@ from ...module_utils._cluster.expiry import describe
 from ...module_utils._cluster.health import Certificate, Node, as_data
 from ..table import table
 from .certificates import timestamp
-from .checks import endpoint, etcd, hosts, kubernetes, outlook, resilience
+from .checks import endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience
 from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
@@ -25,25 +25,37 @@ CHECKS = (
     hosts.configuration,
     hosts.units,
     etcd.members,
+    etcd.quota,
     etcd.backups,
     etcd.stopped_control_plane,
-    kubernetes.files,
+    next_start.files,
+    next_start.shared_files,
+    next_start.objects,
     kubernetes.control_plane,
     endpoint.incomplete_change,
     endpoint.vip,
+    endpoint.standbys,
     endpoint.backends,
     endpoint.connections,
     hosts.logins,
     kubernetes.api_access,
     kubernetes.nodes,
     kubernetes.system_pods,
+    kubernetes.new_pods,
     kubernetes.routed_network,
     resilience.services,
+    resilience.connections,
     resilience.dns,
     resilience.protections,
 )
 """Causes come before their effects. Each check yields one line for each problem."""
-WARNING_CHECKS = (outlook.version_support, outlook.version_drift, outlook.node_drift)
+WARNING_CHECKS = (
+    outlook.version_support,
+    outlook.version_drift,
+    outlook.node_drift,
+    next_start.unloaded_files,
+    kubernetes.schedulable,
+)
 
 
 def problems(context: StatusContext) -> list[str]:

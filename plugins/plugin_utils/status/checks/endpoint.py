@@ -38,6 +38,13 @@ def vip(context: StatusContext) -> Iterator[str]:
         yield f"{address} is held by no checked host" + (f" (not checked: {', '.join(unknown)})" if unknown else "")
 
 
+def standbys(context: StatusContext) -> Iterator[str]:
+    """Report the load balancers that would not take the VIP."""
+    for host in context.hosts:
+        if host.health.keepalived_fault:
+            yield f"keepalived on {host.name} is in the state FAULT and cannot hold the VIP; see its journal"
+
+
 def backends(context: StatusContext) -> Iterator[str]:
     """Report the API servers that a haproxy does not use."""
     errors = (

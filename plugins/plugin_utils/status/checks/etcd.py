@@ -12,6 +12,7 @@ from ....module_utils._cluster.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from ....module_utils._etcd.urls import peer_url
 from ..context import StatusContext, group_by_error
 
+MAX_QUOTA_PERCENT = 85
 ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_replace.md"}
 """By the last field of an alarm in a member's status, such as `memberID:5 alarm:NOSPACE`."""
 
@@ -55,6 +56,13 @@ def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]])
     for name, member in listed.items():
         if declared.keys().isdisjoint(member["peer_urls"]):
             yield f"the etcd member {name} is not in the inventory; see docs/etcd_replace.md"
+
+
+def quota(context: StatusContext) -> Iterator[str]:
+    """Report a database that will soon raise the alarm NOSPACE, which stops all writes."""
+    for host in context.hosts:
+        if (percent := host.health.etcd_quota_percent) > MAX_QUOTA_PERCENT:
+            yield f"etcd on {host.name} uses {percent}% of its quota; see docs/etcd_disk_full.md"
 
 
 def backups(context: StatusContext) -> Iterator[str]:

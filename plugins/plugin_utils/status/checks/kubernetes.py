@@ -26,11 +26,23 @@ def control_plane(context: StatusContext) -> Iterator[str]:
         yield f"no {name} is the leader; see the logs of its pods"
 
 
-def files(context: StatusContext) -> Iterator[str]:
-    """Report the files without which the kubelet or the control plane cannot start again."""
-    for host in context.inspected_hosts(context.kubeadm_nodes):
-        if host.health.missing_files and host.unit("kubelet"):
-            yield f"missing or empty on {host.name}: {', '.join(host.health.missing_files)}"
+def new_pods(context: StatusContext) -> Iterator[str]:
+    """Report what keeps any new pod from running, and extension APIs that are down."""
+    cluster = context.cluster
+    views = (host.health.cluster for host in context.hosts)
+    for error in [view.admission_error for view in views if view and view.admission_error][:1]:
+        yield f"the API cannot create pods: {error}"
+    for node, error in cluster.sandbox_errors:
+        yield f"the node {node} cannot start a pod: {error}"
+    for name in cluster.unavailable_apis:
+        yield f"the APIService {name} is unavailable, which blocks the deletion of namespaces; repair or delete it"
+
+
+def schedulable(context: StatusContext) -> Iterator[str]:
+    """Warn if only pods with a toleration can run."""
+    known = context.cluster.nodes
+    if known and all(any(taint.endswith((":NoSchedule", ":NoExecute")) for taint in node.taints) for node in known):
+        yield "every node has a taint, so new pods without a toleration stay Pending"
 
 
 def api_access(context: StatusContext) -> Iterator[str]:

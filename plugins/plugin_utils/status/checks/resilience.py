@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...inventory.findings import abbreviate
 from ..context import StatusContext, group_by_error
 
 
@@ -23,6 +24,29 @@ def services(context: StatusContext) -> Iterator[str]:
     for error, names in group_by_error((host.health.service_error, host.name) for host in hosts):
         if error:
             yield f"no connection to the Service kubernetes from {names}: {error}; check kube-proxy and the firewall"
+
+
+def connections(context: StatusContext) -> Iterator[str]:
+    """Report the connections between hosts that fail, unless a host or pod that is down explains that."""
+    cluster, hosts = context.cluster, context.topology["hosts"]
+    names = {key: host["name"] for host in hosts for key in (host["node_name"], host["address"])}
+    unknown = {host.name for host in context.hosts if host.unknown_reason}
+    starting = {pod.node for pod in cluster.pods if pod.app in ("kube-dns", "kube-proxy") and pod.not_ready_reason}
+    serving = {names.get(node.name) for node in cluster.nodes if not (node.not_ready_reason or node.name in starting)}
+    sources: dict[tuple[str, str, str], list[str]] = {}
+    for host in context.hosts:
+        if host.health.kube_proxy_error:
+            yield f"kube-proxy on {host.name} is unhealthy: {host.health.kube_proxy_error}; delete its pod"
+        places: dict[tuple[str, str, str], list[str]] = {}
+        of_pods = host.health.failed_pod_connections if host.name in serving else ()
+        for client, server, place, error in (*host.health.failed_connections, *of_pods):
+            if names.get(place) not in unknown:
+                places.setdefault((client, server, error), []).append(names.get(place, place))
+        for (client, server, error), targets in places.items():
+            target = f"{server} on {abbreviate(targets)}" if any(targets) else server
+            sources.setdefault((client, target, error), []).append(host.name)
+    for (client, target, error), origins in sources.items():
+        yield f"{client} on {abbreviate(origins)} cannot use {target}: {error}"
 
 
 def dns(context: StatusContext) -> Iterator[str]:

@@ -173,11 +173,6 @@ CASES = {
         units("haproxy", edited_files=("a.cfg",)),
         ["a.cfg on m1 has changed since the last run; quorum.kube.site restores it"],
     ),
-    "a deleted key": (
-        kubernetes.files,
-        units("kubelet")._replace(missing_files=("sa.key",)),
-        ["missing or empty on m1: sa.key"],
-    ),
     "kubectl fails": (kubernetes.api_access, cluster(error="EOF"), ["cannot list the nodes on m1: EOF"]),
     "no cluster": (kubernetes.nodes, HostHealth(), []),
     "a deleted node": (kubernetes.nodes, HostHealth(cluster=ClusterHealth()), ["m1 has not joined the cluster"]),

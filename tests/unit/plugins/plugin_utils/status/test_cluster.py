@@ -34,7 +34,8 @@ def site(mode="keepalived"):
         "control_plane": CONTROL_PLANE_HOSTS,
         "nodes": ["node-1"],
         "hosts": [
-            {"name": name, "node_name": name.replace("node", "worker")} for name in [*CONTROL_PLANE_HOSTS, "node-1"]
+            {"name": name, "node_name": name.replace("node", "worker"), "address": f"10.0.0.{number}"}
+            for number, name in enumerate([*CONTROL_PLANE_HOSTS, "node-1"], 1)
         ],
     }
 

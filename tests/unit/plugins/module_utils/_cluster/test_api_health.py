@@ -1,0 +1,53 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Damage to the objects of a cluster that leaves all nodes and pods ready."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._cluster import api_requests
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.api_health import cluster_health
+
+
+def item(kind, name, **fields):
+    metadata = {"name": name, "uid": name, "creationTimestamp": "1970-01-01T00:00:00Z", "labels": {"k8s-app": name}}
+    return {"kind": kind, "metadata": metadata, "status": {}, **fields}
+
+
+def false(condition):
+    return {"conditions": [{"type": condition, "status": "False", "reason": "Gone"}]}
+
+
+VOLUMES = [{"configMap": {"name": "proxy"}}, {"configMap": {"name": "extra", "optional": True}}, {"emptyDir": {}}]
+PROXY = item("Pod", "kube-proxy", spec={"serviceAccountName": "proxy", "volumes": VOLUMES})
+
+
+def test_x5_deleted_objects_are_found():
+    missing = cluster_health([PROXY, item("ConfigMap", "kubelet-config")], 0).missing_objects
+
+    assert ("ConfigMap kubeadm-config", "ConfigMap proxy", "ServiceAccount proxy") == missing
+
+
+def test_x5_lost_permissions_are_described():
+    assert [
+        "system:serviceaccount:kube-system:proxy may not watch endpointslices",
+        "system:nodes may not create certificatesigningrequests/selfnodeclient",
+    ] == list(api_requests.denied(api_requests.access_reviews([PROXY]), ["true", "false", "false"]))
+
+
+@pytest.mark.parametrize(("reason", "expected"), [(" (InternalError)", "webhook"), (" (Forbidden)", ""), ("", "")])
+def test_x6_a_failed_webhook_is_a_problem_but_a_rejection_is_not(reason, expected):
+    assert expected == api_requests.admission_failure(f"Error from server{reason}: webhook")
+
+
+@pytest.mark.parametrize(("now", "expected"), [(10, ((), ())), (100, ((("n1", "stuck"),), ("v1.x (Gone)",)))])
+def test_x6_only_lasting_failures_of_sandboxes_and_apis_count(now, expected):
+    events = [
+        item("Event", pod, involvedObject={"uid": pod}, source={"host": "n1"}, message=pod) for pod in ("stuck", "up")
+    ]
+    pending = [item("Pod", "stuck", status=false("PodReadyToStartContainers"))]
+
+    cluster = cluster_health([*events, item("APIService", "v1.x", status=false("Available"))], now, pending)
+
+    assert expected == (cluster.sandbox_errors, cluster.unavailable_apis)
