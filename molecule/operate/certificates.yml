@@ -94,5 +94,8 @@
       vars:
         script: |
           {{ kubectl }} get --raw=/api/v1/nodes/{{ worker }}/proxy/healthz
-          {{ kubectl }} wait nodes,pods --all --for=condition=Ready --timeout=120s
+          {{ kubectl }} wait nodes,pods --all --for=condition=Ready --timeout=60s
       changed_when: false
+      # When an API server loads its new client certificate, it closes its connections to the kubelets.
+      retries: 3
+      delay: 1

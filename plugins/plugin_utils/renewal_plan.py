@@ -87,14 +87,16 @@ def render(states: States, topology: Mapping[str, Any], plan: Plan, now: float) 
         for entry in entries
     ]
     steps = [f"renew the certificates of etcd on {', '.join(plan.etcd)}"] if plan.etcd else []
-    steps += [f"{step.host}: {_describe(step, states[step.host])}" for step in plan.steps]
+    steps += [f"{step.host}: {_describe(step, states[step.host], plan)}" for step in plan.steps]
     lines = ["plan:", *(f"  {step}" for step in steps)] if steps else ["nothing to renew on the hosts"]
     return "\n".join([*table(["host", "certificate", "valid until", ""], rows), "", *notes, *lines])
 
 
-def _describe(step: Step, state: Mapping[str, Any]) -> str:
+def _describe(step: Step, state: Mapping[str, Any], plan: Plan) -> str:
     if step.step == "issue":
         return "replace the expired files"
+    if Step(step.host, "issue") in plan.steps:
+        return "wait until all components use the new files"
     files = [path.rpartition("/pki/")[2].removeprefix("/etc/kubernetes/") for path in state["renewal"]["due"]]
     parts = {"renew": files, "restart": state["renewal"]["restart"], "wait for the unhealthy": state["unhealthy"]}
     return "; ".join(f"{verb} {', '.join(names)}" for verb, names in parts.items() if names)
