@@ -55,4 +55,5 @@ build_ignore:
   - "*/.kube"
   - "*.db"
   - "*.key"
+  - "*.vault"
   - "*admin.conf"

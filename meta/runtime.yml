@@ -16,8 +16,11 @@ plugin_routing:
 action_groups:
   kube:
     - affinity_info
+    - backup_file
     - certificate_plan
     - certificate_timer
+    - cluster_backup_info
+    - cluster_restore
     - config_files
     - container_images
     - container_runtime_info

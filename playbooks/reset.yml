@@ -44,6 +44,11 @@
           ansible.builtin.debug:
             msg: "Cannot remove the node labels: {{ ansible_failed_result.msg }}"
 
+    - name: Remove the backup that an incomplete restore has staged
+      quorum.kube.remove_files:
+        files: [/var/lib/quorum.kube/restore]
+      tags: [etcd, kubeadm]
+
     - name: Reset the node
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm

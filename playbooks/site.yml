@@ -81,12 +81,13 @@
   vars:
     etcd_backup_now: false
 
+# A restore shows it later, when the pods have started.
 - name: Show the state of the cluster
   ansible.builtin.import_playbook: status.yml
-  when: *endpoint_exists
+  when: [*endpoint_exists, __restore is not defined]
 
 - name: Run the gate against the cluster
   ansible.builtin.import_playbook: gate.yml
-  when: kube_gate_src is defined
+  when: kube_gate_src is defined and __restore is not defined
   vars:
     __gate_kubeconfig: "{{ (hostvars | quorum.kube.topology(groups)).kubeconfig }}"

@@ -14,6 +14,7 @@ from ansible import constants
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
+from ..plugin_utils.backup.archive import newest_backup_age
 from ..plugin_utils.inventory.nodes import declared_nodes
 from ..plugin_utils.plain import plain
 from ..plugin_utils.status.certificates import read_admin_certificate
@@ -43,7 +44,8 @@ class ActionModule(ActionBase):
         results = {name: self._results(hostvars[name], options) for name in names}
         hosts, now = [host_status(name, results[name], name in failed) for name in names], time.time()
         admin = read_admin_certificate(cluster["kubeconfig"], now)
-        context = StatusContext(cluster, hosts, now, admin, declared_nodes(hostvars, variables["groups"]))
+        age = newest_backup_age(Path(cluster["backup_dir"]), cluster["cluster_name"], now)
+        context = StatusContext(cluster, hosts, now, admin, declared_nodes(hostvars, variables["groups"]), age)
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
         self._display.display(render(context), color=color)

@@ -46,11 +46,13 @@ install: {type: dict, returned: with O(version), description: Arguments of the i
 flags: {type: list, elements: str, returned: with O(version), description: Flags of etcd. Empty for invalid settings.}
 managed: {type: bool, returned: with O(version), description: Whether the role has configured a member here.}
 has_data: {type: bool, returned: with O(version), description: Whether O(data_dir) contains the data of a member.}
+restoring: {type: bool, returned: with O(version), description: Whether a restore has staged a snapshot here.}
 data_owner: {type: str, returned: with O(version), description: Member and cluster that wrote the data.}
 """
 
 import os
 
+from ..module_utils._cluster.backup import RESTORE_SNAPSHOT
 from ..module_utils._etcd.declared import member_problems, version_problems
 from ..module_utils._etcd.flags import build_flags
 from ..module_utils._etcd.host_problems import DesiredMember, host_problems
@@ -116,6 +118,7 @@ def work(host: Host, params: Params) -> Result:
         "flags": [] if problems else build_flags(members[name], settings, version),
         "managed": state.managed,
         "has_data": "member" in state.data,
+        "restoring": host.exists(RESTORE_SNAPSHOT),
         "data_owner": state.data_owner,
     }
 

@@ -173,6 +173,7 @@ sshd:
   returned: success
   type: dict
   sample: {permit_root_login: "no", pubkey_authentication: true, ports: [22], allow_users: [], deny_users: []}
+restoring: {type: bool, returned: success, description: Whether a restore of the cluster is incomplete.}
 control_plane_stopped:
   description: Whether C(/etc/kubernetes/quorum.kube.stopped) contains static pod manifests.
   returned: success
@@ -206,6 +207,7 @@ import socket
 import threading
 from typing import Any
 
+from ..module_utils._cluster.backup import RESTORE_DIR
 from ..module_utils._cluster.endpoint import Endpoint
 from ..module_utils._host import info, network_probe
 from ..module_utils._host.endpoint_usage import endpoint_state
@@ -268,6 +270,7 @@ def work(host: Host, params: Params) -> Result:
         "interfaces": interfaces,
         "listening": info.listening(host),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
+        "restoring": host.exists(RESTORE_DIR),
         "control_plane_stopped": info.control_plane_stopped(host),
         "installed_roles": info.installed_roles(host),
         "endpoint": endpoint_state(host, Endpoint(**params["api_endpoint"])) if params["api_endpoint"] else None,

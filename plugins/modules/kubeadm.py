@@ -12,6 +12,7 @@ description:
   - Runs kubeadm and records the result in C(/var/lib/quorum.kube/kubeadm.json). Concurrent runs wait for each other.
   - Repairs an interrupted run. It repeats C(init) with the existing certificates, and resets an incomplete C(join).
   - Never resets a host without such a record, and never deletes the data of an external etcd member.
+  - During a restore, starts from the backup that M(quorum.kube.cluster_restore) has staged.
   - Stops as soon as waiting is useless, for example if the kubelet keeps crashing.
 options:
   command: {type: str, choices: [init, join, reset], required: true, description: The kubeadm command to run.}
@@ -83,8 +84,10 @@ import os
 import secrets
 from typing import Any
 
-from ..module_utils._cluster.kubeadm_config import with_secrets
+from ..module_utils._cluster.backup import restore_config
+from ..module_utils._cluster.kubeadm_config import external_etcd, with_secrets
 from ..module_utils._cluster.next_step import second_cluster_problems
+from ..module_utils._host import restore
 from ..module_utils._host.cluster_state import (
     RECORD,
     host_lock,
@@ -175,6 +178,12 @@ def work(host: Host, params: Params) -> Result:
 def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Result:
     command, config, ignored_checks = params["command"], params["config"], list(params["ignore_preflight_errors"])
     kubeadm = Kubeadm(host, binary, params["endpoint"], params["endpoint_port"])
+    staged = restore.read_staged(host)
+    if command == "init" and staged:
+        config = restore_config(config, staged.backup)
+        if not external_etcd(config):
+            restore.restore_stacked_member(kubeadm, config, params["timeout"])
+        resume = True  # As after an interrupted init, keys and data exist, and kubeadm creates the rest.
     if command == "init":
         if not resume and (existing := params["existing_cluster"]):
             listening = listening_addresses(existing["addresses"], existing["port"])
@@ -184,6 +193,8 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
         if resume:
             ignored_checks += kubeadm.leftover_checks(config, ignored_checks)
     record = record_start(host, params["cluster_name"], command)
+    if staged:
+        restore.install_files(host, staged)
     for file in params["shared_certs"]:
         host.write(file["path"], file["content"], int(file["mode"], 8))
     # Without a token, init would create one that is valid for a day.
@@ -193,6 +204,8 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
         log = "\n".join(f"  {line}" for line in failure.log)
         msg = f"kubeadm {command}: {failure.cause}\n{failure.log_name}:\n{log}"
         return {"failed": True, "changed": True, "msg": msg, **failure._asdict()}
+    if command == "init" and staged:
+        restore.update_objects(kubeadm, staged, config[0]["nodeRegistration"]["name"])
     record_success(host, record)
     return {"changed": True, "repaired": resume}
 

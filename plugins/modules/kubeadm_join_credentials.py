@@ -51,13 +51,11 @@ shared_certs:
 import json
 import os
 
-from ..module_utils._host.cluster_state import PKI, ca_cert_hash
+from ..module_utils._host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
 from ..module_utils._host.files import read_exact
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
-
-SHARED_CAS = ("ca", "front-proxy-ca", "etcd/ca")  # the last one exists only with a stacked etcd
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},
@@ -102,10 +100,9 @@ def revoke_tokens(host: Host, bin_dir: str, description: str) -> bool:
 
 def shared_certs(host: Host) -> list[dict[str, str]]:
     """Return the files that `kubeadm init --upload-certs` would store in the cluster."""
-    names = [f"{ca}.{suffix}" for ca in SHARED_CAS for suffix in ("crt", "key")] + ["sa.key", "sa.pub"]
     return [
         {"path": f"{PKI}/{name}", "content": content, "mode": "0600" if name.endswith("key") else "0644"}
-        for name in names
+        for name in SHARED_CERTS
         if (content := read_exact(host, f"{PKI}/{name}")) is not None
     ]
 

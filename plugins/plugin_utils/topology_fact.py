@@ -20,6 +20,7 @@ from .preflight.probes import api_endpoint, external_lb_options
 from .preflight.role_options import role_options
 
 _PLAIN_SETTINGS = (
+    "backup_vault_id",
     "bootstrap",
     "certificate_renew_all",
     "certificate_renew_before_days",
@@ -31,6 +32,8 @@ _PLAIN_SETTINGS = (
     "external_lb_proxy_port",
     "network",
     "preflight_clock_seconds",
+    "restore_confirm",
+    "restore_from",
     "source",
     "source_dir",
     "source_remote",
@@ -60,6 +63,7 @@ def topology(
 def _as_dict(topology: Topology) -> dict[str, Any]:
     settings = topology.settings
     ignored_checks = settings["kube_preflight_ignore"]
+    backup_dir = settings["kube_backup_dir"] or f"{topology.hosts[0].variable('inventory_dir')}/.backup"
     return {
         **{key: settings[f"kube_{key}"] for key in _PLAIN_SETTINGS},
         "mode": settings["kube_ha_mode"],
@@ -80,6 +84,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "etcd_allow_even_members": settings["kube_etcd_allow_even_members"] or "even-members" in ignored_checks,
         "preflight_ignore": list(ignored_checks),
         "kubeconfig": topology.kubeconfig,
+        "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
         "pod_subnet": str(settings["kube_pod_subnet"]),
         "service_subnet": str(settings["kube_service_subnet"]),
         "network_manifests": [os.path.abspath(os.path.expanduser(path)) for path in settings["kube_network_manifests"]],

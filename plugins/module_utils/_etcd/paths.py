@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 UNIT = "/etc/systemd/system/etcd.service"
+BACKUP_SCRIPT = "/usr/local/lib/quorum.kube/etcd_backup.py"
 BACKUP_SCRIPTS = "/usr/local/lib/quorum.kube/etcd_*.py"
 BACKUP_SETTINGS = "/etc/etcd/backup.json"
 INITIAL_ENV = "/etc/etcd/initial.env"

@@ -28,6 +28,12 @@ LOCK = "/run/quorum.kube/kubeadm.lock"
 LOCK_SECONDS = 900
 RECORD = "/var/lib/quorum.kube/kubeadm.json"
 PKI = "/etc/kubernetes/pki"
+# What all control plane nodes share, relative to PKI. etcd/ exists only with a stacked etcd.
+SHARED_CERTS = (
+    *(f"{ca}.{suffix}" for ca in ("ca", "front-proxy-ca", "etcd/ca") for suffix in ("crt", "key")),
+    "sa.key",
+    "sa.pub",
+)
 
 _KUBEADM_FILES = ("admin.conf", "bootstrap-kubelet.conf", "kubelet.conf", "manifests/kube-apiserver.yaml", "pki/ca.key")
 # Every pod network stores its configuration and its allocated addresses here.

@@ -70,6 +70,11 @@ def cluster_configuration(host: Host) -> dict[str, Any]:
     """Return the ClusterConfiguration from which kubeadm sets up and upgrades control plane nodes."""
     output = "--output=jsonpath={.data.ClusterConfiguration}"
     text = kubectl(host, "get", "configmap", "kubeadm-config", "--namespace=kube-system", output)
+    return parse_yaml(host, text)
+
+
+def parse_yaml(host: Host, text: str) -> dict[str, Any]:
+    """Return a YAML document that has a `kind`."""
     return dict(json.loads(_patch_yaml(host, text, {}, "json")))
 
 

@@ -184,6 +184,8 @@ class Variable(NamedTuple):
 
 VARIABLES: Mapping[str, Variable] = {
     "kube_admin_kubeconfig": Variable(_string, ""),
+    "kube_backup_dir": Variable(_string, ""),
+    "kube_backup_vault_id": Variable(_string, ""),
     "kube_bootstrap": Variable(_one_of("kubeadm", "none"), "kubeadm"),
     "kube_certificate_renew_all": Variable(_boolean, False),
     "kube_certificate_renew_before_days": Variable(_integer(1, 36500), 90),
@@ -242,6 +244,8 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_preflight_memory_mib": Variable(_integer(0, 1 << 24), per_host=True),
     "kube_reset_confirm": Variable(_boolean, False),
     "kube_reset_images": Variable(_boolean, False),
+    "kube_restore_confirm": Variable(_boolean, False),
+    "kube_restore_from": Variable(_string, ""),
     "kube_service_subnet": Variable(_subnet, ipaddress.ip_network("10.96.0.0/16")),
     "kube_snapshot_context": Variable(_string),
     "kube_snapshot_kubeconfig": Variable(_raw),

@@ -73,6 +73,7 @@ HOST_CHECKS = (
     system.swap,
     system.cgroups,
     etcd.stopped_control_plane,
+    etcd.incomplete_restore,
     system.nftables_flush,
 )
 

@@ -55,6 +55,7 @@ WARNING_CHECKS = (
     outlook.node_drift,
     next_start.unloaded_files,
     kubernetes.schedulable,
+    etcd.cluster_backup,
 )
 
 
@@ -76,6 +77,7 @@ def as_dict(context: StatusContext) -> dict[str, Any]:
         "time": timestamp(context.now),
         "state": "problem" if found["problems"] else "warning" if found["warnings"] else "healthy",
         **found,
+        "backup_age_seconds": context.backup_age_seconds,
         "hosts": [
             {
                 "name": host.name,
@@ -129,6 +131,7 @@ def _header(context: StatusContext) -> Iterator[str]:
         yield f"{title}, keepalived"
         yield f"VIP held by {' and '.join(active) or 'no checked host'}"
     yield from etcd.summary(context)
+    yield from etcd.cluster_backup_summary(context)
     if context.kubeadm_nodes and topology["network"] == "routed":
         yield "pod network: routed, which does not enforce NetworkPolicy"
     for first, name in _certificates(context)[:1]:

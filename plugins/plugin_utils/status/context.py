@@ -45,6 +45,7 @@ class StatusContext(NamedTuple):
     now: float = 0  # seconds since the epoch
     admin_certificate: Certificate | None = None  # in the controller's kubeconfig
     declared_nodes: Sequence[Mapping[str, Any]] = ()  # the result of the filter with this name
+    backup_age_seconds: int | None = None  # of the newest file from the playbook backup
 
     def inspected_hosts(self, only: Container[str] | None = None) -> list[HostStatus]:
         """Return the hosts on which health_info succeeded, in inventory order."""

@@ -53,6 +53,17 @@
   ansible.builtin.import_tasks: configure.yml
   tags: [etcd, etcd_configure]
 
+- name: Create the member's data from the backup that a restore has staged
+  quorum.kube.cluster_restore:
+    step: member
+    members: "{{ etcd_members }}"
+    member_name: "{{ etcd_member_name }}"
+    bin_dir: "{{ __etcd_bin_dir }}"
+    data_dir: "{{ etcd_data_dir }}"
+    wal_dir: "{{ __etcd_wal_dir }}"
+  when: __etcd_host.restoring and __etcd_first_start
+  tags: [etcd, etcd_run]
+
 - name: Run the member
   ansible.builtin.import_tasks: run.yml
   tags: [etcd, etcd_run]

@@ -5,7 +5,7 @@
     member_name: "{{ etcd_member_name }}"
     data_dir: "{{ etcd_data_dir }}"
     wal_dir: "{{ __etcd_wal_dir }}"
-    known_cluster_id: "{{ __etcd_known_id }}"
+    known_cluster_id: "{{ '' if __etcd_host.restoring else __etcd_known_id }}"
   register: __etcd_cluster
 
 - name: Fail if the host would run a second cluster

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from ....module_utils._cluster.backup import RESTORE_DIR
 from ....module_utils._cluster.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from ....module_utils._etcd.declared import ca_host_problems, version_problems
 from ....module_utils._kube.api.errors import Problem
@@ -48,6 +49,14 @@ def stopped_control_plane(context: PreflightContext) -> Findings:
         if info.get("control_plane_stopped"):
             found, expected = f"manifests in {STOPPED_MANIFESTS}", "a running control plane"
             yield PreflightFinding("stopped", host.name, "/etc/kubernetes", found, expected, STOPPED_FIX)
+
+
+def incomplete_restore(context: PreflightContext) -> Findings:
+    """Report an interrupted restore. Without it, a host that lacks its part of the backup would start empty."""
+    for host, info in context.inspected_hosts():
+        if info.get("restoring") and not context.topology.settings["kube_restore_from"]:
+            fix = "repeat quorum.kube.restore, or give it up with quorum.kube.reset"
+            yield PreflightFinding("restore", host.name, RESTORE_DIR, "a staged backup", "a complete restore", fix)
 
 
 def _ca_host_problems(topology: Topology, ca_host: str) -> list[Problem]:

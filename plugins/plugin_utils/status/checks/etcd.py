@@ -13,6 +13,7 @@ from ....module_utils._etcd.urls import peer_url
 from ..context import StatusContext, group_by_error
 
 MAX_QUOTA_PERCENT = 85
+MAX_BACKUP_AGE_SECONDS = 7 * 24 * 3600
 ALARM_FIXES = {"alarm:NOSPACE": "run quorum.kube.etcd_maintenance", "alarm:CORRUPT": "see docs/etcd_replace.md"}
 """By the last field of an alarm in a member's status, such as `memberID:5 alarm:NOSPACE`."""
 
@@ -25,6 +26,14 @@ def summary(context: StatusContext) -> Iterator[str]:
     if ages := [(host.backup["age_seconds"], host.name) for host in context.hosts if "age_seconds" in host.backup]:
         seconds, name = min(ages)
         yield f"last good etcd backup: {_age(seconds)} ago on {name}"
+
+
+def cluster_backup_summary(context: StatusContext) -> Iterator[str]:
+    """Yield the header line about the newest backup of the whole cluster."""
+    if context.backup_age_seconds is not None:
+        yield f"last cluster backup: {_age(context.backup_age_seconds)} ago"
+    elif context.kubeadm_nodes:
+        yield "last cluster backup: none on this controller; run quorum.kube.backup"
 
 
 def members(context: StatusContext) -> Iterator[str]:
@@ -74,6 +83,12 @@ def backups(context: StatusContext) -> Iterator[str]:
         errors += [(problem + age, host.name) for problem in host.backup.get("problems", not_checked)]
     for error, names in group_by_error(errors):
         yield f"etcd backup on {names}: {error}; run quorum.kube.etcd_backup"
+
+
+def cluster_backup(context: StatusContext) -> Iterator[str]:
+    """Report that the newest backup of the whole cluster is old."""
+    if (seconds := context.backup_age_seconds or 0) > MAX_BACKUP_AGE_SECONDS:
+        yield f"the last cluster backup is {_age(seconds)} old; run quorum.kube.backup"
 
 
 def stopped_control_plane(context: StatusContext) -> Iterator[str]:

@@ -173,6 +173,16 @@ K3S = "k3s-agent (pid 7) on 0.0.0.0"
 
 CASES = {
     "blank hosts have no findings": (inventory(), with_all(), []),
+    "site does not continue an interrupted restore": (
+        inventory(),
+        with_all(m2={**healthy("m2"), "restoring": True}),
+        ["error restore m2 /var/lib/quorum.kube/restore: a staged backup (a complete restore)"],
+    ),
+    "restore continues it": (
+        inventory(kube_restore_from="guide.vault"),
+        with_all(m2={**healthy("m2"), "restoring": True}),
+        [],
+    ),
     "no host was asked": (inventory(), {}, []),
     "N9 one host is down and the others go on": (
         inventory(),

@@ -282,3 +282,13 @@ def test_o14_the_report_includes_the_kubeconfig_of_the_controller():
     assert "problem" == report["state"]
     assert f"on the controller, the kubeconfig /site/guide.conf expires in 89 days; {RENEW}" in report["problems"]
     assert [{"host": "localhost", "path": admin.path, "seconds_left": 89 * DAY}] == report["certificates"]
+
+
+@pytest.mark.parametrize(
+    ("days", "expected"), [(7, []), (8, ["the last cluster backup is 8 days old; run quorum.kube.backup"])]
+)
+def test_an_old_cluster_backup_is_a_warning(days, expected):
+    status = context(HostHealth())._replace(backup_age_seconds=days * DAY)
+
+    assert expected == warnings(status)
+    assert f"last cluster backup: {days} days ago" in render(status)

@@ -1,0 +1,89 @@
+---
+# The first half of restore.yml.
+- name: Start the load
+  ansible.builtin.include_tasks: load.yml
+
+- name: Write an encryption key
+  ansible.builtin.command:
+    cmd: "{{ operate_lab }} exec {{ first }} -- tee {{ encryption_file }}"
+    stdin: "{{ encryption | to_json }}"
+  changed_when: true
+
+- name: Get the kubeadm configuration, a token and the CA, and label the nodes
+  ansible.builtin.command:
+    cmd: "{{ item }}"
+  register: state
+  changed_when: true
+  loop:
+    - "{{ kubectl }} get configmap kubeadm-config -n kube-system --output=jsonpath={.data.ClusterConfiguration}"
+    - "{{ kubectl }} create token default --duration=3h"
+    - "{{ operate_lab }} exec {{ first }} -- cat /etc/kubernetes/pki/ca.crt"
+    - "{{ kubectl }} label nodes --all rack=by-hand"
+
+# This restarts no API server. The restored ones start with the key.
+- name: Name the key in the kubeadm configuration
+  kubernetes.core.k8s:
+    state: patched
+    kind: ConfigMap
+    namespace: kube-system
+    name: kubeadm-config
+    definition:
+      data:
+        ClusterConfiguration: >-
+          {{ state.results[0].stdout | from_yaml | combine(flag, recursive=true, list_merge='append_rp') | to_yaml }}
+  vars:
+    flag: {apiServer: {extraArgs: [{name: encryption-provider-config, value: "{{ encryption_file }}"}]}}
+
+- name: Write the vault password and the CA certificate
+  ansible.builtin.copy:
+    content: "{{ item.value }}"
+    dest: "{{ operate_dir }}/{{ item.key }}"
+    mode: "0600"
+  loop: "{{ {'vault-password': 'lab', 'old-ca.crt': state.results[2].stdout} | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+
+- name: Back up the cluster under load, without the first host
+  ansible.builtin.include_tasks: run.yml
+  vars:
+    arguments: [quorum.kube.backup, "{{ password }}", "--limit={{ groups.kube_control_plane | last }}"]
+
+- name: Verify that a restore rejects the running cluster
+  ansible.builtin.include_tasks: run.yml
+  vars:
+    arguments: "{{ restore }}"
+    rejected: "{{ first }}: part of a cluster"
+
+- name: Verify the figures
+  ansible.builtin.include_tasks: figures.yml
+  vars:
+    step: backup
+
+# No backup contains what is written after it.
+- name: Stop the load
+  ansible.builtin.command:
+    cmd: "{{ operate_load }} stop"
+  changed_when: true
+
+- name: Get the objects
+  ansible.builtin.command:
+    cmd: "{{ identity }}"
+  register: objects
+  changed_when: false
+
+- name: Back up the cluster
+  ansible.builtin.include_tasks: run.yml
+  vars:
+    arguments: [quorum.kube.backup, "{{ password }}"]
+
+- name: Destroy the hosts
+  ansible.builtin.command:
+    cmd: "{{ operate_lab }} wipe {{ item }}"
+  changed_when: true
+  loop: "{{ groups.all }}"
+
+- name: Save what the restore must bring back
+  ansible.builtin.copy:
+    content: "{{ {'objects': objects.stdout, 'token': state.results[1].stdout} | to_json }}"
+    dest: "{{ destroyed }}"
+    mode: "0600"

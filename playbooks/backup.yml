@@ -1,0 +1,59 @@
+---
+# Saves the whole cluster in one file on the controller, encrypted with the vault password of the run.
+# One healthy control plane node and one etcd member are enough. See docs/backup.md.
+- name: Back up the cluster
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
+  gather_facts: false
+  become: true
+  tags: [always, backup]
+  pre_tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+
+  tasks:
+    - name: Get the keys and the configuration
+      quorum.kube.cluster_backup_info:
+      register: __backup_source
+      failed_when: false
+      ignore_unreachable: true
+      no_log: true
+
+    - name: Check the cluster and show the plan
+      quorum.kube.backup_file:
+        step: plan_backup
+        topology: "{{ __topology }}"
+        registered: __backup_source
+      run_once: true
+      register: __backup
+
+    - name: Save the backup
+      when: inventory_hostname == __backup.plan.member and not ansible_check_mode
+      block:
+        - name: Save and verify a snapshot
+          ansible.builtin.command:
+            argv: "{{ __backup_source.snapshot_command }}"
+          register: __backup_snapshot
+          changed_when: true
+
+        - name: Write the encrypted file
+          quorum.kube.backup_file:
+            step: save
+            topology: "{{ __topology }}"
+            registered: __backup_source
+            plan: "{{ __backup.plan }}"
+            snapshot: "{{ __backup_snapshot.stdout | from_json }}"
+          register: __backup_file
+          failed_when: false
+          no_log: true
+
+        # no_log hides the error of the previous task.
+        - name: Show the result
+          ansible.builtin.debug:
+            msg: "{{ __backup_file.msg }}"
+          failed_when: __backup_file.path is not defined
+
+        - name: Configure Git to ignore the backups
+          quorum.kube.git_ignore:
+            paths: ["{{ __topology.backup_dir }}/{{ __topology.cluster_name }}-*Z.vault"]
+          delegate_to: localhost
+          become: false

@@ -1,0 +1,56 @@
+---
+# The part of quorum.kube.restore that changes hosts. It stages the backup, and the roles of site start from that.
+- name: Check the inventory and the hosts
+  ansible.builtin.import_playbook: ../preflight.yml
+
+- name: Stage the backup
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Copy the backup to the host
+      quorum.kube.backup_file:
+        step: upload
+        topology: "{{ __topology }}"
+        plan: "{{ __restore.plan }}"
+      when: inventory_hostname in __restore.plan.upload
+      register: __restore_upload
+      failed_when: false
+      no_log: true
+
+    # no_log hides the error of the previous task.
+    - name: Fail if the copy is incomplete
+      ansible.builtin.fail:
+        msg: "{{ __restore_upload.msg }}"
+      when: __restore_upload.msg is defined and __restore_upload is not skipped
+
+- name: Set up the cluster
+  ansible.builtin.import_playbook: ../site.yml
+
+- name: Complete the restore
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - name: Fail if a control plane node or an etcd member has left the run
+      ansible.builtin.assert:
+        that: ansible_play_hosts == ansible_play_hosts_all
+        fail_msg: >-
+          {{ ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ') }} failed, so the restore is
+          incomplete; fix the error above and repeat the run
+        quiet: true
+      run_once: true
+
+    - name: Wait for the pods
+      quorum.kube.cluster_restore:
+        step: wait
+      when: inventory_hostname == __topology.control_plane[0]
+
+    - name: Remove the staged backup
+      quorum.kube.remove_files:
+        files: [/var/lib/quorum.kube/restore]
+
+- name: Show the state of the cluster
+  ansible.builtin.import_playbook: ../status.yml

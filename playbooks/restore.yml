@@ -1,0 +1,53 @@
+---
+# Brings a cluster back on blank hosts, from a file of quorum.kube.backup. See docs/backup.md.
+#   kube_restore_from     path of the file on the controller
+#   kube_restore_confirm  true; otherwise the run ends with its plan
+- name: Check the backup and the hosts
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tags: always
+  pre_tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+
+  tasks:
+    - name: Fail if tags select a part of the restore
+      ansible.builtin.assert:
+        that: ansible_run_tags | list == ['all'] and ansible_skip_tags | length == 0
+        fail_msg: "--tags or --skip-tags (expected neither; to continue an interrupted restore, repeat the whole run)"
+        quiet: true
+      run_once: true
+
+    - name: Verify the backup
+      quorum.kube.backup_file:
+        step: read
+        topology: "{{ __topology }}"
+      run_once: true
+      register: __restore_file
+
+    - name: Get the state of the host
+      quorum.kube.cluster_restore:
+        step: inspect
+        backup: "{{ __restore_file.backup }}"
+        api_port: "{{ __topology.api_port }}"
+      register: __restore_host
+      ignore_unreachable: true
+
+    - name: Check the hosts and show the plan
+      quorum.kube.backup_file:
+        step: plan_restore
+        topology: "{{ __topology }}"
+        backup: "{{ __restore_file.backup }}"
+        registered: __restore_host
+      run_once: true
+      register: __restore
+
+    - name: Allow kubeadm init despite surviving workers, which the plan has checked
+      ansible.builtin.set_fact:
+        kubeadm_init_confirm: true
+      run_once: true
+
+- name: Restore the cluster, or in check mode only run preflight
+  ansible.builtin.import_playbook: "{{ 'preflight.yml' if ansible_check_mode else 'plays/restore.yml' }}"

@@ -1,0 +1,122 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The backup file: a tar.gz archive inside an Ansible Vault. No plain text touches the disk of the controller.
+
+Its entries are backup.json, the files of a control plane node below files/, and etcd.db, in this order.
+"""
+
+from __future__ import annotations
+
+import base64
+import calendar
+import io
+import json
+import os
+import tarfile
+import time
+import zlib
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import IO, Any
+
+from ...module_utils._cluster.backup import Backup, SavedFile
+from ...module_utils._kube.api.errors import InputError, Problem
+from . import vault
+
+TIME_FORMAT = "%Y%m%dT%H%M%SZ"
+_FORMAT = 1
+_METADATA, _FILES, _SNAPSHOT = "backup.json", "files", "etcd.db"
+
+
+def newest_backup_age(directory: Path, cluster_name: str, now: float) -> int | None:
+    """Return the age in seconds, or None without a backup. It comes from the name, because a copy has a new mtime."""
+    times = []
+    with suppress(OSError):
+        for name in os.listdir(directory):
+            with suppress(ValueError):
+                times.append(calendar.timegm(time.strptime(name, f"{cluster_name}-{TIME_FORMAT}.vault")))
+    return max(0, int(now) - max(times)) if times else None
+
+
+def write(
+    directory: Path, backup: Backup, files: Sequence[SavedFile], snapshot: Iterable[bytes], secret: tuple[str, bytes]
+) -> Path:
+    """Encrypt a backup with a vault ID and its password. The file gets its final name after it was read back."""
+    path = directory / f"{backup.name}.vault"
+    partial = directory / f".{backup.name}.partial"
+    vault_id, password = secret
+    directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+    for leftover in directory.glob(f".{backup.settings['cluster_name']}-{'?' * len(backup.time)}.partial"):
+        leftover.unlink()
+    try:
+        with open(os.open(partial, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
+            vault.encrypt(file, _gzip(_tar(backup, files, snapshot)), password, vault_id)
+            file.flush()
+            os.fsync(file.fileno())
+        read(partial, [password])
+        return partial.replace(path)
+    finally:
+        partial.unlink(missing_ok=True)
+
+
+def read(path: Path, passwords: Sequence[bytes]) -> tuple[Backup, list[SavedFile], IO[bytes]]:
+    """Verify a backup, and return its parts. The snapshot is decrypted as you read it. Raise InputError."""
+    metadata, files = {}, []
+    try:
+        tar = tarfile.open(fileobj=_Stream(vault.decrypt(path, passwords)), mode="r|gz")  # noqa: SIM115
+        for entry in tar:
+            content = tar.extractfile(entry) or io.BytesIO()
+            if entry.name == _METADATA:
+                metadata = json.load(content)
+            elif entry.name != _SNAPSHOT:
+                encoded = base64.b64encode(content.read()).decode()
+                files.append(SavedFile(entry.name.removeprefix(_FILES), entry.mode, encoded))
+            elif metadata.pop("format", None) == _FORMAT:
+                return Backup(**metadata), files, content
+    except tarfile.TarError:
+        pass
+    expected = "a file from quorum.kube.backup of this or an earlier version"
+    raise InputError([Problem(str(path), "a vault with other content", expected)])
+
+
+def _tar(backup: Backup, files: Sequence[SavedFile], snapshot: Iterable[bytes]) -> Iterator[bytes]:
+    metadata = json.dumps({"format": _FORMAT, **backup._asdict()}, indent=2).encode()
+    yield from _entry(_METADATA, 0o600, len(metadata), [metadata])
+    for file in files:
+        content = base64.b64decode(file.content)
+        yield from _entry(_FILES + file.path, file.mode, len(content), [content])
+    yield from _entry(_SNAPSHOT, 0o600, backup.snapshot_bytes, snapshot)
+    yield bytes(2 * tarfile.BLOCKSIZE)
+
+
+def _entry(name: str, mode: int, size: int, chunks: Iterable[bytes]) -> Iterator[bytes]:
+    header, written = tarfile.TarInfo(name), 0
+    header.mode, header.size = mode, size
+    yield header.tobuf()
+    for chunk in chunks:
+        written += len(chunk)
+        yield chunk
+    if written != size:
+        raise InputError([Problem(name, f"{written} bytes", f"{size}; repeat the run")])
+    yield bytes(-size % tarfile.BLOCKSIZE)
+
+
+def _gzip(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    compressor = zlib.compressobj(wbits=16 + zlib.MAX_WBITS)
+    yield from map(compressor.compress, chunks)
+    yield compressor.flush()
+
+
+class _Stream(io.RawIOBase):
+    """A file object over chunks."""
+
+    def __init__(self, chunks: Iterable[bytes]) -> None:
+        self._chunks, self._current = filter(None, chunks), io.BytesIO()
+
+    def readinto(self, buffer: Any) -> int:
+        if size := self._current.readinto(buffer):
+            return size
+        self._current = io.BytesIO(next(self._chunks, b""))
+        return self._current.readinto(buffer)
