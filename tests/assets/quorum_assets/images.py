@@ -102,7 +102,8 @@ def proxy_image(name: str, kube_proxy: Path) -> Image:
     """kube-proxy with nft, iptables and all libraries that these and iptables' extensions load."""
     tools = {name: _found(name, package) for name, package in PROXY_TOOLS.items()}
     extensions = sorted(_extensions_folder(tools["xtables-nft-multi"]).glob("*.so"))
-    files = {"usr/local/bin/kube-proxy": kube_proxy}
+    # Without protocols, nft lists "6" for "tcp", and a restarted kube-proxy deletes all its Services as unknown.
+    files = {"usr/local/bin/kube-proxy": kube_proxy, "etc/protocols": Path("/etc/protocols")}
     files |= {f"usr/sbin/{name}": path for name, path in tools.items()}
     files |= _by_path([*map(str, extensions), *libraries([kube_proxy, *tools.values(), *extensions])])
     links = {f"usr/sbin/{name}": "xtables-nft-multi" for name in TABLES_LINKS}
