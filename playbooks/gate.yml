@@ -37,6 +37,7 @@
         rollout: "{{ kube_gate_rollout | default(omit) }}"
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"
+        return_values: []
       register: __gate
       # The gate has shown its result. If this task failed, Ansible would add all of its return values.
       failed_when: __gate.passed is not defined

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import gc
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from typing import Any
 
@@ -16,7 +19,7 @@ from ..module_utils._kube.api.errors import InputError
 from ..module_utils._kube.api.log_text import one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
 from ..plugin_utils.gate.k8s_results import ModuleFailedError, ansible_diff
-from ..plugin_utils.gate.options import GATE_ARGUMENT_SPEC, GateOptions
+from ..plugin_utils.gate.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions
 from ..plugin_utils.gate.run import run_gate
 from ..plugin_utils.option_values import type_problems
 from ..plugin_utils.plain import plain
@@ -29,9 +32,21 @@ NOT_LOCAL = (
 )
 
 
+@contextmanager
+def _rare_garbage_collection() -> Iterator[None]:
+    """Nearly all objects live until the task ends, so the usual rate would only scan them again and again."""
+    thresholds = gc.get_threshold()
+    gc.set_threshold(2_000_000)
+    try:
+        yield
+    finally:
+        gc.set_threshold(*thresholds)
+
+
 class ActionModule(ActionBase):
     _supports_check_mode = True
 
+    @_rare_garbage_collection()
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         # Ansible stops at a mistyped option. Continue with its default, to report all problems at once.
@@ -59,7 +74,9 @@ class ActionModule(ActionBase):
         render = text.render if self._display.verbosity else text.render_brief
         self._show(render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
         result["_ansible_verbose_override"] = True  # With -v, the return values would bury the report.
-        result.update(run.result.as_dict(), failed=not run.passed, passed=run.passed, msg=one_line(run.message))
+        omitted = set(DETAILS) - set(params["return_values"] or ())
+        result.update((name, value) for name, value in run.result.as_dict().items() if name not in omitted)
+        result.update(failed=not run.passed, passed=run.passed, msg=one_line(run.message))
         # Ansible prints the diff, and all return values of a failed task.
         result.update(changed=bool(run.changes), diff=without_commands([ansible_diff(each) for each in run.changes]))
         return result if run.passed else dict(without_commands(result))

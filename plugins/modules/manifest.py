@@ -35,9 +35,18 @@ options:
     description:
       - Reports to write on the controller, even if the task fails. Each is a path, or has C(format) and C(path).
       - The default format follows the suffix, V(html), V(json), V(junit) (C(.xml)), V(sarif) or V(text) (C(.txt)).
+      - The formats V(codequality) (GitLab) and V(github) (annotations) have no suffix.
     type: list
     elements: raw
     default: []
+  return_values:
+    description:
+      - Which of the large values to return. All other values are always returned, and reports are always complete.
+      - With thousands of objects, Ansible needs seconds to copy them, so list only those that you use.
+    type: list
+    elements: str
+    choices: [eviction, findings, objects, pods, results, rollouts, survival]
+    default: [eviction, findings, objects, pods, results, rollouts, survival]
   kustomize:
     description:
       - Whether to build the kustomizations in O(src) with C(kustomize) or C(kubectl), which download remote bases.
@@ -172,7 +181,7 @@ passed:
   type: bool
 findings:
   description: All findings, the most severe first.
-  returned: if the options are valid
+  returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
   contains:
@@ -215,27 +224,27 @@ summary:
            schedulable: {"yes": 3, "no": 1, "unknown": 0, "waiting": 0}}
 objects:
   description: As in M(quorum.kube.affinity_info).
-  returned: if the options are valid
+  returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
 pods:
   description: As in M(quorum.kube.pod_qos_info). With a cluster, C(running) of C(wanted) pods are predicted to run.
-  returned: if the options are valid
+  returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
 results:
   description: As in M(quorum.kube.schedule_info). Empty without a cluster or a snapshot.
-  returned: if the options are valid
+  returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
 survival:
   description: As in M(quorum.kube.schedule_info).
-  returned: if the options are valid
+  returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
 rollouts:
   description: As in M(quorum.kube.schedule_info).
-  returned: if the options are valid
+  returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
 nodes:
@@ -245,7 +254,7 @@ nodes:
   elements: str
 eviction:
   description: For each C(node), the C(order) in which the kubelet evicts the pods of the input under memory pressure.
-  returned: if the options are valid
+  returned: if the options are valid and O(return_values) lists it
   type: list
   elements: dict
   sample: [{node: node-1, order: [{namespace: shop, name: web-0, reason: has no limit and requests 1Gi; priority 0}]}]

@@ -51,7 +51,7 @@ class ManifestOptions(NamedTuple):
     def from_params(cls, params: Mapping[str, Any]) -> ManifestOptions:
         return cls._make(params[name] for name in cls._fields)
 
-    def read(self, include: ObjectFilter) -> ManifestInput:
+    def read(self, include: ObjectFilter, processes: int = 1) -> ManifestInput:
         """Load the workloads and the objects that `include` accepts. Raise one `InputError` with all problems."""
         collector = ProblemCollector()
         if dns1123_label_errors(self.namespace):
@@ -61,7 +61,9 @@ class ManifestOptions(NamedTuple):
         )
         paths: TemplatePaths = collector.collect(lambda: parse_template_paths(self.pod_template_paths), {})
         documents = collector.collect(
-            lambda: load(self.src, self.definition, lambda value: include(value) or is_workload(value, paths)),
+            lambda: load(
+                self.src, self.definition, lambda value: include(value) or is_workload(value, paths), processes
+            ),
             Documents([], [], {}),
         )
         collector.raise_if_any()

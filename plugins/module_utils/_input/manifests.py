@@ -22,10 +22,13 @@ from .._kube.api.objects import Object
 from .._kube.api.workloads import flatten_list
 from . import yaml_text
 from .json_text import parse_json
+from .processes import parallel_map
 from .yaml_text import ParsedDocument
 
 SUFFIXES = (".yml", ".yaml", ".json")
 _MAX_FILE_BYTES = 256 * 1024 * 1024
+_BYTES_PER_PROCESS = 256 * 1024  # Less does not pay for the fork.
+_RARE_LINE_BREAKS = tuple(map(str.encode, "\x85\u2028\u2029"))
 
 _SEPARATOR = re.compile(rb"^---(?=\s|$)", re.MULTILINE)
 _JSON_START = re.compile(rb'\s*(?:\{\s*"|\[\s*["{\[])')
@@ -43,13 +46,16 @@ def source_name(definition: Any) -> str:
     return STDIN if isinstance(definition, StandardInput) else DEFINITION
 
 
-def load(src: Iterable[str] = (), definition: Any = None, include: Optional[ObjectFilter] = None) -> Documents:
+def load(
+    src: Iterable[str] = (), definition: Any = None, include: Optional[ObjectFilter] = None, processes: int = 1
+) -> Documents:
     """Load files, directories and globs, then `definition` (text, a mapping or a list of them), and flatten Lists.
 
-    Objects that `include` rejects are only counted. Paths without manifests raise an `InputError`.
+    Objects that `include` rejects are only counted. Paths without manifests raise an `InputError`. A large input is
+    parsed by up to `processes` processes.
     """
     result = Documents([], [], {})
-    for document in _documents(src, definition, result.unreadable):
+    for document in _documents(src, definition, result.unreadable, processes):
         if include is None or include(document.value):
             result.documents.append(document)
         else:
@@ -66,8 +72,10 @@ def load_interned(src: Iterable[str]) -> Documents:
     return result
 
 
-def _documents(src: Iterable[str], definition: Any, unreadable: list[dict[str, Any]]) -> Iterator[Document]:
-    sources = [*((path, _read(path)) for path in _files(src)), (source_name(definition), _parse_definition(definition))]
+def _documents(
+    src: Iterable[str], definition: Any, unreadable: list[dict[str, Any]], processes: int = 1
+) -> Iterator[Document]:
+    sources = [*_read_all(_files(src), processes), (source_name(definition), _parse_definition(definition, processes))]
     for file, documents in sources:
         for each in chain.from_iterable(map(_objects, documents)):
             if each.message:
@@ -108,17 +116,26 @@ def _list_errors(value: Object, place: str = "items") -> Iterator[str]:
             yield f"{place}[{index}] is {found}, expected a mapping"
 
 
-def _parse_definition(definition: Any) -> Iterator[ParsedDocument]:
+def _parse_definition(definition: Any, processes: int) -> Iterator[ParsedDocument]:
     if isinstance(definition, (str, bytes)):
         yield from _parse_text(
-            definition.encode("utf-8", "surrogatepass") if isinstance(definition, str) else bytes(definition)
+            definition.encode("utf-8", "surrogatepass") if isinstance(definition, str) else bytes(definition), processes
         )
         return
     for index, value in enumerate(definition if isinstance(definition, list) else [definition]):
         yield ParsedDocument(index + 1, None, value)
 
 
-def _read(path: str) -> Iterator[ParsedDocument]:
+def _read_all(paths: list[str], processes: int) -> list[tuple[str, Iterable[ParsedDocument]]]:
+    """Distribute the small files among the processes. Large files and pipes are read one by one, on demand."""
+    sizes = {path: os.path.getsize(path) for path in paths if processes > 1 and os.path.isfile(path)}
+    small = sorted((path for path in sizes if sizes[path] < 4 * _BYTES_PER_PROCESS), key=sizes.__getitem__)
+    useful = min(processes, sum(sizes[path] for path in small) // _BYTES_PER_PROCESS)
+    parsed = dict(zip(small, parallel_map(lambda path: list(_read(path, 1)), small, useful)))
+    return [(path, parsed[path] if path in parsed else _read(path, processes)) for path in paths]
+
+
+def _read(path: str, processes: int) -> Iterator[ParsedDocument]:
     try:
         with open(path, "rb") as file:
             if _has_json_lines(file):
@@ -128,7 +145,7 @@ def _read(path: str) -> Iterator[ParsedDocument]:
             elif len(text := file.read(_MAX_FILE_BYTES + 1)) > _MAX_FILE_BYTES:
                 yield ParsedDocument(1, None, message=f"larger than {_MAX_FILE_BYTES // 1024 // 1024} MiB")
             else:
-                yield from _parse_text(text)
+                yield from _parse_text(text, processes)
     except OSError as error:
         yield ParsedDocument(1, None, message=error.strerror or str(error))
 
@@ -150,14 +167,14 @@ def _lines(file: BinaryIO) -> Iterator[bytes]:
     return iter(lambda: file.readline(_MAX_FILE_BYTES), b"")
 
 
-def _parse_text(text: bytes) -> list[ParsedDocument]:
+def _parse_text(text: bytes, processes: int) -> list[ParsedDocument]:
     """Parse JSON or, if that fails, YAML."""
     as_json = list(parse_json(text)) if text.lstrip()[:1] in (b"{", b"[") else []
     if as_json and not as_json[-1].invalid_json:
         return as_json
     if not yaml_text.HAS_YAML:
         raise InputError([Problem("PyYAML", "not installed for this Python", "the package python3-yaml or PyYAML")])
-    documents = [_with_hint(each, text, 0) for each in yaml_text.parse_yaml(text)]
+    documents = [_with_hint(each, text, 0) for each in _parse_parts(text, processes) or yaml_text.parse_yaml(text)]
     if documents and documents[-1].message and (starts := [match.start() for match in _SEPARATOR.finditer(text, 1)]):
         # A syntax error stops the parser. To read the other documents, split the text as kubectl does.
         documents = []
@@ -166,6 +183,23 @@ def _parse_text(text: bytes) -> list[ParsedDocument]:
             parsed = yaml_text.parse_yaml(part, line_offset)
             documents += [_with_hint(each, part, line_offset)._replace(number=count + each.number) for each in parsed]
     return as_json if _JSON_START.match(text) and any(each.message for each in documents) else documents
+
+
+def _parse_parts(text: bytes, processes: int) -> list[ParsedDocument]:
+    """Parse a large YAML text in parallel. Return nothing if the result could differ from that of one parser."""
+    count = min(processes, len(text) // _BYTES_PER_PROCESS)
+    if count < 2 or text.count(b"\r") != text.count(b"\r\n") or any(each in text for each in _RARE_LINE_BREAKS):
+        return []
+    separators = (_SEPARATOR.search(text, len(text) * index // count) for index in range(1, count))
+    bounds = sorted({0, *(match.start() for match in separators if match), len(text)})
+
+    def parse(index: int) -> list[ParsedDocument]:
+        start, end = bounds[index : index + 2]
+        return list(yaml_text.parse_yaml(text[start:end], text.count(b"\n", 0, start)))
+
+    parts = parallel_map(parse, range(len(bounds) - 1), count)
+    documents = [each._replace(number=number) for number, each in enumerate(chain.from_iterable(parts), start=1)]
+    return [] if any(each.message for each in documents) else documents
 
 
 def _with_hint(document: ParsedDocument, text: bytes, line_offset: int) -> ParsedDocument:

@@ -35,7 +35,7 @@ _MAX_EXPANDED_NODES = 400_000
 
 TOO_DEEP = f"nested deeper than {MAX_DEPTH} levels"
 _LIBYAML_SAFE_DEPTH = 2_000
-_DEEP_INDENT = re.compile(rb"^[ \t?:-]{%d}" % (_LIBYAML_SAFE_DEPTH // 4), re.MULTILINE)
+_DEEP_INDENT = re.compile(rb"\n[ \t?:-]{%d}" % (_LIBYAML_SAFE_DEPTH // 4))
 _UTF_16 = (b"\xff\xfe", b"\xfe\xff")
 
 _TAG_PREFIX = "tag:yaml.org,2002:"
@@ -78,7 +78,7 @@ class _UnreadableError(Exception):
 def _may_overflow(text: bytes) -> bool:
     """Estimate cheaply whether the nesting could overflow the stack of libyaml's recursive composer."""
     brackets = text.count(b"[") + text.count(b"{")
-    return brackets > _LIBYAML_SAFE_DEPTH or text[:2] in _UTF_16 or _DEEP_INDENT.search(text) is not None
+    return brackets > _LIBYAML_SAFE_DEPTH or text[:2] in _UTF_16 or _DEEP_INDENT.search(b"\n" + text) is not None
 
 
 def _first_too_deep(text: bytes, line_offset: int) -> Optional[ParsedDocument]:

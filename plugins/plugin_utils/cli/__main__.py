@@ -13,8 +13,13 @@ import sys
 
 def main() -> None:
     """Run the command and end the process."""
-    gc.disable()  # Nearly all objects live until the end.
+    gc.set_threshold(2_000_000)  # Nearly all objects live until the end.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
+    from ...module_utils import _kube
+
+    # Each import recomputes the paths of all namespace packages above it, which would take a quarter of a short run.
+    for package in (sys.modules[_kube.__name__.removesuffix(".module_utils._kube")], _kube):
+        package.__path__ = list(package.__path__)
     from .command import run
 
     os._exit(run(sys.argv[1:]))  # All output is flushed, and freeing the objects one by one only takes time.

@@ -27,6 +27,7 @@ from ..reports.wording import plural
 from .arguments import build_parser
 
 ACCEPTED, REJECTED, UNUSABLE = 0, 1, 2
+MAX_PROCESSES = 8
 _FLAGS = {**{name: "--" + name.replace("_", "-") for name in GATE_ARGUMENT_SPEC}, "src": "-f", "definition": "-f -"}
 
 
@@ -76,7 +77,8 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
         pod_template_paths=dict(flags.pod_template_paths or ()),
         live=flags.live or flags.context is not None or flags.kubeconfig is not None,
     )
-    options = GateOptions.from_params(params)
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    options = GateOptions.from_params(params)._replace(processes=min(cores, MAX_PROCESSES))
     return _with_context(options, flags, problems) if options.cluster.live else options
 
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import os
 import shutil
-import subprocess
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -116,6 +115,8 @@ def unbuilt_findings(findings: Iterable[Finding], kustomizations: Sequence[Kusto
 
 
 def _run_builder(directory: Path) -> bytes:
+    import subprocess
+
     command = next((each for each in _BUILDERS if shutil.which(each[0])), None)
     if command is None:
         raise InputError([Problem("kustomize", f"no program to build {directory}", "kustomize or kubectl in PATH")])

@@ -15,6 +15,9 @@ from ...module_utils._input.snapshot import ClusterOptions
 from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.results.schedule import ScheduleOptions
 
+DETAILS = ["eviction", "findings", "objects", "pods", "results", "rollouts", "survival"]
+"""The return values that grow with the input."""
+
 _K8S_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "apply": {"type": "bool", "default": False},
     "append_hash": {"type": "bool", "default": False},
@@ -38,6 +41,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "policy": {"type": "raw"},
     "policy_test": {"type": "bool", "default": False},
     "report": {"type": "list", "elements": "raw", "default": []},
+    "return_values": {"type": "list", "elements": "str", "choices": DETAILS, "default": DETAILS},
     "state": {"type": "str", "choices": [ABSENT, GATED, PRESENT], "default": GATED},
     "wait": {"type": "bool", "default": True},
 }
@@ -61,6 +65,7 @@ class GateOptions(NamedTuple):
     wait: bool
     wait_sleep: int
     wait_timeout: int
+    processes: int = 1  # Only kubectl-gate forks. Ansible's workers have threads.
 
     @classmethod
     def from_params(cls, params: Mapping[str, Any]) -> GateOptions:

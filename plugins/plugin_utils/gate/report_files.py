@@ -14,7 +14,7 @@ from ...module_utils._kube.api.objects import mapping, text
 from ...module_utils._kube.results.gate import GateResult
 from ..reports import FORMATS
 
-_FORMAT_BY_SUFFIX = dict(sorted((each.suffix, name) for name, each in FORMATS.items()))
+_FORMAT_BY_SUFFIX = dict(sorted((each.suffix, name) for name, each in FORMATS.items() if each.suffix))
 WRITABLE_FILE = "the path of a writable file"
 DIRECTORY = "a directory that can be created"
 UNUSED_FILE = "a file that is neither an input nor another report"

@@ -22,7 +22,6 @@ from ...module_utils._kube.results.gate import ABSENT, GATED
 from ...module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ..policy.model import Policy
-from ..policy.parser import read_policy
 from .kustomize import HOW_TO_BUILD, Kustomization, approximate, build, find_kustomizations
 from .options import GateOptions
 from .report_files import ReportFile, parse_reports
@@ -53,7 +52,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     collector.problems += problems
     memory = collector.collect(lambda: parse_bytes("node_memory", options.node_memory), None)
     swap = collector.collect(lambda: parse_bytes("node_swap", options.node_swap), None)
-    policy = collector.collect(lambda: read_policy(options.policy), None)
+    policy = collector.collect(lambda: _read_policy(options.policy), None)
     if policy and options.policy_test and not policy.test_cases:
         collector.problems.append(Problem("policy_test", "the policy has no case", "test cases in the policy"))
     cluster = None if options.state == ABSENT else _read_cluster(options, collector)
@@ -68,6 +67,14 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         objects = (document.value for document in manifests.documents.documents)
         cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
     return Request(options, manifests, cluster, NodeMemory(memory, swap), policy or Policy(), reports, unbuilt)
+
+
+def _read_policy(source: Any) -> Policy:
+    if source is None:
+        return Policy()
+    from ..policy.parser import read_policy
+
+    return read_policy(source)
 
 
 def _read_cluster(options: GateOptions, collector: ProblemCollector) -> ClusterInput | None:
@@ -95,7 +102,7 @@ def _read_manifests(options: GateOptions, cluster: ClusterInput | None) -> _Mani
         source = source._replace(kubernetes_version=_known_version(cluster))
         if cluster.live:  # Its version is still unknown, so only report the feature gates that no version accepts.
             source = source._replace(feature_gates=dict(filter(_is_never_valid, (source.feature_gates or {}).items())))
-    manifests = source.read(lambda _value: True)
+    manifests = source.read(lambda _value: True, options.processes)
     if found := find_kustomizations(manifests.documents):
         manifests = manifests._replace(
             documents=(build if options.kustomize else approximate)(manifests.documents, found)

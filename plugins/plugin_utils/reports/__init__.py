@@ -5,22 +5,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import NamedTuple
+from importlib import import_module
+from typing import Any, NamedTuple
 
 from ...module_utils._kube.results.gate import GateResult
-from . import html_page, json_document, junit, sarif, text
 
 
 class Format(NamedTuple):
-    suffix: str
-    render: Callable[[GateResult], str]
+    """The file that renders a format, and the suffix that selects it, if any."""
+
+    module: str
+    suffix: str = ""
+
+    def render(self, result: GateResult, **options: Any) -> str:
+        """Return the report. A format is imported on first use, because most runs need only one."""
+        return str(import_module(f".{self.module}", __name__).render(result, **options))
 
 
 FORMATS = {
-    "html": Format(".html", html_page.render),
-    "json": Format(".json", json_document.render),
-    "junit": Format(".xml", junit.render),
-    "sarif": Format(".sarif", sarif.render),
-    "text": Format(".txt", text.render),
+    "codequality": Format("code_quality"),
+    "github": Format("github"),
+    "html": Format("html_page", ".html"),
+    "json": Format("json_document", ".json"),
+    "junit": Format("junit", ".xml"),
+    "sarif": Format("sarif", ".sarif"),
+    "text": Format("text", ".txt"),
 }

@@ -74,7 +74,7 @@ def find_excerpts(
             lines = (inline[file] if file in inline else Path(file).read_text(encoding="utf-8-sig")).splitlines()
         except (OSError, UnicodeDecodeError):
             continue
-        separators = (number for number, line in enumerate(lines) if line[:3] == "---" and not line[3:4].strip())
+        separators = (number for number, line in enumerate(lines) if line.startswith("---") and not line[3:4].strip())
         bounds = [0, *separators, len(lines)]
         document = None
         for finding in in_file:
@@ -98,7 +98,8 @@ class _Document:
 
     def excerpt(self, start: int, field: str, with_text: bool) -> Excerpt:
         """Return the excerpt for a field of the object at line `start` of the document, counted from 0."""
-        node = self._object_at(start) if field or with_text else None
+        source = self._head if field.startswith("metadata.") and not with_text else self
+        node = (source._object_at(start) or self._object_at(start)) if field or with_text else None
         span = _field_span(node, field) if node else None
         line = self.offset + (span.line if span else start) + 1
         if not (node and span and with_text):  # Unparsable text cannot be searched for secrets, so show none.
@@ -110,6 +111,13 @@ class _Document:
         while len(text) > span.line - first + 1 and not text[-1].strip():
             text.pop()
         return Excerpt(self.offset + first + 1, self.offset + first + len(text), line, text)
+
+    @cached_property
+    def _head(self) -> _Document:
+        """The document up to the end of its metadata, which is often a small part of it."""
+        after = self._lines.index("metadata:") + 1 if "metadata:" in self._lines else len(self._lines)
+        end = next((number for number in range(after, len(self._lines)) if self._lines[number][:1].isalpha()), None)
+        return _Document(self._lines[:end], self.offset)
 
     @cached_property
     def _root(self) -> yaml.Node | None:

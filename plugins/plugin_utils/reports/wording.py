@@ -5,13 +5,20 @@
 
 from __future__ import annotations
 
-from ...module_utils._kube.api.findings import SEVERITIES
+from ...module_utils._kube.api.findings import SEVERITIES, Finding
 from ...module_utils._kube.results.gate import ABSENT, GateResult, Summary
+from .groups import statement
 
 
 def plural(count: int, noun: str) -> str:
     """Return a text such as `1 error` or `2 errors`."""
     return f"{count} {noun}{'' if count == 1 else 's'}"
+
+
+def one_paragraph(finding: Finding) -> str:
+    """Return the object, field, message and fix of a finding, for a comment in a code review."""
+    text = ": ".join(filter(None, (finding.object.title, finding.field, statement(finding))))
+    return f"{text.removesuffix('.')}. Fix: {finding.fix}" if finding.fix else text
 
 
 def finding_counts(summary: Summary) -> str:
