@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo defaults test test-all lint unit integration sanity package reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
+.PHONY: help demo defaults test test-all lint unit integration sanity dist package reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION or STEPS for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -37,7 +37,10 @@ integration: ## Test modules, filters and their documented examples in plays (AR
 sanity: ## Run ansible-test sanity on ansible-core 2.19, 2.20 and 2.21 (CORES="2.19 2.20" runs every check on these versions)
 	@$(WITH_PROGRESS) .ci/sanity
 
-package: ## Build the tarball, install it offline, and load its playbooks and documentation
+dist: ## Build the tarball and the wheel into dist/, reproducibly
+	@.ci/dist
+
+package: ## Install the tarball and the wheel, and test them and the CI integrations
 	@$(WITH_PROGRESS) .ci/package
 
 reports: ## Test the HTML report in headless Chromium, and SARIF against its schema (ARGS=… goes to pytest)
@@ -75,6 +78,6 @@ lab-down: ## Remove the hosts and their network
 	@molecule/lab/lab down
 
 clean: ## Delete caches and build results. An inventory's etcd CA, backups and kubeconfig stay
-	@rm -rf .ansible .cache .hypothesis .*_cache build collections docs/build tests/output \
+	@rm -rf .ansible .cache .hypothesis .*_cache build collections dist docs/build tests/output \
 		changelogs/.plugin-cache.yaml quorum-kube-*.tar.gz
 	@find . -name __pycache__ -prune -exec rm -r {} +

@@ -33,14 +33,17 @@ build_ignore:
   - .import_linter_cache
   - .importlinter
   - .mypy_cache
+  - .pre-commit-hooks.yaml
   - .pytest_cache
   - .ruff_cache
   - .yamllint
   - Makefile
   - pyproject.toml
+  - action.yml
   - build
   - changelogs/.plugin-cache.yaml
   - collections
+  - dist
   - docs/build
   - extensions
   - molecule

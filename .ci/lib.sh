@@ -102,12 +102,18 @@ install_with_pip() (
 )
 
 # uv is ten times as fast as pip, but does not read pip's configuration.
-install_with_uv() (
+# use_uv sets UV to its path, and configures it like pip.
+use_uv() {
+    local tools index
     tools=$(tools_venv) || exit
     index=${UV_DEFAULT_INDEX:-${PIP_INDEX_URL:-$("$tools/bin/pip" config get global.index-url 2>/dev/null || true)}}
     if [ -n "$index" ]; then export UV_DEFAULT_INDEX=$index; fi
-    export UV_CACHE_DIR=$CACHE/uv UV_SYSTEM_CERTS=true UV_HTTP_TIMEOUT=180
-    "$tools/bin/uv" venv --quiet --seed --python "$1" "$2" && "$tools/bin/uv" pip install --python "$2" -r "$3" 2>&1 | sed -u '/^ + /d' \
+    export UV=$tools/bin/uv UV_CACHE_DIR=$CACHE/uv UV_SYSTEM_CERTS=true UV_HTTP_TIMEOUT=180
+}
+
+install_with_uv() (
+    use_uv
+    "$UV" venv --quiet --seed --python "$1" "$2" && "$UV" pip install --python "$2" -r "$3" 2>&1 | sed -u '/^ + /d' \
         && [ "${PIPESTATUS[0]}" = 0 ]
 )
 
@@ -125,6 +131,9 @@ venv() {
     [ -n "$python" ] || die "ansible-core $1 needs a Python that this machine does not have"
     cached_venv "core-$1" "$python" install_with_uv
 }
+
+# package_venv prints the directory of the environment with the tools for the wheel.
+package_venv() { cached_venv package "$(python_of_core "$(oldest_core)")" install_with_uv; }
 
 # linked_tree prints a collections path in which quorum.kube is a link to the checkout (for ansible-playbook and linters).
 linked_tree() {

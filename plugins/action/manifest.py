@@ -20,7 +20,7 @@ from ..module_utils._kube.api.log_text import one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
 from ..plugin_utils.gate.k8s_results import ModuleFailedError, ansible_diff
 from ..plugin_utils.gate.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions
-from ..plugin_utils.gate.run import run_gate
+from ..plugin_utils.gate.run import Detail, run_gate
 from ..plugin_utils.option_values import type_problems
 from ..plugin_utils.plain import plain
 from ..plugin_utils.reports import text
@@ -57,11 +57,15 @@ class ActionModule(ActionBase):
             required_one_of=REQUIRED_ONE_OF,
             required_by={"node_swap": "node_memory"},
         )
-        options = GateOptions.from_params({**plain(params), **defaults})
+        params = {**plain(params), **defaults}
+        options = GateOptions.from_params(params)
         if options.state != GATED and self._connection.transport != "local":
             return {**result, "failed": True, "msg": NOT_LOCAL.format(self._connection.transport)}
+        omitted = set(DETAILS) - set(params["return_values"] or ())
+        detail = Detail.BRIEF if "findings" in omitted and not self._display.verbosity else Detail.LINES
+        run_k8s = partial(self._run_k8s, task_vars or {})
         try:
-            run = run_gate(options, partial(self._run_k8s, task_vars or {}), bool(self._task.check_mode), problems)
+            run = run_gate(options, run_k8s, bool(self._task.check_mode), problems, detail)
         except InputError as error:
             message = "\n".join(one_line(str(each)) for each in error.problems)
             self._show(f"{message}\n\ngate: stopped before the checks")
@@ -74,7 +78,6 @@ class ActionModule(ActionBase):
         render = text.render if self._display.verbosity else text.render_brief
         self._show(render(run.result, color=bool(ANSIBLE_COLOR), width=self._display.columns))
         result["_ansible_verbose_override"] = True  # With -v, the return values would bury the report.
-        omitted = set(DETAILS) - set(params["return_values"] or ())
         result.update((name, value) for name, value in run.result.as_dict().items() if name not in omitted)
         result.update(failed=not run.passed, passed=run.passed, msg=one_line(run.message))
         # Ansible prints the diff, and all return values of a failed task.

@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the whole gate costs beside a bare parse of the same files with PyYAML's C loader, and how much memory it takes.
 
-Everything is in it: loading, validity, classes, relations, the policy without rules, and the text report. CPU time of
+The goals of `gate_goals` come first.
+
+The whole gate is loading, validity, classes, relations, the policy without rules, and the text report. CPU time of
 one process, parse and gate in turns; the ratio is the median of those of each round. The same against nodes, with every
 replica placed in turn, is shown and not bounded, since it grows with the nodes. Inputs: the real manifests that
 QUORUM_KUBE_CORPUS names, where there are any, and a thousand generated pods in as many files.
@@ -35,19 +37,15 @@ from ansible_collections.quorum.kube.tests.bench.bench_validation import (
     parse,
     ratio,
 )
+from ansible_collections.quorum.kube.tests.bench.gate_goals import BARE_PARSE, check_goals
 from ansible_collections.quorum.kube.tests.bench.other_tools import LeftOut, Tool, tools
 from ansible_collections.quorum.kube.tests.bench.process_cost import Cost, cost_of
 from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
 
+COMMAND = "ansible_collections.quorum.kube.plugins.plugin_utils.cli"
 NODES = 20
 MOST_MEMORY_MIB = 300
 TODAY = date(2026, 1, 1)
-BARE_PARSE = """
-import contextlib, sys, yaml
-for path in sys.argv[1:]:
-    with open(path, "rb") as file, contextlib.suppress(yaml.YAMLError, UnicodeDecodeError):
-        list(yaml.load_all(file, yaml.CSafeLoader))
-"""
 DEFAULTS = {name: option.get("default") for name, option in GATE_ARGUMENT_SPEC.items()}
 
 
@@ -95,10 +93,8 @@ def compare(name: str, directory: Path, others: Mapping[str, Tool | LeftOut]) ->
     """Prints what the gate, a bare parse and each of the others cost with the same files."""
     files = files_of(directory)
     print(f"{name}, a process each:")
-    whole = typical([sys.executable, __file__, str(directory)])
+    whole = typical([sys.executable, "-m", COMMAND, "-R", "-f", str(directory), "-v"])
     print(f"    whole gate             {format_cost(whole)}")
-    started = typical(["ansible-playbook", "quorum.kube.gate", "-e", f"kube_gate_src={directory}"])
-    print(f"    as a playbook          {format_cost(started)}")
     parsed = typical([sys.executable, "-c", BARE_PARSE, *map(str, files)])
     print(f"    bare parse             {format_cost(parsed)}  gate {beside(whole, parsed)}")
     for title, tool in others.items():
@@ -127,10 +123,8 @@ def beside(whole: Cost, other: Cost) -> str:
 
 
 def main() -> int:
-    if sys.argv[1:]:
-        gate(Path(sys.argv[1]))
-        return 0
-    good = True
+    with tempfile.TemporaryDirectory(prefix="quorum-kube-bench-") as directory:
+        good = check_goals(Path(directory))
     with tempfile.TemporaryDirectory(prefix="quorum-kube-bench-") as directory:
         generate(Path(directory))
         directories = {"generated pods": Path(directory)}

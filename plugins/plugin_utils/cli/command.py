@@ -21,7 +21,7 @@ from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
 from ..gate.kustomize import KUSTOMIZATION_FILES
 from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
-from ..gate.run import run_gate
+from ..gate.run import Detail, run_gate
 from ..reports import FORMATS, text
 from ..reports.wording import plural
 from .arguments import build_parser
@@ -43,7 +43,7 @@ def run(argv: Sequence[str]) -> int:
     try:
         problems: list[Problem] = []
         options = _options(flags, problems)
-        outcome = run_gate(options, problems=problems, excerpts=flags.output in ("html", "json"))
+        outcome = run_gate(options, problems=problems, detail=_detail(flags))
         _write(sys.stderr, "".join(f"warning: {one_line(each)}\n" for each in outcome.warnings))
         _write(sys.stdout, _render(outcome.result, flags))
     except InputError as error:
@@ -124,10 +124,16 @@ def _with_flag(place: str) -> str:
     return re.sub(r"^(\w+)(\[\d+\])?(?=$|: )", lambda match: _FLAGS.get(match[1], match[0]), place)
 
 
+def _detail(flags: Namespace) -> Detail:
+    if flags.output in ("html", "json"):
+        return Detail.TEXT
+    return Detail.LINES if flags.verbose or flags.output else Detail.BRIEF
+
+
 def _render(result: GateResult, flags: Namespace) -> str:
     if flags.output not in (None, "text"):
         return FORMATS[flags.output].render(result)
-    render = text.render if flags.verbose or flags.output else text.render_brief
+    render = text.render_brief if _detail(flags) is Detail.BRIEF else text.render
     color = sys.stdout.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
     return render(result, color, shutil.get_terminal_size((100, 0)).columns)
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from datetime import date
+from enum import Enum, auto
 from typing import TYPE_CHECKING, NamedTuple
 
 from ...module_utils._input.manifests import source_name
@@ -15,6 +16,7 @@ from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.results.apply import ObjectResult
 from ...module_utils._kube.results.gate import GATED, GateResult
 from ..reports.excerpts import find_excerpts
+from ..reports.text import brief_candidates
 from ..reports.wording import finding_counts, policy_test_counts
 from .checks import run_checks
 from .options import GateOptions
@@ -23,6 +25,14 @@ from .request import Request, read_request
 
 if TYPE_CHECKING:
     from .apply import RunK8s
+
+
+class Detail(Enum):
+    """What the caller shows of the findings' places. To find them, the gate has to parse the manifests again."""
+
+    BRIEF = auto()  # The lines of the findings in the brief report.
+    LINES = auto()  # The lines of all findings.
+    TEXT = auto()  # Also the text around them.
 
 
 class GateRun(NamedTuple):
@@ -44,12 +54,11 @@ def run_gate(
     run_k8s: RunK8s | None = None,
     check_mode: bool = False,
     problems: Iterable[Problem] = (),
-    *,
-    excerpts: bool = False,
+    detail: Detail = Detail.LINES,
 ) -> GateRun:
     """Run all steps. Invalid options raise one `InputError`, together with the known `problems`.
 
-    Only `run_k8s` can change a cluster. With `excerpts` or a report, findings come with the lines around them.
+    Only `run_k8s` can change a cluster. A report file always gets `Detail.TEXT`.
     """
     request = read_request(options, problems)
     create_directories(request.reports)
@@ -58,18 +67,21 @@ def run_gate(
     if run_k8s and options.state != GATED and not result.has_errors:
         result, sent = _apply(request, result, run_k8s, check_mode)
 
-    definition = options.manifests.definition
-    text = definition.decode("utf-8-sig", "replace") if isinstance(definition, bytes) else definition
-    inline = {source_name(definition): text} if isinstance(text, str) else {}
-    result = result._replace(
-        excerpts=find_excerpts(result.findings, inline, with_text=excerpts or bool(request.reports))
-    )
+    result = _with_excerpts(result, options, Detail.TEXT if request.reports else detail)
     failures = write_reports(request.reports, result)
     parts = [policy_test_counts(result), finding_counts(result.summary()), _describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
     return GateRun(
         result, changes, failures, "; ".join(filter(None, parts)), request.cluster.warnings if request.cluster else []
     )
+
+
+def _with_excerpts(result: GateResult, options: GateOptions, detail: Detail) -> GateResult:
+    definition = options.manifests.definition
+    text = definition.decode("utf-8-sig", "replace") if isinstance(definition, bytes) else definition
+    inline = {source_name(definition): text} if isinstance(text, str) else {}
+    findings = brief_candidates(result) if detail is Detail.BRIEF else result.findings
+    return result._replace(excerpts=find_excerpts(findings, inline, detail is Detail.TEXT, options.processes))
 
 
 def _apply(

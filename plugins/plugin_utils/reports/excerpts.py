@@ -11,19 +11,21 @@ from bisect import bisect_right
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from itertools import groupby
+from itertools import chain, groupby
 from operator import attrgetter
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
 
+from ...module_utils._input.processes import parallel_map
 from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.results.gate import Excerpt
 
 CONTEXT_LINES = 2
 MAX_LINES_AFTER = 4
 MAX_WIDTH = 160
+FINDINGS_PER_PROCESS = 200
 REDACTED = "(left out)"
 
 _PATH_SEGMENT = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
@@ -61,32 +63,38 @@ class _Span(NamedTuple):
 
 
 def find_excerpts(
-    findings: Iterable[Finding], inline: Mapping[str, str], with_text: bool = True
+    findings: Iterable[Finding], inline: Mapping[str, str], with_text: bool = True, processes: int = 1
 ) -> dict[Finding, Excerpt]:
     """Return an excerpt for each finding whose manifest is readable. `inline` has the sources that are not files."""
-    excerpts = {}
     # In source order, each document is parsed once and only one is in memory.
     ordered = sorted((each for each in findings if each.object.line), key=attrgetter("object.file", "object.line"))
-    for file, in_file in groupby(ordered, key=attrgetter("object.file")):
-        if file not in inline and not os.path.isfile(file):  # A pipe can be read only once.
-            continue
-        try:
-            lines = (inline[file] if file in inline else Path(file).read_text(encoding="utf-8-sig")).splitlines()
-        except (OSError, UnicodeDecodeError):
-            continue
-        separators = (number for number, line in enumerate(lines) if line.startswith("---") and not line[3:4].strip())
-        bounds = [0, *separators, len(lines)]
-        document = None
-        for finding in in_file:
-            line = (finding.object.line or 1) - 1
-            if line >= len(lines):
-                break
-            index = bisect_right(bounds, line)
-            start, end = bounds[index - 1], bounds[index]
-            if document is None or document.offset != start:
-                document = _Document(lines[start:end], start)
-            excerpts[finding] = document.excerpt(line - start, finding.field, with_text)
-    return excerpts
+    by_file = [list(group) for _file, group in groupby(ordered, key=attrgetter("object.file"))]
+    useful = min(processes, len(ordered) // FINDINGS_PER_PROCESS)
+    found = parallel_map(lambda group: list(_file_excerpts(group, inline, with_text)), by_file, useful)
+    return dict(chain.from_iterable(map(zip, by_file, found)))
+
+
+def _file_excerpts(findings: Sequence[Finding], inline: Mapping[str, str], with_text: bool) -> Iterator[Excerpt]:
+    """Yield the excerpts for the sorted findings of one file, as far as it can be read."""
+    file = findings[0].object.file
+    if file not in inline and not os.path.isfile(file):  # A pipe can be read only once.
+        return
+    try:
+        lines = (inline[file] if file in inline else Path(file).read_text(encoding="utf-8-sig")).splitlines()
+    except (OSError, UnicodeDecodeError):
+        return
+    separators = (number for number, line in enumerate(lines) if line.startswith("---") and not line[3:4].strip())
+    bounds = [0, *separators, len(lines)]
+    document = None
+    for finding in findings:
+        line = (finding.object.line or 1) - 1
+        if line >= len(lines):
+            break
+        index = bisect_right(bounds, line)
+        start, end = bounds[index - 1], bounds[index]
+        if document is None or document.offset != start:
+            document = _Document(lines[start:end], start)
+        yield document.excerpt(line - start, finding.field, with_text)
 
 
 class _Document:

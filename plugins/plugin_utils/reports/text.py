@@ -57,6 +57,11 @@ def render_brief(result: GateResult, color: bool = False, width: int = 100) -> s
     return next(filter(fits, with_table), page(count))
 
 
+def brief_candidates(result: GateResult) -> list[Finding]:
+    """Return the findings whose line `render_brief` may show."""
+    return [group[0] for group in ranked_groups(result.findings)[:SCREEN_LINES]]
+
+
 class _Report(NamedTuple):
     result: GateResult
     color: bool

@@ -153,3 +153,10 @@ def test_equal_findings_are_repeated_only_with_v(shown, monkeypatch, verbosity, 
     run(definition=[{**pod("3"), "metadata": {"name": name}} for name in "abc"], cluster_objects=[NODE])
 
     assert expected == sum("unschedulable" in line for line in shown)
+
+
+def test_return_values_selects_among_the_large_values(shown):
+    complete, selected = run(definition=pod("-1")), run(definition=pod("-1"), return_values=["findings"])
+
+    assert {"eviction", "objects", "pods", "results", "rollouts", "survival"} == complete.keys() - selected.keys()
+    assert selected.items() <= complete.items()

@@ -65,7 +65,7 @@ def test_the_suffix_of_a_path_chooses_the_format():
 
 def test_every_problem_of_the_option_is_reported_beside_what_is_right():
     suffixes = "a path that ends in .html, .json, .sarif, .txt, .xml"
-    formats = f"format: html, json, junit, sarif, text; or {suffixes}"
+    formats = f"format: codequality, github, html, json, junit, sarif, text; or {suffixes}"
 
     assert (
         [ReportFile("html", "gate.html", "report[4]")],

@@ -32,7 +32,12 @@ def test_m3_no_report_contains_an_injected_line(name: str, attack: str) -> None:
     places = ("kind", "namespace", "name", "file", "field", "message", "fix")
     findings = [finding(severity="error", **{place: attack}) for place in places]
 
-    assert [] == list(filter(INJECTED.search, render(name, result(*findings)).splitlines()))
+    lines = render(name, result(*findings)).splitlines()
+    if name == "github":  # Its own commands: exactly one per finding.
+        assert len(findings) == len(lines)
+        lines = [line.removeprefix("::error title=trap,") for line in lines]
+
+    assert [] == list(filter(INJECTED.search, lines))
 
 
 @pytest.mark.parametrize("attack", ATTACKS)

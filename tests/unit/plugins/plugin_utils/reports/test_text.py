@@ -135,7 +135,7 @@ def test_an_unknown_format_lists_the_formats() -> None:
         gated([str(MANIFESTS)], report=[{"format": "htm", "path": "gate"}])
 
     assert str(caught.value).startswith(
-        "report[0]: unknown format 'htm' (expected format: html, json, junit, sarif, text;"
+        "report[0]: unknown format 'htm' (expected format: codequality, github, html, json, junit, sarif, text;"
     )
 
 

@@ -1,0 +1,7 @@
+---
+include:
+  - local: kubectl-gate.gitlab-ci.yml
+
+kubectl-gate:
+  variables:
+    GATE_ARGS: --recursive --filename manifests --namespace shop

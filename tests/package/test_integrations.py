@@ -1,0 +1,93 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The pre-commit hook, the GitHub Action and the GitLab template, on the project `examples/ci`."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from xml.etree import ElementTree
+
+import pytest
+import yaml
+
+ROOT = Path(__file__).parents[2]
+WORKFLOW, TEMPLATE = ".github/workflows/gate.yml", "kubectl-gate.gitlab-ci.yml"
+BREAK = "sed -i s/64Mi/64Gi/ manifests/web.yml"
+BROKEN_LINE = 18
+COMMIT = "git add -A; git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false commit -qm test"
+
+
+def read(path):
+    return yaml.safe_load(path.read_bytes())
+
+
+TAG = f"v{read(ROOT / 'galaxy.yml')['version']}"
+
+
+@pytest.mark.parametrize("file", [".pre-commit-config.yaml", WORKFLOW, TEMPLATE])
+def test_the_examples_use_the_current_version(project, file):
+    assert [TAG] == re.findall(r"v\d+\.\d+\.\d+", (project / file).read_text())
+
+
+@pytest.mark.parametrize("file", [".pre-commit-config.yaml", WORKFLOW, ".gitlab-ci.yml"])
+def test_the_documentation_shows_the_tested_files(project, file):
+    assert (project / file).read_text().removeprefix("---\n") in (ROOT / "docs/ci.md").read_text()
+
+
+def test_the_hook_stops_a_commit(sh, project):
+    (repo,) = read(project / ".pre-commit-config.yaml")["repos"]
+    sh(f'cp -r "$SOURCE" ../clone; cd ../clone; git init -q; {COMMIT}; git tag {repo["rev"]}')
+    sh(f'sed -i "s|{repo["repo"]}|$PWD/../clone|" .pre-commit-config.yaml; git init -q; {COMMIT}')
+
+    assert "Passed" in sh("pre-commit run")
+    assert "Deployment shop/web  manifests/web.yml" in sh(f"pre-commit install; {BREAK}; {COMMIT} 2>&1", 1)
+
+
+def test_the_action_and_the_workflows_are_valid(sh, project):
+    # actionlint reads only workflows, so it gets the steps of the action as one.
+    action = read(ROOT / "action.yml")
+    trigger = {"workflow_call": {"inputs": {name: {"type": "string"} for name in action["inputs"]}}}
+    job = {"runs-on": "ubuntu-latest", "steps": action["runs"]["steps"]}
+    (project / ".github/workflows/steps.yml").write_text(yaml.safe_dump({"on": trigger, "jobs": {"action": job}}))
+
+    sh('check-jsonschema --builtin-schema github-actions "$SOURCE/action.yml"')
+    sh(f'cp -r "$SOURCE"/.github/workflows .github; check-jsonschema --builtin-schema github-workflows {WORKFLOW}')
+    sh(f'git init -q; cp "$SOURCE/action.yml" .; sed -i "s|quorum-kube/.*|./|" {WORKFLOW}; actionlint')
+
+
+def test_the_scripts_of_the_action(sh, project, tmp_path):
+    install, check, annotate = (step["run"] for step in read(ROOT / "action.yml")["runs"]["steps"] if "run" in step)
+    args, output = read(project / WORKFLOW)["jobs"]["gate"]["steps"][-1]["with"]["args"], tmp_path / "output"
+    runner = {"RUNNER_TEMP": str(tmp_path), "GITHUB_ACTION_PATH": str(ROOT), "GITHUB_OUTPUT": str(output)}
+    (project / "venv.py").write_text("raise SystemExit('code of the pull request runs')")
+    sh(install, **runner)
+
+    assert "$(echo a b) matches no file" in sh(f"exec 2>&1; {check}", 2, ARGS='-f\n"$(echo a b)"', **runner)
+    assert not output.exists()
+    sh(check, ARGS=args, **runner)
+    sh(f"{BREAK}; {check}", 1, ARGS=args, **runner)
+
+    reports = output.read_text().splitlines()[-1].removeprefix("reports=")
+    (result,) = read(Path(reports, "gate.sarif"))["runs"][0]["results"]
+    location = {"artifactLocation": {"uri": "manifests/web.yml"}, "region": {"startLine": BROKEN_LINE}}
+    assert location == result["locations"][0]["physicalLocation"]
+    assert sh(annotate, REPORTS=reports).startswith(f"::error title=invalid,file=manifests/web.yml,line={BROKEN_LINE}:")
+
+
+def test_the_gitlab_job(sh, project, wheel):
+    job, override = (read(project / file)["kubectl-gate"] for file in (TEMPLATE, ".gitlab-ci.yml"))
+    variables = {**job["variables"], **override["variables"], "GATE_PACKAGE": str(wheel)}
+    sh(f"check-jsonschema --builtin-schema gitlab-ci --regex-variant nonunicode {TEMPLATE} .gitlab-ci.yml")
+    sh('"$UV" venv --seed --python "$PYTHON" ../venv')
+
+    sh("\n".join(job["script"]), **variables)
+    sh(f"{BREAK}; {job['script'][-1]}", 1, **variables)
+
+    reports = job["artifacts"]["reports"]
+    (issue,) = json.loads((project / reports["codequality"]).read_text())
+    assert {"path": "manifests/web.yml", "lines": {"begin": BROKEN_LINE}} == issue["location"]
+    assert "1" == ElementTree.parse(project / reports["junit"]).getroot().get("failures")
+    assert all((project / path).exists() for path in job["artifacts"]["paths"])

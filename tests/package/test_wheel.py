@@ -1,0 +1,57 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The wheel in fresh virtual environments: alone, with ansible-core, and with Helm and kustomize."""
+
+from __future__ import annotations
+
+import json
+import os
+from pathlib import Path
+
+import pytest
+import yaml
+
+VERSION = yaml.safe_load((Path(__file__).parents[2] / "galaxy.yml").read_bytes())["version"]
+INSTALL = '"$UV" venv --python "$PYTHON" ../venv; "$UV" pip install "$WHEEL"'
+
+
+@pytest.mark.parametrize("python", os.environ["QUORUM_KUBE_PYTHONS"].splitlines(), ids=os.path.basename)
+def test_the_command_needs_no_ansible_and_agrees_with_the_action(sh, project, python):
+    sh(f'{INSTALL}; cp -r "$SOURCE"/examples/{{manifests,policy.yml,gate/nodes.yml}} .', PYTHON=python)
+    command = "kubectl-gate -f manifests --snapshot nodes.yml --policy policy.yml --report gate.html -o json"
+    options = {"src": "manifests", "snapshot": "nodes.yml", "policy": "policy.yml", "report": "action.json"}
+
+    installed = {each["name"] for each in json.loads(sh('"$UV" pip list --format json'))}
+    assert {"jmespath", "pyyaml", "quorum-kube"} == installed
+    assert f"kubectl-gate {VERSION}\n" == sh("kubectl-gate --version")
+    report = sh(command, 1)
+    assert {"invalid", "policy"} <= {each["rule"].split("/")[0] for each in json.loads(report)["findings"]}
+
+    sh('"$UV" pip install "ansible-core>=2.19,<2.22"')
+    sh("ansible-playbook quorum.kube.gate" + "".join(f" -e kube_gate_{key}={options[key]}" for key in options), 2)
+    assert report == (project / "action.json").read_text() == sh(command, 1)
+    collections = json.loads(sh("ansible-galaxy collection list quorum.kube --format json"))
+    assert [{"quorum.kube": {"version": VERSION}}] == list(collections.values())
+
+
+def test_the_wheel_has_everything_that_the_tarball_runs(sh):
+    sh('tar -xzf "$QUORUM_KUBE_DIST"/*.tar.gz; python -m zipfile -e "$WHEEL" .')
+    sh("for part in meta playbooks plugins roles; do diff -r $part ansible_collections/quorum/kube/$part; done")
+
+
+def test_a_helm_chart(sh):
+    sh(f"{INSTALL}; helm create chart")
+
+    assert "gate: accepted" in sh("helm template chart | kubectl-gate -f -")
+    assert "spec.replicas" in sh("helm template chart --set replicaCount=-1 | kubectl-gate -f -", 1)
+    assert "is an unrendered Helm chart" in sh("kubectl-gate -f chart 2>&1", 2)
+    assert "no object" in sh("helm template missing | kubectl-gate -f - 2>&1", 2)
+
+
+def test_a_kustomization(sh):
+    sh(f"{INSTALL}; cd manifests; kustomize create --autodetect")
+    sh("mkdir prod; cd prod; kustomize create --resources ../manifests --nameprefix UPPER-")
+
+    assert "gate: accepted (no findings)" in sh("kubectl-gate -k manifests")
+    assert "Deployment default/UPPER-web  prod/kustomization.yaml" in sh("kubectl-gate -k prod", 1)

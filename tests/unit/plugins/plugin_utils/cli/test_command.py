@@ -1,0 +1,105 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`kubectl-gate`: flags, exit codes and streams."""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from ansible_collections.quorum.kube.plugins.plugin_utils.cli import command
+from ansible_collections.quorum.kube.plugins.plugin_utils.reports import FORMATS
+
+POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: %s\nspec:\n  containers: [{name: c, image: i}]\n"
+FILES = {"m/good.yml": POD % "a", "m/a/b/bad.yml": POD % "B", "broken.yml": "a: [", "config": "contexts: [{name: dev}]"}
+COLLECTIONS = str(Path(command.__file__).absolute().parents[6])
+
+
+@pytest.fixture
+def gate(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    for name, content in FILES.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(content)
+
+    def run(arguments, stdin=""):
+        monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(stdin.encode())))
+        return command.run(arguments.split()), *capsys.readouterr()
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "arguments"),
+    [
+        (0, "gate: accepted", "-f m/good.yml"),
+        (1, "Pod shop/B  m/a/b/bad.yml\n  4  error", "-Rf m -n shop"),
+        (1, "2 pod templates", "-f m/good.yml,m/a/b"),
+        (1, "2 pod templates", "-f m/good.yml -f m/a/b"),
+        (1, "Pod default/C  <stdin>\n  4  error", "-f m/good.yml -"),
+        (2, "unreadable", "-f m/good.yml broken.yml"),
+        (
+            0,
+            '"release": "1.33',
+            "-f m/good.yml -ojson --kubernetes-version 1.33 --feature-gates PodLevelResources=true",
+        ),
+    ],
+)
+def test_exit_code_and_report(gate, code, text, arguments):
+    found, output, errors = gate(arguments, POD % "C")
+
+    assert (code, "") == (found, errors)
+    assert text in output
+
+
+@pytest.mark.parametrize(
+    ("places", "arguments"),
+    [
+        (["-f -"], "-f -"),
+        (["-f"], "-f m/a"),
+        (["-k", "--survive", "-f", "--report"], "-k m -f missing --survive 1 --report x.pdf"),
+        (["--report"], "-f m/good.yml --report json=m/good.yml"),
+        (["--kubeconfig"], "-f m/good.yml --kubeconfig missing"),
+        (["--context"], "-f m/good.yml --kubeconfig config --context prod"),
+    ],
+)
+def test_wrong_use_names_the_flags(gate, places, arguments):
+    code, output, errors = gate(arguments)
+
+    assert (2, "", places) == (code, output, [line.split(": ")[1] for line in errors.splitlines()])
+
+
+def test_subdirectories_are_not_skipped_silently(gate):
+    code, output, errors = gate("-f m/ -o json")
+
+    assert (0, 1) == (code, len(json.loads(output)["objects"]))
+    assert "warning: skipped 1 file in subdirectories of m/; add -R to check all\n" == errors
+
+
+@pytest.mark.parametrize("name", FORMATS)
+def test_the_output_equals_the_report_file(gate, monkeypatch, name):
+    monkeypatch.setenv("COLUMNS", "100")
+    gate(f"-Rf m --report {name}=report")
+
+    assert (1, Path("report").read_text(encoding="utf-8"), "") == gate(f"-Rf m -o {name}")
+
+
+def test_an_offline_check_imports_no_client_and_no_other_format():
+    process = subprocess.run(
+        [sys.executable, "-X", "importtime", "-m", command.__name__.rpartition(".")[0], "-f", "-"],
+        input=POD % "a",
+        env={**os.environ, "PYTHONPATH": COLLECTIONS},
+        capture_output=True,
+        text=True,
+        check=True,
+    )
+
+    imported = {line.split()[-1] for line in process.stderr.partition("| site\n")[2].splitlines()}
+    assert command.__name__ in imported
+    assert set() == imported & {"ansible", "jinja2", "jmespath", "kubernetes", "ssl", "subprocess", "xml"}
