@@ -54,7 +54,9 @@ def test_the_action_and_the_workflows_are_valid(sh, project):
     (project / ".github/workflows/steps.yml").write_text(yaml.safe_dump({"on": trigger, "jobs": {"action": job}}))
 
     sh('check-jsonschema --builtin-schema github-actions "$SOURCE/action.yml"')
-    sh(f'cp -r "$SOURCE"/.github/workflows .github; check-jsonschema --builtin-schema github-workflows {WORKFLOW}')
+    sh(f"check-jsonschema --builtin-schema github-workflows {WORKFLOW}")
+    for workflow in ROOT.glob(".github/workflows/*.yml"):
+        (project / ".github/workflows" / workflow.name).write_bytes(workflow.read_bytes())
     sh(f'git init -q; cp "$SOURCE/action.yml" .; sed -i "s|quorum-kube/.*|./|" {WORKFLOW}; actionlint')
 
 

@@ -52,6 +52,7 @@ def test_a_helm_chart(sh):
 def test_a_kustomization(sh):
     sh(f"{INSTALL}; cd manifests; kustomize create --autodetect")
     sh("mkdir prod; cd prod; kustomize create --resources ../manifests --nameprefix UPPER-")
+    sh("sed -i /^apiVersion/d prod/kustomization.yaml")  # It is optional.
 
     assert "gate: accepted (no findings)" in sh("kubectl-gate -k manifests")
     assert "Deployment default/UPPER-web  prod/kustomization.yaml" in sh("kubectl-gate -k prod", 1)

@@ -24,6 +24,7 @@ from ..policy.model import UNBUILT
 HOW_TO_BUILD = "kube_gate_kustomize=true (task: kustomize: true; kubectl gate: -k), which needs kustomize or kubectl"
 BUILD_SECONDS = 120
 KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml")
+_GROUP = "kustomize.config.k8s.io"
 _BUILDERS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _PATCHES = ("patches", "patchesJson6902", "patchesStrategicMerge")
 _POD_LABELS = "spec.template.metadata.labels"
@@ -57,9 +58,11 @@ class Kustomization(NamedTuple):
 
 
 def find_kustomizations(loaded: Documents) -> list[Kustomization]:
-    """Return the readable kustomizations among the loaded files, inner ones first. They need no `kind`."""
+    """Return the readable kustomizations among the loaded files, inner ones first. They need no type fields."""
     files = {str(entry["file"]) for entry in loaded.unreadable}
-    files |= {each.file for each in loaded.documents if api_group(each.value) == "kustomize.config.k8s.io"}
+    files |= {
+        each.file for each in loaded.documents if api_group(each.value) == _GROUP or "apiVersion" not in each.value
+    }
     paths = sorted(map(Path, files), key=lambda path: (-len(path.parts), path))
     return [
         Kustomization(path, value) for path in paths if path.name in KUSTOMIZATION_FILES for value in _read(path)[:1]
