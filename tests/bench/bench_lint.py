@@ -13,10 +13,11 @@ from __future__ import annotations
 import os
 import statistics
 import sys
-from typing import Any, NamedTuple
+from typing import Any
 
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
@@ -29,11 +30,6 @@ PODS_OF_A_SHOP = 10
 FEW, MANY, GROWTH = 1_000, 10_000, 12.0
 DENSE, REAL = 0.9, 0.25
 NAMESPACES = 20
-
-
-class Document(NamedTuple):
-    value: dict[str, Any]
-    source: dict[str, Any]
 
 
 def shop(number: int, right: int) -> list[dict[str, Any]]:
@@ -138,10 +134,7 @@ def cluster(pods: int) -> Snapshot:
 
 def documents(pods: int, right: int = 9) -> list[Document]:
     objects = [*team_objects(), *(each for number in range(pods // PODS_OF_A_SHOP) for each in shop(number, right))]
-    return [
-        Document(value, {"file": "input.yml", "document": number, "line": None})
-        for number, value in enumerate(objects, start=1)
-    ]
+    return [Document(value, "input.yml", number, None) for number, value in enumerate(objects, start=1)]
 
 
 def main() -> int:

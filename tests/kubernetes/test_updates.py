@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fie
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, FeatureGates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import SchemaCache
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.updates.kinds import update_rejections
-from ansible_collections.quorum.kube.tests.kubernetes.client import Client
+from ansible_collections.quorum.kube.tests.kubernetes.client import Client, collection_path
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 from ansible_collections.quorum.kube.tests.kubernetes.outcomes import (
@@ -24,8 +24,11 @@ from ansible_collections.quorum.kube.tests.kubernetes.outcomes import (
     error_differences,
     resource_path,
 )
+from ansible_collections.quorum.kube.tests.unit.plugins.module_utils._kube.validation.table_cases import errors_of
 
 CASES = yaml.safe_load((Path(__file__).parent / "cases" / "updates.yml").read_text(encoding="utf-8"))
+# All fields of this CRD are required, and a snapshot does not record the applied fields of nodes.
+WITHOUT_REMOVALS = ("CustomResourceDefinition", "Node")
 APPLY, MERGE = "application/apply-patch+yaml", "application/merge-patch+json"
 
 
@@ -49,6 +52,13 @@ def merged(value: Any, patch: Any) -> Any:
     return patch
 
 
+def removals(value: Any) -> Iterator[dict[str, Any]]:
+    """Yield a patch for each field of a manifest that removes it."""
+    value = value[0] if isinstance(value, list) else value
+    for name in sorted(value.keys() - {"apiVersion", "metadata"}) if isinstance(value, dict) else ():
+        yield from ({name: patch} for patch in (None, *removals(value[name])))
+
+
 @pytest.mark.parametrize("name", CASES)
 def test_changes(client: Client, gates: FeatureGates, created: list[str], name: str) -> None:
     case, metadata = CASES[name], {"name": name.lower().replace(" ", "-")}
@@ -57,11 +67,14 @@ def test_changes(client: Client, gates: FeatureGates, created: list[str], name: 
         pytest.skip("this version does not serve the kind")
     path = f"{collection}/{manifest['metadata']['name']}"
     created.append(path)
+    by_helm = must(client.request("POST", collection, manifest, dryRun="All", fieldManager="helm"))
+    assert [] == update_rejections(manifest, prune_object(by_helm), gates, SchemaCache())
     stored = must(client.request("PATCH", path, manifest, APPLY, fieldManager="test"))
     if "status" in case:
         stored = must(client.request("PATCH", f"{path}/status", {"status": case["status"]}, MERGE))
     stored, results, rejected = prune_object(stored), {}, 0
-    for patch in [{}, *case["changes"]]:
+    optional = (each for each in removals(case["object"]) if not errors_of(merged(manifest, each), gates))
+    for patch in [{}, *case["changes"], *(() if name in WITHOUT_REMOVALS else optional)]:
         new = merged(manifest, patch)
         response = client.request("PATCH", path, new, APPLY, fieldManager="test", dryRun="All", force="true")
         errors = [each.error for each in update_rejections(new, stored, gates, SchemaCache())]
@@ -82,7 +95,9 @@ def test_applying_a_generated_manifest_again_is_clean(
     for number in range(seed, seed + max(count // 3, 30)):
         generator = Generator(number, error_rate=0.0)
         manifest = generator.workload() if number % 3 else generator.pod()
-        if (response := client.create(manifest, dry_run=True)).accepted:
+        # Helm also owns the defaults, which must not count as removed.
+        response = client.request("POST", collection_path(manifest), manifest, dryRun="All", fieldManager="helm")
+        if response.accepted:
             forms = (response.body, prune_object(response.body))
             found = (update_rejections(manifest, stored, gates, SchemaCache()) for stored in forms)
             results[number] = [rejection.changed for each in found for rejection in each]

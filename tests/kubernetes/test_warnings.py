@@ -30,7 +30,7 @@ def differences(response: Response, manifest: Manifest, gates: FeatureGates) -> 
     found = diagnostics(["api-warning", "fraction-of-a-byte", "long-name", "null-selector"], manifest, gates)
     predicted = [(each.field, each.message) for each in found]
     # This rule knows more places than the server, and reports all labels for every version.
-    labels = ((each.field, each.api_warning) for each in diagnostics(["retired-label"], manifest, gates))
+    labels = ((each.field, each.message) for each in diagnostics(["retired-label"], manifest, gates))
     predicted += [each for each in labels if ": ".join(each) in server_warnings(response)]
     assert len(set(predicted)) == len(predicted)
     return warning_differences(response, predicted)

@@ -4,8 +4,7 @@
 """A YAML parser that reads manifests as kubectl does (sigs.k8s.io/yaml).
 
 `yes`, `on` and `y` are true, `1e3` and `1_000` are 1000, `0755` is octal, dates and keys are strings. It rejects
-duplicate keys, values that JSON cannot represent, and excessive nesting or aliasing. A nested key may repeat with the
-same value, as the labels of many charts do, because nothing is lost. At the top level, a `---` is missing instead.
+duplicate keys, values that JSON cannot represent, and excessive nesting or aliasing.
 """
 
 from __future__ import annotations
@@ -155,9 +154,7 @@ class _Builder:
             else:
                 key = _key(key_node)
             if key in result:
-                if depth == 1 or repr(result[key]) != repr(self.value(value_node, depth)):
-                    raise self._duplicate(node, key, key_node)
-                continue
+                raise self._duplicate(node, key, key_node)
             if isinstance(value_node, ScalarNode):
                 result[key] = value_node.value if value_node.tag is None else _scalar(value_node)
             else:

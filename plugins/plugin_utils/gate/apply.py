@@ -14,7 +14,7 @@ from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
 from ...module_utils._kube.api.objects import mapping
 from ...module_utils._kube.results.apply import ApiError, ObjectResult
-from ...module_utils._kube.results.gate import ABSENT
+from ...module_utils._kube.results.gate import ABSENT, GateResult
 from ...module_utils._kube.results.workload import subject_of
 from .dependencies import find_dependency
 from .k8s_results import ModuleFailedError, parse_results
@@ -76,7 +76,8 @@ class Applier:
             if result.error and result.error.code in _INVALID and not result.error.on_update:
                 yield result._replace(manifest=original.manifest)
             else:
-                yield ObjectResult(original.subject, original.manifest, changed=True, method="create")
+                created = ObjectResult(original.subject, original.manifest, changed=True, method="create")
+                yield created._replace(assumed=result.error is not None)
 
     def _send_or_report(self, objects: Sequence[ObjectResult]) -> list[ObjectResult]:
         try:
@@ -104,6 +105,27 @@ class Applier:
         if objects[0].subject.kind == "CustomResourceDefinition" and not (check or self._deleting):
             arguments.update(wait=True, wait_condition={"type": "Established", "status": True})
         return parse_results(objects, self._run_k8s(arguments, check))
+
+
+def with_server_results(result: GateResult, sent: Sequence[ObjectResult], dry_run: bool) -> GateResult:
+    """Add the API server's findings, and drop those about fields that it has validated in place of the gate."""
+    tested = {id(each.manifest) for each in sent if not (each.assumed or each.error)}
+    untested_kinds = {each.value["kind"] for each in result.documents if id(each.value) not in tested}
+    validated = {
+        (each.subject, skipped.field)
+        for each in result.objects
+        for skipped in each.skipped
+        # A dry run does not check the range of node ports.
+        if id(each.document.value) in tested and not (dry_run and skipped.field.lower().endswith("nodeport"))
+    }
+
+    def is_settled(finding: Finding) -> bool:
+        if finding.rule == "cel-not-evaluated":  # One finding covers all objects of a kind.
+            return finding.object.kind not in untested_kinds
+        return finding.rule == "unknown" and (finding.object, finding.field) in validated
+
+    kept = [each for each in result.findings if not is_settled(each)]
+    return result._replace(findings=kept).with_findings(server_findings(sent))
 
 
 def server_findings(results: Iterable[ObjectResult]) -> Iterator[Finding]:

@@ -9,8 +9,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from ...module_utils._kube.api.findings import ERROR, IMPOSSIBLE, Finding, Subject
-from ...module_utils._kube.api.objects import mapping, mappings
-from ...module_utils._kube.api.workloads import JOB_KINDS
 from ...module_utils._kube.lint.engine import to_finding
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.schedule import NO
@@ -52,64 +50,20 @@ def with_causes(result: GateResult, lint: Sequence[Finding]) -> GateResult:
     traps = {to_finding(rule, found): rule.id for each in result.objects for rule, found in each.warnings if rule.group}
     kept = [each for each in findings if (each.object, traps.get(each, each.rule)) not in redundant]
     kept = _without_follow_ups([*result.findings, *kept], traps)
-    return result._replace(
-        workloads=workloads, findings=list(_explain_fragments(_merge_patches(kept, workloads), workloads))
-    )
-
-
-def _merge_patches(findings: Sequence[Finding], workloads: Sequence[WorkloadReport]) -> list[Finding]:
-    """Replace all findings of a workload that lacks several essential parts with one error."""
-    invalid = {each.object for each in findings if each.rule == "invalid"}
-    patches = {}
-    for workload in (each for each in workloads if each.subject in invalid):
-        if len(missing := _missing_parts(workload)) > 1:
-            role = "patch" if "image" in missing else "base or patch"
-            message = f"this is probably a kustomize {role}: it has no {', '.join(missing[:-1])} or {missing[-1]}"
-            fix = "check the directory of its kustomization.yaml instead, or complete the manifest"
-            patches[workload.subject] = Finding("invalid", ERROR, workload.subject, message, fix)
-    return [*patches.values(), *(each for each in findings if each.object not in patches)]
-
-
-def _missing_parts(workload: WorkloadReport) -> list[str]:
-    template = workload.template
-    owner, containers = template.owner, list(mappings(template.spec.get("containers")))
-    selects_pods = template.kind in ("DaemonSet", "Deployment", "ReplicaSet", "StatefulSet")
-    has_part = {
-        "apiVersion": "apiVersion" in owner,
-        "selector": not selects_pods or "selector" in mapping(owner.get("spec")),
-        "pod labels": not selects_pods or "labels" in template.metadata,
-        "restartPolicy": template.kind not in JOB_KINDS or "restartPolicy" in template.spec,
-        "image": containers and all("image" in each for each in containers),
-    }
-    # With a selector, the template is more likely misplaced. Without QoS, a field has the wrong type.
-    is_broken = (selects_pods and has_part["selector"]) or workload.qos is None
-    return [] if is_broken else [name for name, is_set in has_part.items() if not is_set]
-
-
-def _explain_fragments(findings: Sequence[Finding], workloads: Sequence[WorkloadReport]) -> Iterator[Finding]:
-    """Kustomize may add a missing selector or pod spec. Say so, and keep only the independent errors."""
-    unset = {each.subject for each in workloads if mapping(each.template.owner.get("spec")).get("selector") is None}
-    fragments = unset & {each.object for each in findings if (each.rule, each.field) == ("invalid", "spec.selector")}
-    empty = {(each.subject, f"{each.template.spec_path}.containers") for each in workloads if not each.template.spec}
-    for each in findings:
-        if each.rule == "invalid" and (each.object, each.field) in empty:
-            yield each._replace(fix="add the pod spec; if this is a kustomize patch, check its kustomization")
-        elif each.object not in fragments:
-            yield each
-        elif each.field == "spec.selector":
-            yield each._replace(fix="add a selector for the pod labels; if kustomize adds it, check the kustomization")
-        elif each.severity == ERROR and each.field != "spec.template.metadata.labels":
-            yield each
+    return result._replace(workloads=workloads, findings=kept)
 
 
 def _without_follow_ups(findings: Sequence[Finding], traps: Mapping[Finding, str]) -> list[Finding]:
     """Drop the findings that disappear when another finding of the same object is fixed."""
     invalid = {(each.object, each.field) for each in findings if each.rule == "invalid"}
+    never_starts = {(each.object, each.field) for each in findings if each.rule == "container-never-starts"}
     with_host_port = {each.object for each in findings if traps.get(each) == "host-port"}
 
     def follows(each: Finding) -> bool:
         if each.rule == "rollout-needs-free-domain" and each.field.endswith(".containers"):
             return each.object in with_host_port
+        if each.rule == "api-warning" and (each.object, each.field) in never_starts:  # The error quotes it.
+            return True
         return each.rule != "invalid" and (each.object, each.field) in invalid
 
     return [each for each in findings if not follows(each)]

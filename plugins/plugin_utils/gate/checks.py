@@ -15,7 +15,7 @@ from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.lint.engine import run_rules
 from ...module_utils._kube.lint.framework.context import CheckContext
 from ...module_utils._kube.lint.framework.objects import PATCH, catalog_of
-from ...module_utils._kube.results.gate import ABSENT, GateResult, PolicyTestCounts
+from ...module_utils._kube.results.gate import ABSENT, GATED, GateResult, PolicyTestCounts
 from ...module_utils._kube.results.schedule import ScheduleOptions, affects_scheduling
 from ...module_utils._kube.results.validity import ValidityChecker, ValidityResult
 from ...module_utils._kube.validation.custom.catalog import Catalog
@@ -25,6 +25,7 @@ from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import PolicyTest
 from .causes import with_causes
 from .findings import unreadable_finding
+from .fragments import with_fragments
 from .kinds import is_fully_validated, served_by_extension
 from .kustomize import unbuilt_findings
 from .request import Request, read_request
@@ -69,6 +70,7 @@ def _builtin_checks(request: Request) -> GateResult:
             result.survival,
             request.options.pod_network,
             catalog,
+            is_applied=request.options.state != GATED,
         )
     )
     findings = [
@@ -78,7 +80,8 @@ def _builtin_checks(request: Request) -> GateResult:
     ]
     result = result._replace(objects=[each.with_warnings(lint) for each in objects], findings=findings)
     result = with_causes(result, lint.findings)
-    return result._replace(findings=list(unbuilt_findings(result.findings, request.unbuilt)))
+    findings = with_fragments(result.findings, result.workloads, request.is_final)
+    return result._replace(findings=list(unbuilt_findings(findings, request.unbuilt)))
 
 
 def _validate(request: Request, schemas: SchemaCache, catalog: Catalog) -> tuple[list[ValidityResult], list[Document]]:

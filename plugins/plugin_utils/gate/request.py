@@ -45,6 +45,12 @@ class Request(NamedTuple):
     def snapshot(self) -> Snapshot:
         return self.cluster.snapshot if self.cluster else Snapshot(())
 
+    def is_final(self, file: str) -> bool:
+        """Return whether no unknown kustomization can complete the manifests of a file."""
+        return (
+            self.options.state != GATED or self.options.kustomize or any(each.contains(file) for each in self.unbuilt)
+        )
+
 
 def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Request:
     """Load the input. Raise one `InputError` with its problems and the given ones, before contacting a cluster."""

@@ -87,19 +87,19 @@ def _with_excerpts(result: GateResult, options: GateOptions, detail: Detail) -> 
 def _apply(
     request: Request, result: GateResult, run_k8s: RunK8s, check_mode: bool
 ) -> tuple[GateResult, list[ObjectResult] | None]:
-    from .apply import Applier, server_findings
+    from .apply import Applier, with_server_results
     from .rollout import rollout_finding, wait_for_rollouts
 
     applier = Applier(result.documents, request.options, run_k8s)
     planned = applier.dry_run()
-    after_dry_run = result.with_findings(server_findings(planned))
+    after_dry_run = with_server_results(result, planned, dry_run=True)
     if after_dry_run.has_errors:
         return after_dry_run, None
     if check_mode:
         return after_dry_run, planned
 
     applied = applier.apply() if any(each.changed for each in planned) else planned
-    result = result._replace(applied=applied).with_findings(server_findings(applied))
+    result = with_server_results(result._replace(applied=applied), applied, dry_run=False)
     try:
         failures = wait_for_rollouts(request, applied)
     except InputError as error:

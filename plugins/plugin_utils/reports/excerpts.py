@@ -20,6 +20,7 @@ import yaml
 
 from ...module_utils._input.processes import parallel_map
 from ...module_utils._kube.api.findings import Finding
+from ...module_utils._kube.api.urls import without_credentials
 from ...module_utils._kube.results.gate import Excerpt
 
 CONTEXT_LINES = 2
@@ -195,20 +196,26 @@ def _all_mappings(root: yaml.Node | None) -> Iterator[yaml.MappingNode]:
 
 
 def _secret_values(node: yaml.MappingNode) -> Iterator[yaml.Node]:
-    """Yield the values of a Secret, of environment variables and HTTP headers, and kubectl's copy of a manifest."""
+    """Yield the values of a Secret, of variables and HTTP headers, URLs with credentials, and kubectl's copy."""
     kinds = [value.value for key, value in node.value if key.value == "kind"]
     if "Secret" in kinds and any(key.value in ("data", "metadata", "stringData") for key, _value in node.value):
         yield from _secret_content(node)
     for key, value in node.value:  # A key may repeat.
         if key.value == "items" and "SecretList" in kinds:
             yield from (each for item in _values(value) for each in _secret_content(item))
-        elif key.value == _LAST_APPLIED:
+        elif key.value == _LAST_APPLIED or _has_credentials(key, value):
             yield value
         for entry in _values(value) if key.value in ("env", "httpHeaders") else ():
             if isinstance(entry, yaml.MappingNode):
                 yield from (each for name, each in entry.value if name.value not in ("name", "valueFrom"))
             else:
                 yield entry
+
+
+def _has_credentials(key: yaml.Node, value: yaml.Node) -> bool:
+    """Return whether a field is a URL with credentials."""
+    is_url = isinstance(value.value, str) and (key.value == "url" or re.fullmatch(r"[\w+]+://\S*\s*", value.value))
+    return bool(is_url) and without_credentials(value.value) != value.value
 
 
 def _secret_content(node: yaml.Node, public: Sequence[str] = _PUBLIC_FIELDS) -> Iterator[yaml.Node]:

@@ -5,13 +5,16 @@
 
 from __future__ import annotations
 
+import json
 import zlib
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from .applied_fields import APPLIED_FIELDS, LAST_APPLIED, applied_fields
 from .objects import Object, items, mapping, mappings, text
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
+CHECKSUMS = "snapshot.quorum.kube/template-checksums"
 
 _KEPT_METADATA = (
     "creationTimestamp",
@@ -43,7 +46,10 @@ DROPPED_CONTAINER_FIELDS = frozenset(
 )
 _DROPPED_VOLUME_SOURCES = frozenset(["configMap", "downwardAPI", "emptyDir", "projected", "secret"])
 _CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+# These kinds have immutable fields that a manifest can omit.
+_WITH_APPLIED_FIELDS = frozenset(["CSIDriver", "Job", "PersistentVolume", "PersistentVolumeClaim", "Pod"]).union(
+    ["PriorityClass", "ResourceClaimTemplate", "ResourceQuota", "Service", "StatefulSet", "StorageClass"]
+)
 _KEPT_ANNOTATION_DOMAINS = ("kubernetes.io", "k8s.io", "quorum.kube")
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
@@ -71,6 +77,11 @@ def prune_object(document: Object) -> dict[str, Any]:
     kind, spec, status = document.get("kind"), mapping(document.get("spec")), mapping(document.get("status"))
     # No manifest updates an object that has an owner. In other Pods and Jobs, every field counts, as it is immutable.
     has_owner = "ownerReferences" in result["metadata"]
+    if not has_owner and kind in _WITH_APPLIED_FIELDS and (applied := applied_fields(document)) is not None:
+        applied.pop("metadata", None)
+        if kind == "StatefulSet":
+            applied.get("spec", {}).pop("template", None)
+        result["metadata"].setdefault("annotations", {})[APPLIED_FIELDS] = json.dumps(applied, sort_keys=True)
     if kind == "Pod":
         result.update(spec=_pod_spec(spec) if has_owner else _redact(spec), status=_pod_status(status))
     elif kind == "Node":
@@ -81,6 +92,9 @@ def prune_object(document: Object) -> dict[str, Any]:
             result["spec"].pop("template", None)
         elif kind == "Job":
             result["spec"]["template"] = _redact(spec.get("template"))
+        elif kind in ("DaemonSet", "Deployment", "StatefulSet"):
+            checksums = " ".join(sorted(template_checksums(mapping(spec.get("template")))))
+            result["metadata"].setdefault("annotations", {}).setdefault(CHECKSUMS, checksums)
     elif kind in ("APIService", "CustomResourceDefinition"):
         result.update(spec=_without_descriptions(spec), status=_short_conditions(status))
     elif kind in ("ClusterRoleBinding", "RoleBinding"):
@@ -96,7 +110,21 @@ def redacted(value: str) -> str:
 
     One byte of a checksum reveals 255 of 256 changes. A full hash would let a reader verify a guessed password.
     """
-    return f"(redacted {zlib.crc32(value.encode(errors='replace')) & 0xFF:02x})"
+    return f"(redacted {_checksum(value)[-2:]})"
+
+
+def template_checksums(template: Object) -> set[str]:
+    """Return a token for each annotation, command and variable of a pod template, with one byte for its value."""
+    values, spec = dict(mapping(mapping(template.get("metadata")).get("annotations"))), mapping(template.get("spec"))
+    for container in (each for name in _CONTAINERS for each in mappings(spec.get(name))):
+        fields = {name: " ".join(map(text, items(container.get(name)))) for name in ("args", "command")}
+        fields.update({f"${each.get('name')}": text(each.get("value")) for each in mappings(container.get("env"))})
+        values.update({f"{container.get('name')} {name}": value for name, value in fields.items()})
+    return {_checksum(str(name))[-4:] + _checksum(value)[-2:] for name, value in values.items() if text(value)}
+
+
+def _checksum(value: str) -> str:
+    return f"{zlib.crc32(value.encode(errors='replace')):08x}"
 
 
 def _redact(value: Any, is_secret: bool = False) -> Any:
@@ -144,7 +172,7 @@ def _metadata(metadata: Object) -> dict[str, Any]:
 def _is_kept(annotation: str) -> bool:
     domain, slash, _name = text(annotation).partition("/")
     known = any(domain == each or domain.endswith(f".{each}") for each in _KEPT_ANNOTATION_DOMAINS)
-    return bool(slash) and known and annotation != _LAST_APPLIED
+    return bool(slash) and known and annotation != LAST_APPLIED
 
 
 def _pod_spec(spec: Object) -> dict[str, Any]:

@@ -33,6 +33,7 @@ class ObjectResult(NamedTuple):
     warnings: Sequence[str] = ()
     error: Optional[ApiError] = None
     dependency: str = ""  # The object of the same input that the API server did not see yet.
+    assumed: bool = False  # The dry run could not test it, because its namespace does not exist yet.
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `applied`."""

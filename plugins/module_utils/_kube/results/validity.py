@@ -150,7 +150,7 @@ class ValidityChecker:
 
 
 def _warning_as_dict(rule: Rule, diagnostic: Diagnostic) -> dict[str, Any]:
-    name, message = _WARNING_TYPES.get(rule.id, rule.id), diagnostic.api_warning or diagnostic.message
+    name, message = _WARNING_TYPES.get(rule.id, rule.id), diagnostic.message
     return {
         "field": diagnostic.field,
         "type": name,

@@ -45,7 +45,7 @@ class CheckContext:
 
     `decoded` are the documents that kube-apiserver can decode: it serves their version, and all field types are right.
     `rollouts` and `survival` are the results of the simulations, if they ran.
-    `pod_network` is the value of `kube_network`, if it is known.
+    `pod_network` is the value of `kube_network`, if it is known. With `is_applied`, the gate applies the manifests.
     """
 
     def __init__(
@@ -61,6 +61,7 @@ class CheckContext:
         survival: Sequence[Survival] = (),
         pod_network: Optional[str] = None,
         catalog: Optional[Catalog] = None,
+        is_applied: bool = False,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
@@ -69,6 +70,7 @@ class CheckContext:
         self.catalog = catalog or catalog_of(documents, snapshot, self.gates)
         self.survival = survival
         self.pod_network = pod_network
+        self.is_applied = is_applied
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
         self.decoded_objects: list[InputObject] = []

@@ -27,7 +27,6 @@ class Diagnostic(NamedTuple):
     fix: str = ""
     note: bool = False  # It depends on objects that the gate was not given.
     value: Any = None  # The offending value, for the object's `warnings`.
-    api_warning: str = ""  # The text in `warnings`, if kube-apiserver words it differently.
     finding_only: bool = False  # Omit it from `warnings`.
 
 

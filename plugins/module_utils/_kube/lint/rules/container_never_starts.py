@@ -10,9 +10,10 @@ import re
 from collections.abc import Iterator
 
 from ...api.findings import FRAGILE, IMPOSSIBLE
-from ...api.objects import mappings, text
+from ...api.objects import mapping, mappings, text
 from ...kubelet.admission import Rejection
 from ...kubelet.containers import hostname_failures, is_image_reference, start_failures
+from ...validation.server_warnings.values import missing_plugins
 from ..framework.context import CheckContext
 from ..framework.objects import Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -32,7 +33,18 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(workload, IMPOSSIBLE, workload.field(failure.field), message, failure.fix)
         yield from _images(workload)
         yield from _mount_points(context, workload)
-    yield from _volume_modes(context)
+        for path, volume in workload.indexed("volumes"):
+            for field, warning in missing_plugins(volume, path, context.gates):
+                yield from _missing_plugin(workload, field, text(volume.get("name")), warning)
+    yield from _claims(context)
+
+
+def _missing_plugin(workload: Workload, field: str, volume: str, warning: str) -> Diagnostics:
+    lists = (each.get(name) for _path, each in workload.containers for name in ("volumeDevices", "volumeMounts"))
+    if any(use.get("name") == volume for each in lists for use in mappings(each)):  # The kubelet skips unused volumes.
+        message = f"the pod never starts: FailedMount: no plugin for volume {volume}: {warning}"
+        fix = "clone it in an init container" if field.endswith(".gitRepo") else "use the CSI driver of this storage"
+        yield Diagnostic(workload, IMPOSSIBLE, field, message, fix)
 
 
 def _images(workload: Workload) -> Diagnostics:
@@ -81,9 +93,13 @@ def _hostname(workload: Workload) -> Iterator[Rejection]:
     yield from hostname_failures(hostname, subdomain, workload.namespace)
 
 
-def _volume_modes(context: CheckContext) -> Diagnostics:
+def _claims(context: CheckContext) -> Diagnostics:
     """Kubernetes pkg/kubelet/volumemanager/populator createVolumeSpec (1.28 - 1.37)."""
-    for workload, _field, volume, claim in used_claims(context):
+    volumes = context.after_apply("PersistentVolume")
+    for workload, reference, volume, claim in used_claims(context):
+        spec = mapping(volumes.get(("", claim.volume), {}).get("spec"))
+        for source, warning in missing_plugins(spec, f"PersistentVolume {claim.volume}: spec", context.gates):
+            yield from _missing_plugin(workload, reference, volume, f"{source}: {warning}")
         is_block = claim.volume_mode == "Block"
         wrong, right = ("volumeMounts", "volumeDevices") if is_block else ("volumeDevices", "volumeMounts")
         uses = (use for path, container in workload.containers for use in indexed(container, wrong, path))

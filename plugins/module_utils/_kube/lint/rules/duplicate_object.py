@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import posixpath
+import re
+
 from ...api.findings import FRAGILE, STYLE
 from ...api.objects import mapping
 from ..framework.context import CheckContext
@@ -14,6 +17,9 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 def check(context: CheckContext) -> Diagnostics:
     seen: dict[Identity, InputObject] = {}
+    by_file: dict[str, set[Identity]] = {}
+    for obj in context.objects:
+        by_file.setdefault(obj.document.source["file"], set()).add(obj.identity)
     for obj in context.objects:
         # Helm runs hooks one after another and may delete them in between.
         is_hook = "helm.sh/hook" in mapping(obj.metadata.get("annotations"))
@@ -21,7 +27,22 @@ def check(context: CheckContext) -> Diagnostics:
             same = first.value == obj.value
             content = "the same content" if same else "different content; the one applied last wins"
             message = f"{obj} is also in {first.subject.file}, document {first.subject.document}, with {content}"
-            yield Diagnostic(obj, STYLE if same else FRAGILE, "metadata.name", message, "remove one of the definitions")
+            note = not (same or context.is_applied) and _are_alternatives(first, obj, by_file)
+            fix = "apply only one of the files" if note else "remove one of the definitions"
+            yield Diagnostic(obj, STYLE if same else FRAGILE, "metadata.name", message, fix, note)
+
+
+def _are_alternatives(first: InputObject, second: InputObject, by_file: dict[str, set[Identity]]) -> bool:
+    """Return whether one file replaces the other and is named after it, like `app.yaml` and `app-openshift.yaml`.
+
+    Different labels or selectors suggest a copy that was not renamed instead.
+    """
+    files = first.subject.file, second.subject.file
+    fewer, more = sorted((by_file[file] for file in files), key=len)
+    short, long = sorted((re.split(r"[-_.]", posixpath.basename(file))[:-1] for file in files), key=len)
+    is_named_alike = short != long and short[:2] == long[: len(short[:2])]
+    labels, other_labels = ((each.metadata.get("labels"), each.spec.get("selector")) for each in (first, second))
+    return bool(short) and is_named_alike and fewer <= more and labels == other_labels
 
 
 RULE = Rule("duplicate-object", scope=RELEASE, check=check)

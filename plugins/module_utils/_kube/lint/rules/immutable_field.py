@@ -32,15 +32,13 @@ def check(context: CheckContext) -> Diagnostics:
             continue
         alternative = ALTERNATIVES.get(obj.kind, f"delete the {obj.kind} first, or give it a new name")
         # The API server reports some changes twice; its last error is the most specific.
-        errors = {
-            each.changed: each.error for each in update_rejections(obj.value, stored, context.gates, context.schemas)
-        }
-        for changed, error in errors.items():
-            message, fix = (
-                error.text.removeprefix(f"{error.field}: "),
-                f"undo the change of {changed}, or {alternative}",
-            )
-            yield Diagnostic(obj, BLOCKED, error.field, message, fix, note=is_recreated(obj.value))
+        errors = {each.changed: each for each in update_rejections(obj.value, stored, context.gates, context.schemas)}
+        for error, changed, is_certain in errors.values():
+            message = error.text.removeprefix(f"{error.field}: ")
+            if not is_certain:
+                message += f" (unless a webhook has added what the manifest lacks in {changed})"
+            fix = f"undo the change of {changed}, or {alternative}"
+            yield Diagnostic(obj, BLOCKED, error.field, message, fix, note=is_recreated(obj.value) or not is_certain)
         if obj.kind == "PersistentVolumeClaim" and not errors and is_expansion(obj.value, stored):
             yield from _check_expansion(context, obj, stored, classes)
 

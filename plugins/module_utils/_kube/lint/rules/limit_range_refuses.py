@@ -9,6 +9,7 @@ from ...api.findings import IMPOSSIBLE
 from ...resources.limit_ranges import violations
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.rollouts import rejected_pods
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -18,7 +19,7 @@ def check(context: CheckContext) -> Diagnostics:
             names = ", ".join(each.name for each in ranges)
             message = f"LimitRange {names} rejects the pods: {'; '.join(dict.fromkeys(errors))}"
             fix = "adjust the requests and limits, or the LimitRange"
-            yield Diagnostic(workload, IMPOSSIBLE, workload.field("containers"), message, fix)
+            yield rejected_pods(context, Diagnostic(workload, IMPOSSIBLE, workload.field("containers"), message, fix))
 
 
 RULE = Rule("limit-range-refuses", scope=RELEASE, check=check)

@@ -12,6 +12,7 @@ from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import plural
+from ..support.rollouts import rejected_pods
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -39,12 +40,12 @@ def _check_workload(context: CheckContext, workload: Workload, policies: Namespa
 
     field = workload.ref.spec_path
     fix = f"change these fields, or the labels {LABEL}* of the Namespace {workload.namespace}"
-    is_created = workload.kind in ("Job", "Pod") and context.stored(workload.owner)
-    creates_pods = workload.replicas != 0 and workload.kind != "PodTemplate" and not is_created
+    creates_pods = workload.replicas != 0 and workload.kind != "PodTemplate"
     if found := details(policies.enforce, template=False):
         message = f"violates PodSecurity {policies.enforce}: {found}"
         is_custom = not workload.owner.is_built_in  # An operator may complete the template.
-        yield Diagnostic(workload, BLOCKED if creates_pods else FRAGILE, field, message, fix, note=is_custom)
+        certainty = BLOCKED if creates_pods else FRAGILE
+        yield rejected_pods(context, Diagnostic(workload, certainty, field, message, fix, note=is_custom))
     elif found := details(policies.warn, template=not workload.ref.is_pod):
         yield Diagnostic(workload, FRAGILE, field, f"would violate PodSecurity {policies.warn}: {found}", fix)
 

@@ -11,6 +11,7 @@ from ...scheduling.results.admission import BUILT_IN_PRIORITIES
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import not_found
+from ..support.rollouts import rejected_pods
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -20,7 +21,10 @@ def check(context: CheckContext) -> Diagnostics:
         if name and name not in BUILT_IN_PRIORITIES and not context.exists(kind, "", name, "scheduling.k8s.io"):
             message = f"{not_found(kind, '', name, certain)}; without it, the API server rejects the pods"
             fix = "add the PriorityClass, or correct priorityClassName"
-            yield Diagnostic(workload, IMPOSSIBLE, workload.field("priorityClassName"), message, fix, note=not certain)
+            yield rejected_pods(
+                context,
+                Diagnostic(workload, IMPOSSIBLE, workload.field("priorityClassName"), message, fix, note=not certain),
+            )
 
 
 RULE = Rule("priority-class-missing", scope=RELEASE, check=check)

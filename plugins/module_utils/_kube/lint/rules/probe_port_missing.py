@@ -1,25 +1,30 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A probe that uses a port name which its container does not define.
+"""A probe that uses a port which its container does not define.
 
-The kubelet discards such a probe, so the container keeps its initial state: alive, not started and not ready
-(Kubernetes pkg/probe/util.go ResolveContainerPort, pkg/kubelet/prober/worker.go).
+The kubelet discards a probe of an unknown name, so the container keeps its initial state: alive, not started and
+not ready (Kubernetes pkg/probe/util.go ResolveContainerPort, pkg/kubelet/prober/worker.go).
 """
 
 from __future__ import annotations
 
-from ...api.findings import BLOCKED, DEAD
-from ...api.objects import mapping, mappings, text
+from ...api.findings import BLOCKED, DEAD, FRAGILE
+from ...api.objects import integer, mapping, mappings, text
 from ..framework.context import CheckContext
 from ..framework.objects import Object, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.configuration import required_references
+from ..support.ports import Port, declared_ports, mentions_port, target_ports
 
 EFFECTS = {
     "livenessProbe": (DEAD, "the probe never restarts it"),
     "readinessProbe": (BLOCKED, "the pod never becomes ready"),
     "startupProbe": (BLOCKED, "the pod never becomes ready"),
 }
+HTTP_NAMES = ("", "http", "https", "web")
+# Kubernetes controllers, Istio, Spring and Quarkus serve these paths on a port of their own.
+MANAGEMENT_PATHS = ("/actuator", "/healthz/ready", "/livez", "/q/health", "/readyz")
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -28,6 +33,8 @@ def check(context: CheckContext) -> Diagnostics:
             for probe in EFFECTS:
                 if probe in container:
                     yield from _check_probe(workload, path, container, probe)
+            if container.get("ports") and not workload.spec.get("hostNetwork"):
+                yield from _check_numbers(context, workload, path, container)
 
 
 def _check_probe(workload: Workload, path: str, container: Object, probe: str) -> Diagnostics:
@@ -42,6 +49,37 @@ def _check_probe(workload: Workload, path: str, container: Object, probe: str) -
                 message += " and the StatefulSet never creates its other replicas"
             fix = "use a port name of this container, or the port number"
             yield Diagnostic(workload, certainty, f"{path}.{probe}.{handler}.port", message, fix)
+
+
+def _check_numbers(context: CheckContext, workload: Workload, path: str, container: Object) -> Diagnostics:
+    """Many images have an undeclared health port, so check only the probes that usually go to the main port."""
+    ports = list(mappings(container["ports"]))
+    probes = {name: mapping(container[name]) for name in EFFECTS if name in container}
+    paths = (text(mapping(each.get("httpGet")).get("path")) for each in probes.values())
+    is_web_server = len(ports) == 1 and text(ports[0].get("name")) in HTTP_NAMES
+    with_http = is_web_server and not any(each.startswith(MANAGEMENT_PATHS) for each in paths)
+    declared, fields = [each.get("containerPort") for each in ports], {}
+    for name, probe in probes.items():
+        handler = "httpGet" if with_http and "httpGet" in probe else "tcpSocket"
+        action = mapping(probe.get(handler))
+        if (number := integer(action.get("port"))) and number not in declared and not action.get("host"):
+            fields[number] = f"{path}.{name}.{handler}.port"
+    for number, field in fields.items():
+        if not _may_listen(context, workload, number):
+            found = f"container {text(container.get('name'))} declares only {', '.join(map(str, declared))}"
+            message = f"the probe fails unless the image listens on port {number}, but {found}"
+            yield Diagnostic(workload, FRAGILE, field, message, f"correct the port, or add {number} to ports")
+
+
+def _may_listen(context: CheckContext, workload: Workload, number: int) -> bool:
+    """Return whether another container, a Service, or a setting of the pod has the port."""
+    services = (each for each in context.of_kind("Service", "") if each.namespace == workload.namespace)
+    own = (each for each in services if mapping(each.spec.get("selector")).items() <= workload.labels.items())
+    ports = declared_ports(workload.spec) | {port for each in own for _field, port in target_ports(each.spec)}
+    keys = (("", each.kind, workload.namespace, each.name) for each in required_references(workload))
+    settings: list[object] = [context.by_identity[key].value for key in keys if key in context.by_identity]
+    settings += (each.get(name) for _path, each in workload.containers for name in ("args", "command", "env"))
+    return Port(number, "TCP") in ports or mentions_port(settings, number)
 
 
 RULE = Rule("probe-port-missing", scope=RELEASE, check=check)

@@ -13,6 +13,7 @@ from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quota_objects import ObjectUsage, object_usages
 from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
+from ..support.rollouts import rejected_pods
 
 FIX = "raise the quota, or run fewer or smaller pods in the namespace"
 
@@ -21,36 +22,47 @@ def check(context: CheckContext) -> Diagnostics:
     pods, all_quotas = PodEvaluator(context), list(quotas(context))
     objects = object_usages(context, pods, (quota.namespace for quota in all_quotas))
     for quota in all_quotas:
-        running_first = sorted(pods.usages(quota), key=lambda usage: not context.updates.old_pods(usage.workload.ref))
-        yield from _check_pods(quota, running_first, pods.used_by_others(quota))
+        yield from _check_pods(context, quota, list(pods.usages(quota)), pods.used_by_others(quota))
         if not quota.scopes:
             yield from _check_objects(quota, objects[quota.namespace])
 
 
-def _check_pods(quota: Quota, usages: list[WorkloadUsage], used: Mapping[str, Quantity]) -> Diagnostics:
+def _check_pods(
+    context: CheckContext, quota: Quota, usages: list[WorkloadUsage], used: Mapping[str, Quantity]
+) -> Diagnostics:
+    running = {each.workload for each in usages if context.updates.old_pods(each.workload.ref)}
+    kept = {each for each in running if context.updates.keeps_pods(each.ref)}
+    usages = sorted(usages, key=lambda each: (each.workload not in kept, each.workload not in running))
     totals, exceeded = dict(used), set()
+    crossings: dict[str, Diagnostic] = {}  # The first workload that needs new pods replaces one that does not.
     for workload, per_pod, min_pods, _max_pods, _autoscaler in usages:
         for resource in per_pod if min_pods and not workload.is_job else ():
             added = multiply(per_pod[resource], min_pods)
             total = totals[resource] = totals.get(resource, ZERO) + added
             if total > quota.hard[resource] and resource not in exceeded:
-                exceeded.add(resource)
                 message = _message(quota, resource, str(workload), added, total, used.get(resource, ZERO))
-                yield Diagnostic(workload, BLOCKED, workload.field("containers"), message, FIX)
+                crossings[resource] = Diagnostic(workload, BLOCKED, workload.field("containers"), message, FIX)
+                if workload not in kept:
+                    exceeded.add(resource)
+    yield from (rejected_pods(context, each) for each in crossings.values())
     for usage in usages:
         for resource in usage.per_pod:
-            if resource not in exceeded:
-                yield from _check_peak(quota, resource, usage, totals.get(resource, ZERO))
+            if resource not in (exceeded if usage.workload.is_job else crossings):
+                yield from _check_peak(context, quota, resource, usage, totals.get(resource, ZERO))
 
 
-def _check_peak(quota: Quota, resource: str, usage: WorkloadUsage, baseline: Quantity) -> Diagnostics:
+def _check_peak(
+    context: CheckContext, quota: Quota, resource: str, usage: WorkloadUsage, baseline: Quantity
+) -> Diagnostics:
     """Check the usage while a Job runs, or while an autoscaler is at its maximum."""
     workload, per_pod, min_pods, max_pods, autoscaler = usage
     amount, hard, field = per_pod[resource], quota.hard[resource], workload.field("containers")
     if workload.is_job and min_pods and baseline + multiply(amount, min_pods) > hard:
         cause = f"{quota.describe(resource)} and other workloads use {baseline}"
         if baseline + amount > hard:
-            yield Diagnostic(workload, BLOCKED, field, f"{cause}, but one pod of {workload} needs {amount}", FIX)
+            yield rejected_pods(
+                context, Diagnostic(workload, BLOCKED, field, f"{cause}, but one pod of {workload} needs {amount}", FIX)
+            )
         else:
             message = f"{cause}, so {workload} cannot run {min_pods} pods in parallel"
             yield Diagnostic(workload, STYLE, field, message, "raise the quota, or lower parallelism")

@@ -16,6 +16,7 @@ from ..framework.context import CheckContext
 from ..framework.objects import Object
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quotas import Quota, quotas
+from ..support.rollouts import rejected_pods
 
 COMPUTE_RESOURCES = frozenset(["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
 
@@ -29,7 +30,9 @@ def check(context: CheckContext) -> Diagnostics:
                 message = f"ResourceQuota {quota.name} rejects the pods: must specify {missing}"
                 fix = "set them in the containers, or add a LimitRange with defaults to the namespace"
                 note = not context.knows_limit_ranges(workload.namespace)
-                yield Diagnostic(workload, IMPOSSIBLE, workload.field("containers"), message, fix, note)
+                yield rejected_pods(
+                    context, Diagnostic(workload, IMPOSSIBLE, workload.field("containers"), message, fix, note)
+                )
 
 
 def _missing(quota: Quota, spec: Object) -> Iterator[str]:

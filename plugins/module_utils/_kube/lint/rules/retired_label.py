@@ -69,7 +69,7 @@ def _check_key(obj: InputObject, field: str, key: object, warning_format: str = 
         message = f"the label {key} is deprecated" + (deprecation.since and f" since {deprecation.since}")
         fix = f"use {deprecation.replacement or 'another label'} instead"
         warning = warning_format.format(key=key, deprecation=deprecation)
-        yield Diagnostic(obj, FRAGILE, field, message, fix, value=key, api_warning=warning, finding_only=not warning)
+        yield Diagnostic(obj, FRAGILE, field, warning or message, fix, value=key, finding_only=not warning)
 
 
 RULE = Rule("retired-label", scope=OBJECT, check=check)

@@ -10,6 +10,7 @@ from ...api.objects import mapping, string_map, text
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quotas import resource_list
+from ..support.rollouts import rejected_pods
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -22,11 +23,13 @@ def check(context: CheckContext) -> Diagnostics:
             for key, value in workload.pod_info.node_selector.items():
                 if required.get(key, value) != value:
                     message = f"the pod selects {key}={value}, but RuntimeClass {name} requires {key}={required[key]}"
-                    yield Diagnostic(workload, IMPOSSIBLE, workload.field(f"nodeSelector[{key}]"), message, fix)
+                    yield rejected_pods(
+                        context, Diagnostic(workload, IMPOSSIBLE, workload.field(f"nodeSelector[{key}]"), message, fix)
+                    )
             overhead = workload.spec.get("overhead")
             if overhead and _milli_values(overhead) != _milli_values(mapping(runtime.get("overhead")).get("podFixed")):
                 message = f"the overhead of the pod differs from that of RuntimeClass {name}"
-                yield Diagnostic(workload, IMPOSSIBLE, workload.field("overhead"), message, fix)
+                yield rejected_pods(context, Diagnostic(workload, IMPOSSIBLE, workload.field("overhead"), message, fix))
 
 
 def _milli_values(resources: object) -> dict[str, int]:

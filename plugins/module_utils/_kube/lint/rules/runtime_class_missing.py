@@ -10,6 +10,7 @@ from ...api.objects import text
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import not_found
+from ..support.rollouts import rejected_pods
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -18,7 +19,10 @@ def check(context: CheckContext) -> Diagnostics:
         if (name := text(workload.spec.get("runtimeClassName"))) and not context.exists(kind, "", name, "node.k8s.io"):
             message = f"{not_found(kind, '', name, certain)}; without it, the API server rejects the pods"
             fix = "add the RuntimeClass, or correct runtimeClassName"
-            yield Diagnostic(workload, IMPOSSIBLE, workload.field("runtimeClassName"), message, fix, note=not certain)
+            yield rejected_pods(
+                context,
+                Diagnostic(workload, IMPOSSIBLE, workload.field("runtimeClassName"), message, fix, note=not certain),
+            )
 
 
 RULE = Rule("runtime-class-missing", scope=RELEASE, check=check)

@@ -11,22 +11,27 @@ from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import not_found
+from ..support.rollouts import rejected_pods
 
 
 def check(context: CheckContext) -> Diagnostics:
     kind, certain = "ServiceAccount", context.knows_all("ServiceAccount")
     # Without a snapshot, check only the namespaces in which the manifests create accounts, as most charts do.
     namespaces = {obj.namespace for obj in context.of_kind(kind)}
-    first_user: dict[tuple[str, str], Workload] = {}
+    users: dict[tuple[str, str], list[Workload]] = {}
     for workload in context.workloads:
         name = text(workload.spec.get("serviceAccountName")) or text(workload.spec.get("serviceAccount"))
         if name not in ("", "default") and (certain or workload.namespace in namespaces):
-            first_user.setdefault((workload.namespace, name), workload)
-    for (namespace, name), workload in first_user.items():
+            users.setdefault((workload.namespace, name), []).append(workload)
+    for (namespace, name), workloads in users.items():
         if not context.exists(kind, namespace, name):
+            workload = min(workloads, key=lambda each: context.updates.keeps_pods(each.ref))
             message = f"{not_found(kind, namespace, name, certain)}; without it, the API server rejects the pods"
             fix = "add the ServiceAccount, or correct serviceAccountName"
-            yield Diagnostic(workload, BLOCKED, workload.field("serviceAccountName"), message, fix, note=not certain)
+            yield rejected_pods(
+                context,
+                Diagnostic(workload, BLOCKED, workload.field("serviceAccountName"), message, fix, note=not certain),
+            )
 
 
 RULE = Rule("service-account-missing", scope=RELEASE, check=check)

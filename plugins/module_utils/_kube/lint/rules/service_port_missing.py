@@ -5,15 +5,13 @@
 
 from __future__ import annotations
 
-import re
-
 from ...api.findings import DEAD
 from ...api.selectors import Selector
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import first_and_more
-from ..support.ports import Port, declared_ports, target_ports
+from ..support.ports import Port, declared_ports, mentions_port, target_ports
 from ..support.selectors import service_selectors
 
 FIX = "set targetPort to the name or number of a container port"
@@ -64,7 +62,7 @@ def _mentions(workload: Workload, number: int) -> bool:
     """Return whether the settings of a container suggest that it listens on the port."""
     fields = ("args", "command", "env", "livenessProbe", "readinessProbe", "startupProbe")
     settings = [container.get(name) for _path, container in workload.containers for name in fields]
-    return bool(re.search(rf"\b{number}\b", str(settings)))
+    return mentions_port(settings, number)
 
 
 def _listed(ports: set[Port], key_type: type) -> str:

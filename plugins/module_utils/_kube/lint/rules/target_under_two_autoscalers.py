@@ -18,8 +18,12 @@ def check(context: CheckContext) -> Diagnostics:
     names: dict[WorkloadKey, set[str]] = {}
     for (namespace, name), value in context.after_apply("HorizontalPodAutoscaler", "autoscaling").items():
         names.setdefault(scale_target(value, namespace), set()).add(name)
+    reported = set()
     for obj, _minimum, _maximum, (kind, namespace, name) in autoscalers(context):
         if others := sorted(names.get((kind, namespace, name), set()) - {obj.name}):
+            if (kind, namespace, name) in reported:
+                continue
+            reported.add((kind, namespace, name))
             message = f"{kind} {name} is also the target of {' and '.join(others)}, so no autoscaler scales it"
             fix = "merge the metrics into one HorizontalPodAutoscaler"
             yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, fix)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from typing import NamedTuple, Union
 
@@ -43,3 +44,8 @@ def declared_ports(spec: Object, with_sidecars: bool = True) -> set[Port]:
                 Port(text(port.get("name")), protocol),
             }
     return {port for port in declared if port.key}
+
+
+def mentions_port(settings: object, number: int) -> bool:
+    """Return whether the number appears anywhere in the settings, which suggests that a process listens on it."""
+    return bool(re.search(rf"\b{number}\b", str(settings)))

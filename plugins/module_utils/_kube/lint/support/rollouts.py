@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The finding for a rollout that hangs."""
+"""Findings whose severity depends on whether the release replaces the pods that run."""
 
 from __future__ import annotations
 
@@ -17,3 +17,10 @@ def hanging_rollout(context: CheckContext, workload: Workload, message: str, fix
     if context.updates.looks_unchanged(workload.ref):
         return Diagnostic(workload, FRAGILE, field, f"if this or a later release changes the pods, {message}", fix)
     return Diagnostic(workload, BLOCKED, field, message, fix)
+
+
+def rejected_pods(context: CheckContext, diagnostic: Diagnostic) -> Diagnostic:
+    """Return the error for pods that admission rejects, or a warning if the workload needs no new pod now."""
+    if isinstance(diagnostic.target, Workload) and context.updates.keeps_pods(diagnostic.target.ref):
+        return diagnostic._replace(certainty=FRAGILE, message=f"as soon as it needs a new pod: {diagnostic.message}")
+    return diagnostic

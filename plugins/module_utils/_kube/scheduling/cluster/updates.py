@@ -10,7 +10,7 @@ from typing import Any
 
 from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
 from ...api.quantity import QuantityError, parse_quantity
-from ...api.snapshot_fields import prune_object
+from ...api.snapshot_fields import CHECKSUMS, prune_object, template_checksums
 from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, WorkloadKey
 from .pod import is_terminal
 from .snapshot import Snapshot, in_namespace, namespaced_name
@@ -27,7 +27,7 @@ class Updates:
         applied = [in_namespace(each, namespace) for each in manifests if each.get("kind") == AUTOSCALER]
         by_name = {namespaced_name(each): each for each in (*snapshot.of(AUTOSCALER), *applied)}
         self._autoscalers = {scale_target(each, key[0]): mapping(each.get("spec")) for key, each in by_name.items()}
-        self._stored = {(kind, *namespaced_name(each)): each for kind in SCALABLE_KINDS for each in snapshot.of(kind)}
+        self._by_kind: dict[str, dict[tuple[str, str], Object]] = {}
         self._finished = {("Job", *namespaced_name(each)) for each in snapshot.of("Job") if _is_finished(each)}
 
     def old_pods(self, template: PodTemplateRef) -> list[Object]:
@@ -47,7 +47,7 @@ class Updates:
             return template
         replicas = integer(mapping(template.owner.get("spec")).get("replicas"))
         if replicas is None:
-            stored = mapping(self._stored.get(template.key, {}).get("spec"))
+            stored = mapping(self._stored(template).get("spec"))
             replicas = int_or_default(stored.get("replicas"), len(self.old_pods(template)) or 1)
         if replicas and (bounds := self._autoscalers.get(template.key)):
             replicas = min(replicas, int_or_default(bounds.get("maxReplicas"), replicas))
@@ -62,12 +62,35 @@ class Updates:
         metadata = {name: template.metadata.get(name) for name in ("annotations", "labels")}
         spec = {**template.spec, "affinity": None} if template.kind == "DaemonSet" else template.spec  # rewritten
         complete = {"kind": "Pod", "metadata": metadata, "spec": spec}
+        checksums = mapping(field_at(self._stored(template), "metadata.annotations")).get(CHECKSUMS)
+        if checksums is not None and not template_checksums(complete).issubset(text(checksums).split()):
+            return bool(self.old_pods(template))
         pruned = prune_object({**complete, "metadata": {**metadata, "ownerReferences": []}})  # as a controller's pod
         return not all(_contains(pod, complete if _is_complete(pod) else pruned) for pod in self.old_pods(template))
 
     def looks_unchanged(self, template: PodTemplateRef) -> bool:
         """Return whether the workload runs, and nothing shows that applying it starts a rollout."""
         return bool(self.old_pods(template)) and not self.changes_pods(template)
+
+    def keeps_pods(self, template: PodTemplateRef) -> bool:
+        """Return whether a workload of the cluster needs no new pod, as far as the snapshot shows.
+
+        Unlike `looks_unchanged`, this also notices a removed security setting, request or limit.
+        """
+        stored, pods = self._stored(template), self.old_pods(template)
+        if template.kind in ("Job", "Pod") and is_recreated(template.owner):
+            return False
+        if template.is_pod or template.replicas == 0:
+            return bool(stored)
+        if template.kind == "CronJob" or len(pods) < (template.replicas or 0) or not self.looks_unchanged(template):
+            return False
+        previous = _admitted_settings(mapping(field_at(stored, "spec.template.spec") or pods[0].get("spec")))
+        return all(previous.get(name) == each for name, each in _admitted_settings(template.spec).items())
+
+    def _stored(self, template: PodTemplateRef) -> Object:
+        if template.kind not in self._by_kind:
+            self._by_kind[template.kind] = {namespaced_name(each): each for each in self._snapshot.of(template.kind)}
+        return self._by_kind[template.kind].get(template.key[1:], {})
 
 
 def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
@@ -79,6 +102,15 @@ def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
 def is_recreated(manifest: Object) -> bool:
     """Return whether an annotation lets Helm, Argo CD or Flux delete the object before they apply it."""
     return not mapping(field_at(manifest, "metadata.annotations")).keys().isdisjoint(_RECREATED)
+
+
+def _admitted_settings(spec: Object) -> dict[str, object]:
+    """Return the security context and the names of the limits and requests, by container name; "" is the pod."""
+    settings: dict[str, object] = {}
+    for each in (spec, *mappings(spec.get("initContainers")), *mappings(spec.get("containers"))):
+        limits, requests = (set(mapping(field_at(each, f"resources.{name}"))) for name in ("limits", "requests"))
+        settings[text(each.get("name"))] = mapping(each.get("securityContext")), limits, limits | requests
+    return settings
 
 
 def _is_finished(job: Object) -> bool:

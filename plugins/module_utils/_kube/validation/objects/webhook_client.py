@@ -11,8 +11,9 @@ from urllib.parse import unquote
 
 from ...api.names import dns1123_subdomain_errors
 from ...api.objects import Object
+from ...api.urls import without_credentials
 from ..context import ValidationContext
-from ..field import Messages, go_quote
+from ..field import ErrorList, Messages, go_quote
 from ..formats import port_number_errors
 
 _FORMAT = "; desired format: https://host[/path]"
@@ -28,7 +29,8 @@ def validate_client_config(context: ValidationContext, config: Object, path: str
     if (url is None) == (service is None):
         context.errors.required(path, "exactly one of url or service is required")
     elif service is None:
-        _validate_url(context, config["url"], f"{path}.url")
+        if _url_errors(config["url"], path):  # Unlike those of the API server, these messages end up in CI logs.
+            context.errors.extend(_url_errors(without_credentials(config["url"]), f"{path}.url"))
     else:
         swapped = {"name": service.get("namespace"), "namespace": service.get("name")}  # as upstream passes them
         context.errors.required_fields(f"{path}.service", swapped, "name", "namespace")
@@ -53,13 +55,13 @@ def _service_path_errors(path: str) -> Messages:
     return tuple(messages)
 
 
-def _validate_url(context: ValidationContext, url: str, path: str) -> None:
-    errors = context.errors
+def _url_errors(url: str, path: str) -> ErrorList:
+    errors = ErrorList()
     address, _hash, fragment = url.partition("#")
     scheme, user, host, url_path, query = _URL.split(address, maxsplit=1)[1:6]
     if problem := next(_syntax_errors(address, scheme or "", host or "", url_path), ""):
         errors.required(path, f"url must be a valid URL: parse {go_quote(address)}: {problem}{_FORMAT}")
-        return
+        return errors
     if (scheme := (scheme or "").lower()) != "https":
         errors.invalid(path, scheme, f"'https' is the only allowed URL scheme{_FORMAT}")
     if not host:
@@ -70,6 +72,7 @@ def _validate_url(context: ValidationContext, url: str, path: str) -> None:
         errors.invalid(path, unquote(fragment), "fragments are not permitted in the URL")
     if query:
         errors.invalid(path, query, "query parameters are not permitted in the URL")
+    return errors
 
 
 def _syntax_errors(address: str, scheme: str, host: str, path: str) -> Iterator[str]:

@@ -17,7 +17,7 @@ from ...api.versions import FeatureGates
 from ...api.workloads import PodTemplateRef
 from ..field import go_quote, indexed
 from ..pod.annotations import APPARMOR, SECCOMP_CONTAINER, SECCOMP_POD
-from .values import Warnings, address_warnings, claim_spec_warnings, plugin_warnings, size_warnings
+from .values import Warnings, address_warnings, claim_spec_warnings, git_repo_warnings, plugin_warnings, size_warnings
 
 Containers = Sequence[tuple[Object, str]]
 
@@ -91,9 +91,7 @@ def _as_annotation(profile: Object) -> Optional[str]:
 
 def _volume_warnings(volume: Object, path: str, gates: FeatureGates) -> Warnings:
     yield from plugin_warnings(volume, path)
-    if volume.get("gitRepo") is not None:
-        disabled = "" if gates.enabled("GitRepoVolumeDriver") else ", and disabled by default in v1.33+"
-        yield f"{path}.gitRepo", f"deprecated in v1.11{disabled}"
+    yield from git_repo_warnings(volume, path, gates)
     for field, spec in fields_at(volume, path, "ephemeral.volumeClaimTemplate.spec"):
         yield from claim_spec_warnings(spec, field)
     if not gates.has("paths in volumes cause warnings"):

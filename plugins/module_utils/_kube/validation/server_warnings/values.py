@@ -42,6 +42,21 @@ def plugin_warnings(volume: Object, path: str) -> Warnings:
             yield f"{path}.{name.replace('storageos', 'storageOS')}", message
 
 
+def missing_plugins(volume: Object, path: str, gates: FeatureGates) -> Warnings:
+    """Yield the warning about a volume that no kubelet of this version can mount (cmd/kubelet/app/plugins.go)."""
+    for name in filter(_REMOVED_PLUGINS.__contains__, volume):
+        if _REMOVED_PLUGINS[name][1] <= gates.version.minor:
+            yield from plugin_warnings({name: volume[name]}, path)
+    if "gitRepo" in volume and not gates.enabled("GitRepoVolumeDriver"):
+        yield from git_repo_warnings(volume, path, gates)
+
+
+def git_repo_warnings(volume: Object, path: str, gates: FeatureGates) -> Warnings:
+    if volume.get("gitRepo") is not None:
+        disabled = "" if gates.enabled("GitRepoVolumeDriver") else ", and disabled by default in v1.33+"
+        yield f"{path}.gitRepo", f"deprecated in v1.11{disabled}"
+
+
 def fractional_bytes(value: Any) -> str:
     """Return the warning for a size such as `512m`, or an empty string."""
     try:

@@ -3,15 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find the fields that a manifest changes in the stored object.
 
-A field that the manifest omits keeps its value, because the API server or a controller may have set it. Selectors and
-other values that are replaced as a whole are the exception.
+A field that the manifest omits keeps its value, because the API server or a controller may have set it. The exceptions
+are fields that the last manifest has set, and values that are replaced as a whole, such as selectors.
 """
 
 from __future__ import annotations
 
 from collections.abc import Container, Iterator
+from itertools import chain
 from typing import Any, NamedTuple
 
+from ...api.applied_fields import applied_fields
 from ...api.objects import Object, field_at, items, mapping
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.snapshot_fields import redacted
@@ -20,28 +22,13 @@ from ..field import OMITTED, ErrorList, FieldError
 from ..label_selectors import format_selector
 from ..schema.added_fields import ADDED_IN
 from ..schema.check import fields_of
+from .removals import ALWAYS_APPLIED, DEFAULTS, POINTERS, removed_fields
 
 IMMUTABLE = "field is immutable"
 
 _ATOMIC_TYPES = ("LabelSelector", "PersistentVolumeClaim")
 # Declarative validation reports these fields, and prints null for their value.
 _DECLARATIVE = ("addressType", "handler", "parameters", "provisioner", "reclaimPolicy", "volumeBindingMode")
-_DEFAULTS = {
-    "attachRequired": True,
-    "completionMode": "NonIndexed",
-    "podManagementPolicy": "OrderedReady",
-    "preemptionPolicy": "PreemptLowerPriority",
-    "protocol": "TCP",
-    "reclaimPolicy": "Delete",
-    "volumeBindingMode": "Immediate",
-    "volumeLifecycleModes": ["Persistent"],
-    "volumeMode": "Filesystem",
-}
-# Fields whose zero value is a setting. For the others, it asks for the default.
-_POINTERS = frozenset(["allowPrivilegeEscalation", "attachRequired", "automountServiceAccountToken"]).union(
-    ["backoffLimitPerIndex", "completions", "enableServiceLinks", "fsGroup", "optional", "privileged"],
-    ["readOnlyRootFilesystem", "runAsGroup", "runAsNonRoot", "runAsUser", "storageClassName"],
-)
 _WITHOUT_DEFAULT = frozenset(["args", "command", "env", "parameters", "value", "volumeClaimTemplates"])
 # The API server may drop these fields and those of ADDED_IN, so their absence in a stored object proves nothing.
 _DROPPED = (
@@ -61,6 +48,7 @@ class Rejection(NamedTuple):
 
     error: FieldError
     changed: str
+    is_certain: bool = True  # False if a webhook may have caused the difference
 
 
 class Comparison(NamedTuple):
@@ -95,19 +83,19 @@ class Comparison(NamedTuple):
 
     def field_changes(self, name: str, new: Any, old: Any, type_code: str, path: str) -> Iterator[str]:
         """Like `changes`, for a field of a struct, which can be omitted or have a default."""
-        is_zero = not new and new is not False and name not in _POINTERS and name not in _WITHOUT_DEFAULT
+        is_zero = not new and new is not False and name not in POINTERS and name not in _WITHOUT_DEFAULT
         if new is None or is_zero:
             if not self.exact:
                 return
-            new = _DEFAULTS.get(name)
-        old = _DEFAULTS.get(name) if old is None else old
-        if name in _POINTERS and new != old:
+            new = DEFAULTS.get(name)
+        old = DEFAULTS.get(name) if old is None else old
+        if name in POINTERS and new != old:
             yield path
         elif new != old:
             yield from self.changes(new, old, type_code, path)
 
     def _list_changes(self, new: Any, old: Any, type_code: str, path: str) -> Iterator[str]:
-        if self.extended and type_code[0].isupper():
+        if self.extended and type_code[0].isupper() and len(new) != len(old):
             for index, item in enumerate(new):
                 namesakes = (each for each in old if _is_equal(field_at(item, "name"), field_at(each, "name"), "s"))
                 found = (list(self.changes(item, each, type_code, f"{path}[{index}]")) for each in namesakes)
@@ -137,6 +125,7 @@ class Update:
     def __init__(self, new: Object, old: Object, type_name: str, gates: FeatureGates) -> None:
         self.new, self.old, self.gates = new, old, gates
         self._type_name = type_name
+        self.applied = applied_fields(old)
         self.rejections: list[Rejection] = []
 
     def values(self, path: str) -> tuple[Any, Any]:
@@ -146,9 +135,16 @@ class Update:
     def changed(self, path: str, comparison: Comparison = PATCH) -> str:
         """Return the first changed field at or below a path, or an empty string."""
         new, old = self.values(path)
-        if new is None or not self._type_at(path):
+        if not (type_code := self._type_at(path)):
             return ""
-        return next(comparison.field_changes(path.rpartition(".")[2], new, old, self._type_at(path), path), "")
+        changes = () if new is None else comparison.field_changes(path.rpartition(".")[2], new, old, type_code, path)
+        return next(chain(changes, self._removals(path, comparison)), "")
+
+    def _removals(self, path: str, comparison: Comparison) -> Iterator[str]:
+        names = tuple(path.split("."))
+        for each in removed_fields(self.new, self.old, ALWAYS_APPLIED if self.applied is None else self.applied):
+            if each[: len(names)] == names and not any(name in comparison.ignored for name in each[len(names) :]):
+                yield ".".join(each).replace(".[", "[")
 
     def _type_at(self, path: str) -> str:
         """Return the type code of a field: `j` for any scalar, and an empty string if the schema lacks it."""
@@ -165,6 +161,8 @@ class Update:
             value, type_code = field_at(self.new, path), self._type_at(path)
             if path in _DECLARATIVE and self.gates.has("declarative validation runs last"):
                 value = None
+            elif value is None:
+                value = DEFAULTS.get(path.rpartition(".")[2], OMITTED)
             elif type_code == "LabelSelector":
                 value = format_selector(value)
             elif type_code not in ("j", "[s"):

@@ -67,7 +67,9 @@ def check_volume(update: Update) -> None:
     if field_at(update.old, "spec.nodeAffinity") and not update.gates.enabled("MutablePVNodeAffinity"):
         has_beta = any("beta.kubernetes.io/" in str(key) for _path, key in fields_at(update.old, "", _AFFINITY_KEYS))
         detail = f"{IMMUTABLE}, except for updating from beta label to GA"
-        update.immutable("spec.nodeAffinity", "nodeAffinity", detail, Comparison(["key"] if has_beta else []))
+        update.immutable(
+            "spec.nodeAffinity", "nodeAffinity", detail, Comparison(["key"] if has_beta else [], exact=True)
+        )
 
 
 def check_storage_class(update: Update) -> None:

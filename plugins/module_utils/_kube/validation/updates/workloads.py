@@ -12,6 +12,8 @@ from .changes import Comparison, Update
 
 _CLAIMS = Comparison(ignored=("apiVersion", "creationTimestamp", "kind", "status"))
 _SCHEDULING = ("nodeAffinity", "nodeSelector", "schedulingGates", "tolerations")
+# Every record of applied fields has the items of these lists.
+_MERGED_LISTS = (".containers", ".env", ".imagePullSecrets", ".initContainers", ".ports", ".volumeMounts", ".volumes")
 _GATED_JOB_FIELDS = {
     "backoffLimitPerIndex": "JobBackoffLimitPerIndex",
     "managedBy": "JobManagedBy",
@@ -44,6 +46,9 @@ def check_job(update: Update) -> None:
     new, old = map(mapping, update.values("spec"))
     if (new.get("completionMode") or old.get("completionMode")) != "Indexed":
         update.immutable("spec.completions")
+    elif new.get("completions") is None:
+        path = "spec.completions"
+        update.reject(update.changed(path), path, "when completion mode is Indexed", "Required value")
     elif new.get("completions") != new.get("parallelism", old.get("parallelism")):
         update.immutable("spec.completions", detail="can only be modified in tandem with spec.parallelism")
     if new.get("manualSelector"):
@@ -63,9 +68,19 @@ def check_job(update: Update) -> None:
     spec = without_disabled_fields(mapping(template.get("spec")), gates)
     update.new = {**update.new, "spec": {"template": {**template, "spec": spec}}}
     if is_idle and gates.enabled("MutablePodResourcesForSuspendedJobs"):
-        update.immutable("spec.template.spec", comparison=Comparison([*ignored, "resources"]))
+        _check_template(update, "spec.template.spec", [*ignored, "resources"])
     else:
-        update.immutable("spec.template", comparison=Comparison(ignored))
+        _check_template(update, "spec.template", ignored)
+
+
+def _check_template(update: Update, path: str, ignored: list[str]) -> None:
+    """A webhook may have added items to the lists of a Job. Only a record distinguishes them from removed ones."""
+    extended, strict = Comparison(ignored, extended=True), Comparison(ignored)
+    if update.changed(path, extended):
+        update.immutable(path, comparison=extended)
+    elif (changed := update.changed(path, strict)) and (update.applied is None or not changed.endswith(_MERGED_LISTS)):
+        update.immutable(path, comparison=strict)
+        update.rejections[-1] = update.rejections[-1]._replace(is_certain=False)
 
 
 def check_pod(update: Update) -> None:
@@ -76,9 +91,13 @@ def check_pod(update: Update) -> None:
         if new > old:
             update.reject(path, path, "pod updates may not add or remove containers")
             return
-    new, old = map(int_or_default, update.values("spec.activeDeadlineSeconds"))
+    path = "spec.activeDeadlineSeconds"
+    new, old = map(int_or_default, update.values(path))
+    if not new and update.changed(path):
+        update.reject(path, path, "must not update from a positive integer to nil value", "Invalid value", None)
+        return
     if 0 < old < new:
-        update.immutable("spec.activeDeadlineSeconds", detail="must be less than or equal to previous value")
+        update.immutable(path, detail="must be less than or equal to previous value")
         return
     ignored = ["activeDeadlineSeconds", "image", "schedulingGates", "serviceAccount", "tolerations"]
     if all(map(DROPPED_CONTAINER_FIELDS.isdisjoint, mappings(field_at(update.old, "spec.containers")))):  # pruned

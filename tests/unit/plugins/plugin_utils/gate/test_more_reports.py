@@ -35,6 +35,7 @@ EXPECTED = {
     "gh3-13": "warning backend-missing",
     "gh3-14": "warning service-port-missing",
     "gh3-15": "error configuration-key-missing",
+    "gh3-16": "warning probe-port-missing",
 }
 BESIDE_MAIN = {
     "requiredDuringSchedulingIgnoredDuringExecution": [
@@ -116,9 +117,24 @@ def test_gh3_12_a_webhook_that_spares_its_pods(fields):
     assert [] == check(objects)
 
 
-def test_gh3_16_is_a_known_limit():
-    """Only the image shows whether it listens on an undeclared port. Healthy workloads such as CoreDNS look alike."""
-    assert [] == rules(run_case("gh3-16"))
+@pytest.mark.parametrize(
+    ("fields", "count"),
+    [
+        ("livenessProbe: {tcpSocket: {port: 9080}}", 1),
+        ("readinessProbe: {httpGet: {port: 80, path: /health}}", 1),
+        ("readinessProbe: {httpGet: {port: 8081, path: /readyz}}", 0),
+        ("{readinessProbe: {httpGet: {port: 8181}}, ports: [{name: dns, containerPort: 53}]}", 0),
+        ("args: ['--status=:9080']", 0),
+        ("envFrom: [{configMapRef: {name: ports}}]", 0),
+        ("ports: []", 0),
+    ],
+)
+def test_gh3_16_a_probe_may_use_an_undeclared_health_port(fields, count):
+    (workload,) = case_objects("gh3-16")
+    pod_spec(workload)["containers"][0] |= yaml.safe_load(fields)
+    settings = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "ports"}, "data": {"STATUS": "9080"}}
+
+    assert ["warning probe-port-missing"] * count == check([workload, settings])
 
 
 @pytest.mark.parametrize(("version", "rule"), [("1.33", "generated-pod-invalid"), ("1.34", "invalid")])
@@ -165,9 +181,8 @@ def test_a_budget_that_is_turned_off_needs_no_pods():
     )
 
 
-@pytest.mark.parametrize(("second", "expected"), [("'1'", []), ("1", ["error unreadable"])])
-def test_a_nested_key_may_repeat_with_the_same_value(second, expected):
-    assert expected == check(f"apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: a}}\ndata: {{a: '1', a: {second}}}")
+def test_a_duplicate_key_is_unreadable_even_with_the_same_value():
+    assert ["error unreadable"] == check("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: b, a: b}")
 
 
 @pytest.mark.parametrize(
@@ -191,7 +206,7 @@ def test_a_patch_without_its_kustomization_is_one_error(head, missing):
         "kind: Secret, metadata: {name: a, stringData: {a: hunter2}}",
         "kind: Secret, metadata: {name: a}, password: hunter2",
         "kind: Secret, metadata: {name: A}, <<: {stringData: {a: hunter2}}",
-        "kind: SecretList, items: [{metadata: {name: A}, stringData: {a: hunter2}, stringData: {a: hunter2}}]",
+        "kind: SecretList, items: [{metadata: {name: A}, stringData: {a: hunter2}}]",
     ],
 )
 def test_no_report_shows_misplaced_data_of_a_secret(fields):
@@ -199,4 +214,25 @@ def test_no_report_shows_misplaced_data_of_a_secret(fields):
     result = with_excerpts(run_default(definition=source), source)
 
     assert "(left out)" in FORMATS["json"].render(result)
+    assert [] == [name for name, each in FORMATS.items() if "hunter2" in each.render(result)]
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "https://u:hunter2@example.com",
+        "https://u:hunter2/#?@example.com",
+        "https://u:a@hunter2@example.com:port",
+        "https://hunter2hunter2hunter2@example.com",
+        "https://example.com/?a=b&token=hunter2",
+        "u:hunter2@example.com",
+    ],
+)
+def test_no_report_shows_the_credentials_of_a_webhook(url):
+    configuration = case_objects("gh3-12")[-1]
+    configuration["webhooks"][0]["clientConfig"] = {"url": url}
+    source = yaml.safe_dump(configuration)
+    result = with_excerpts(run_default(definition=source), source)
+
+    assert {"error invalid"} == set(rules(result))
     assert [] == [name for name, each in FORMATS.items() if "hunter2" in each.render(result)]

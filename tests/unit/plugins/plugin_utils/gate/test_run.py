@@ -119,3 +119,11 @@ def test_the_terminal_and_the_report_show_the_same_line(tmp_path):
     assert "  6  error    invalid  spec.containers" in text.render(outcome.result).splitlines()
     assert text.render(outcome.result) == (tmp_path / "gate.txt").read_text()
     assert [6] == [each["lines"]["line"] for each in outcome.result.as_dict()["findings"]]
+
+
+@pytest.mark.parametrize(("check", "expected"), [(True, ["spec.ports[0].nodePort"]), (False, [])])
+def test_a_field_that_the_api_server_has_validated_is_no_longer_unknown(gate, check, expected):
+    spec = {"type": "NodePort", "clusterIP": "10.0.0.9", "ports": [{"port": 80, "nodePort": 80}]}
+    returned, _calls = gate({**CONFIG, "kind": "Service", "spec": spec}, check=check)
+
+    assert expected == [each.field for each in returned.result.findings]

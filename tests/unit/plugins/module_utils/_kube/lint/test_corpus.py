@@ -65,6 +65,7 @@ def test_the_findings_of_real_manifests_equal_the_reviewed_list() -> None:
 
 
 def test_no_real_release_has_errors_without_its_cluster() -> None:
-    """Every error in the golden file depends on the nodes that came with the workloads."""
-    titles = [part.partition("\n")[0] for part in GOLDEN.read_text(encoding="utf-8").split("# ") if "error " in part]
-    assert [title for title in titles if " on " not in title] == []
+    """Every error in the golden file depends on the nodes that came with the workloads, or on a removed plugin."""
+    sections = [part.split("\n") for part in GOLDEN.read_text(encoding="utf-8").split("# ")]
+    errors = [each for title, *lines in sections if " on " not in title for each in lines if each.startswith("error ")]
+    assert [] == [each for each in errors if "examples/_archived/" not in each or "no plugin for volume" not in each]

@@ -51,7 +51,7 @@
           - name: c
             ports: [{name: http, containerPort: 80}]
             readinessProbe: {httpGet: {port: http}}
-            livenessProbe: {tcpSocket: {port: 9999}}
+            livenessProbe: {tcpSocket: {port: 80}}
             startupProbe: {grpc: {port: 9000}}
           - {name: d, readinessProbe: {httpGet: {port: "8080"}}, livenessProbe: {exec: {command: [a]}}}
   expected: []

@@ -40,13 +40,15 @@
       certainty: fragile
       object: Pod default/web
       field: spec.nodeSelector[beta.kubernetes.io/arch]
-      message: the label beta.kubernetes.io/arch is deprecated since v1.14
+      message: >-
+        deprecated since v1.14; use "kubernetes.io/arch" instead
       fix: use "kubernetes.io/arch" instead
     - severity: warning
       certainty: fragile
       object: Pod default/web
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].key
-      message: the label node-role.kubernetes.io/master is deprecated
+      message: >-
+        node-role.kubernetes.io/master is use "node-role.kubernetes.io/control-plane" instead
       fix: use "node-role.kubernetes.io/control-plane" instead
     - severity: warning
       certainty: fragile
@@ -58,25 +60,29 @@
       certainty: fragile
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].topologyKey
-      message: the label failure-domain.beta.kubernetes.io/region is deprecated since v1.17
+      message: >-
+        failure-domain.beta.kubernetes.io/region is deprecated since v1.17; use "topology.kubernetes.io/region" instead
       fix: use "topology.kubernetes.io/region" instead
     - severity: warning
       certainty: fragile
       object: Node /node-1
       field: spec.taints[0].key
-      message: the label node-role.kubernetes.io/master is deprecated
+      message: >-
+        node-role.kubernetes.io/master: use "node-role.kubernetes.io/control-plane" instead
       fix: use "node-role.kubernetes.io/control-plane" instead
     - severity: warning
       certainty: fragile
       object: PersistentVolume /disk
       field: spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].key
-      message: the label beta.kubernetes.io/os is deprecated since v1.14
+      message: >-
+        beta.kubernetes.io/os is deprecated since v1.14; use "kubernetes.io/os" instead
       fix: use "kubernetes.io/os" instead
     - severity: warning
       certainty: fragile
       object: StorageClass /zonal
       field: allowedTopologies[0].matchLabelExpressions[0].key
-      message: the label failure-domain.beta.kubernetes.io/zone is deprecated since v1.17
+      message: >-
+        deprecated since v1.17; use "topology.kubernetes.io/zone" instead
       fix: use "topology.kubernetes.io/zone" instead
 - case: current labels
   input:

@@ -16,12 +16,6 @@
       field: spec.scaleTargetRef
       message: Deployment web is also the target of b and c, so no autoscaler scales it
       fix: merge the metrics into one HorizontalPodAutoscaler
-    - severity: warning
-      certainty: dead
-      object: HorizontalPodAutoscaler default/b
-      field: spec.scaleTargetRef
-      message: Deployment web is also the target of a and c, so no autoscaler scales it
-      fix: merge the metrics into one HorizontalPodAutoscaler
 - case: the input replaces the autoscaler of the cluster, another namespace, and another target
   input:
     - *scaler
