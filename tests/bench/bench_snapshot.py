@@ -67,7 +67,7 @@ def playbook(name: str, **variables: str | Path) -> Cost:
 
 def release(path: Path) -> None:
     """Write shops without volumes, because a cluster without storage cannot bind them."""
-    objects = list(bench_lint.around())
+    objects = bench_lint.team_objects()
     for number in range(RELEASE_PODS // bench_lint.PODS_OF_A_SHOP):
         objects += (each for each in bench_lint.shop(number, 10) if each["kind"] != "PersistentVolumeClaim")
         del objects[-1]["spec"]["template"]["spec"]["volumes"]

@@ -32,8 +32,8 @@ def items(value: object) -> Sequence[Any]:
 
 
 def mappings(value: object) -> Iterable[Mapping[str, Any]]:
-    """Iterate over the mappings in a list."""
-    return (item for item in items(value) if isinstance(item, dict))
+    """Return the mappings in a list."""
+    return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else ()
 
 
 def text(value: object) -> str:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
@@ -60,7 +60,7 @@ class InputObject:
     def __str__(self) -> str:
         return f"{self.kind} {self.name}"
 
-    @property
+    @cached_property
     def subject(self) -> Subject:
         return Subject.from_object(self.value, self.document.source)._replace(namespace=self.namespace)
 
@@ -86,6 +86,7 @@ class Workload:
         self.replicas = ref.replicas
         self.is_job = ref.kind in JOB_KINDS
         self._gates = gates
+        self._lists: dict[str, Sequence[tuple[str, Object]]] = {}
 
     def __str__(self) -> str:
         return f"{self.kind} {self.name}"
@@ -124,9 +125,11 @@ class Workload:
         """Return the full path of a field of the pod spec."""
         return f"{self.ref.spec_path}.{path}" if self.ref.spec_path else path
 
-    def indexed(self, name: str) -> Iterator[tuple[str, Object]]:
-        """Yield the field path and value of each item of a list in the pod spec."""
-        return indexed(self.spec, name, self.ref.spec_path)
+    def indexed(self, name: str) -> Sequence[tuple[str, Object]]:
+        """Return the field path and value of each item of a list in the pod spec."""
+        if name not in self._lists:
+            self._lists[name] = indexed(self.spec, name, self.ref.spec_path)
+        return self._lists[name]
 
     def node_terms(self) -> Iterator[Term]:
         """Yield the node affinity terms, required ones first."""
@@ -138,6 +141,8 @@ class Workload:
 
     def pod_terms(self, *kinds: str) -> Iterator[Term]:
         """Yield the terms of `podAffinity`, `podAntiAffinity` or, by default, both."""
+        if "affinity" not in self.spec:
+            return
         for kind in kinds or ("podAffinity", "podAntiAffinity"):
             affinity, path = self._affinity(kind)
             for field, term in indexed(affinity, REQUIRED, path):
@@ -155,10 +160,12 @@ def catalog_of(documents: Iterable[Document], snapshot: Optional[Snapshot], gate
     return Catalog([*(snapshot.of(CRD) if snapshot else ()), *manifests], gates)
 
 
-def indexed(parent: object, name: str, path: str = "") -> Iterator[tuple[str, Object]]:
-    """Yield the field path and value of each item of the list `name`. `path` is that of `parent`."""
-    for index, item in enumerate(items(mapping(parent).get(name))):
-        yield f"{path}.{name}[{index}]" if path else f"{name}[{index}]", mapping(item)
+def indexed(parent: object, name: str, path: str = "") -> Sequence[tuple[str, Object]]:
+    """Return the field path and value of each item of the list `name`. `path` is that of `parent`."""
+    if not isinstance(parent, dict) or name not in parent:
+        return ()
+    field = f"{path}.{name}" if path else name
+    return [(f"{field}[{index}]", mapping(item)) for index, item in enumerate(items(parent[name]))]
 
 
 def name_of(value: Object) -> str:

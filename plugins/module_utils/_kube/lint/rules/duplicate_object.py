@@ -39,10 +39,12 @@ def _are_alternatives(first: InputObject, second: InputObject, by_file: dict[str
     """
     files = first.subject.file, second.subject.file
     fewer, more = sorted((by_file[file] for file in files), key=len)
+    if not fewer <= more:
+        return False
     short, long = sorted((re.split(r"[-_.]", posixpath.basename(file))[:-1] for file in files), key=len)
     is_named_alike = short != long and short[:2] == long[: len(short[:2])]
     labels, other_labels = ((each.metadata.get("labels"), each.spec.get("selector")) for each in (first, second))
-    return bool(short) and is_named_alike and fewer <= more and labels == other_labels
+    return bool(short) and is_named_alike and labels == other_labels
 
 
 RULE = Rule("duplicate-object", scope=RELEASE, check=check)

@@ -33,7 +33,7 @@ def check(context: CheckContext) -> Diagnostics:
             for probe in EFFECTS:
                 if probe in container:
                     yield from _check_probe(workload, path, container, probe)
-            if container.get("ports") and not workload.spec.get("hostNetwork"):
+            if container.get("ports") and EFFECTS.keys() & container and not workload.spec.get("hostNetwork"):
                 yield from _check_numbers(context, workload, path, container)
 
 

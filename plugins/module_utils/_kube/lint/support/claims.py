@@ -16,6 +16,7 @@ from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Object, Workload, indexed, name_of
 
 CLAIM = "PersistentVolumeClaim"
+_SOURCES = frozenset(["ephemeral", "persistentVolumeClaim"])
 
 
 class UsedClaim(NamedTuple):
@@ -53,6 +54,8 @@ def used_claims(context: CheckContext) -> Iterator[UsedClaim]:
 
 def _claim_sources(workload: Workload) -> dict[str, tuple[str, str, Object]]:
     sources: dict[str, tuple[str, str, Object]] = {}
+    if workload.kind != "StatefulSet" and all(_SOURCES.isdisjoint(each) for _path, each in workload.indexed("volumes")):
+        return sources
     pod = workload.name if workload.ref.is_pod else f"{workload.name}-{workload.ordinals(1)[0]}"
     for path, volume in workload.indexed("volumes"):
         name = text(volume.get("name"))

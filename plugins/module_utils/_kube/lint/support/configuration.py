@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ...api.objects import mapping, text
+from ...api.objects import items, mapping, text
 from ..framework.objects import Object, Workload, indexed
 
 # The fields that refer to an object: its kind, and the subfield with its name.
@@ -39,15 +39,18 @@ def required_references(workload: Workload) -> Iterator[Reference]:
     for container_path, container in workload.containers:
         for path, source in indexed(container, "envFrom", container_path):
             yield from _references(source, path, IN_ENV_FROM)
-        for path, variable in indexed(container, "env", container_path):
-            if "valueFrom" in variable:
-                yield from _references(mapping(variable["valueFrom"]), f"{path}.valueFrom", IN_ENV)
+        for index, variable in enumerate(items(container.get("env"))):
+            if isinstance(variable, dict) and "valueFrom" in variable:
+                path = f"{container_path}.env[{index}].valueFrom"
+                yield from _references(mapping(variable["valueFrom"]), path, IN_ENV)
 
 
 def _references(
     source: Object, path: str, fields: Iterable[tuple[str, str, str]], volume: str = ""
 ) -> Iterator[Reference]:
     for field, kind, name_field in fields:
-        value = mapping(source.get(field))
+        if field not in source:
+            continue
+        value = mapping(source[field])
         if (name := text(value.get(name_field))) and value.get("optional") is not True:
             yield Reference(kind, name, f"{path}.{field}", name_field, value, volume)

@@ -94,7 +94,8 @@ def _volume_warnings(volume: Object, path: str, gates: FeatureGates) -> Warnings
     yield from git_repo_warnings(volume, path, gates)
     for field, spec in fields_at(volume, path, "ephemeral.volumeClaimTemplate.spec"):
         yield from claim_spec_warnings(spec, field)
-    if not gates.has("paths in volumes cause warnings"):
+    has_paths = any(name == "projected" or "items" in mapping(source) for name, source in volume.items())
+    if not (has_paths and gates.has("paths in volumes cause warnings")):
         return
     subject = f"volume {go_quote(text(volume.get('name')))}"
     for (file, source), (other, _source) in _overlaps(_files(volume)):
