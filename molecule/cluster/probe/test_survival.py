@@ -69,7 +69,7 @@ def test_f3_x1_status_shows_what_the_kernel_has_lost_or_drops():
     on("node-1", f"systemctl start {WATCH}")
     on("master-1", "nft delete table inet x")
 
-    assert re.search(r"pods on master-1.* cannot use .*: timed out", status)
+    assert re.search(r"pods on master-1.* cannot use (DNS|CoreDNS)", status)
     assert "node-1 has lost the nftables table quorum_kube_pods, the nftables table of kube-proxy" in status
     assert "no connection to the Service kubernetes from node-1" in status
     wait_for_pod_network("node-1")

@@ -28,7 +28,8 @@ _SHARED = ("ca.crt", "etcd/ca.crt", "front-proxy-ca.crt", "sa.key", "sa.pub")
 _STATIC_PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 _KEYS = ("/etc/etcd/pki/*.key", "/etc/kubernetes/etcd/*.key", f"{_PKI}/*.key", f"{_PKI}/etcd/*.key")
 _CONFIG_FILE = re.compile(r"/etc/(etcd|kubernetes)/[^,]+\.(conf|crt|key|pub|yaml)")
-_KUBELET_SETTINGS = (KUBELET_CONF, KUBELET_CONFIG, "/etc/quorum.kube/kubelet.conf.d/*.conf", "/var/lib/kubelet/*.env")
+_KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env"
+_KUBELET_SETTINGS = (KUBELET_CONF, KUBELET_CONFIG, "/etc/quorum.kube/kubelet.conf.d/*.conf", _KUBELET_FLAGS)
 _DEFAULT_ETCD_QUOTA = 2**31
 
 
@@ -39,12 +40,13 @@ def running_services(host: Host) -> Services:
 
 def missing_files(host: Host, services: Services, is_managed_node: bool) -> list[str]:
     """Return the files that a service or static pod needs, and that are missing or empty."""
-    etcd, paths = _etcd_flags(host, services), set()
+    etcd = _etcd_flags(host, services)
+    paths = {path for name in services for path in Service(host, name).show().paths if not host.exists(path)}
     values = list(etcd.values())
     if is_managed_node and Service(host, "kubelet").show().loaded:
         static = [value for name in _STATIC_PODS for value in manifest_flags(host, name).values()]
         values += [*static, ADMIN_CONF] if static else []
-        paths |= {KUBELET_CONF, KUBELET_CONFIG, f"{_PKI}/ca.crt"}
+        paths |= {KUBELET_CONF, KUBELET_CONFIG, _KUBELET_FLAGS, f"{_PKI}/ca.crt"}
         paths |= {KUBELET_CLIENT} & set(host.read(KUBELET_CONF).split())
     paths.update(filter(_CONFIG_FILE.fullmatch, values))
     if data := etcd.get("data-dir"):
@@ -55,19 +57,20 @@ def missing_files(host: Host, services: Services, is_managed_node: bool) -> list
 
 def missing_binaries(host: Host, services: Services, is_managed_node: bool) -> list[str]:
     """Return the binaries of running services, and those that start a pod, which cannot be executed."""
-    missing = [process.argv[0] for process in services.values() if not host.which(process.argv[0])]
+    needed = [process.argv[0] for process in services.values()]
     if "keepalived" in services:  # It counts a check that it cannot execute as passed.
-        scripts = re.findall(r'^ +script "([^ "]+)', host.read("/etc/keepalived/keepalived.conf"), re.MULTILINE)
-        missing += [path for path in scripts if not host.which(path)]
+        needed += re.findall(r'^ +script "([^ "]+)', host.read("/etc/keepalived/keepalived.conf"), re.MULTILINE)
+    if is_managed_node and "kubelet" in services:  # The certificate timer and the network watch run them.
+        needed += ["kubeadm", "kubectl"]
     if is_managed_node and "containerd" in services:
         config = host.read("/etc/containerd/config.toml")
         directories = re.findall(r'"([^"]+)"', "".join(re.findall(r"^bin_dirs = (.*)", config, re.MULTILINE)))
         runtimes = re.findall(r'^BinaryName = "(.+)"', config, re.MULTILINE) or ["runc"]
-        missing += [name for name in ("containerd-shim-runc-v2", *runtimes) if not host.which(name, ["/usr/local/bin"])]
+        needed += ["containerd-shim-runc-v2", *runtimes]
         for name in _cni_plugins(host) if directories else ():
             if not any(host.which(f"{directory}/{name}") for directory in directories):
-                missing.append(f"{directories[0]}/{name}")
-    return sorted(missing)
+                needed.append(f"{directories[0]}/{name}")
+    return sorted(name for name in needed if not host.which(name, ["/usr/local/bin"]))
 
 
 def _cni_plugins(host: Host) -> Iterator[str]:

@@ -59,6 +59,16 @@ def test_x3_the_lost_check_of_keepalived_is_found(host):
     assert ["/check"] == next_start.missing_binaries(host, running("keepalived"), False)
 
 
+def test_x3_the_lost_unit_flags_and_tools_of_the_kubelet_are_found(host):
+    host.add_script("systemctl", "echo LoadState=loaded", "echo FragmentPath=/kubelet.service")
+    for path in ("/etc/kubernetes/kubelet.conf", "/etc/kubernetes/pki/ca.crt", "/var/lib/kubelet/config.yaml"):
+        host.write(path, "x")
+    services = running("kubelet")
+
+    assert ["/kubelet.service", "/var/lib/kubelet/kubeadm-flags.env"] == next_start.missing_files(host, services, True)
+    assert ["/usr/sbin/kubelet", "kubeadm", "kubectl"] == next_start.missing_binaries(host, services, True)
+
+
 def test_x3_the_key_of_another_certificate_is_found(host):
     for name in ("peer", "server"):
         add_certificate(host, f"/etc/etcd/pki/{name}")
