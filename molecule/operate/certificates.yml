@@ -97,5 +97,5 @@
           {{ kubectl }} wait nodes,pods --all --for=condition=Ready --timeout=60s
       changed_when: false
       # When an API server loads its new client certificate, it closes its connections to the kubelets.
-      retries: 3
+      retries: 6
       delay: 1
