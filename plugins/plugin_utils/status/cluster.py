@@ -111,7 +111,7 @@ def render(context: StatusContext) -> str:
     scope += ", but see the warnings" if notes else ""
     sections = [
         list(_header(context)),
-        table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(host) for host in context.hosts]),
+        table(["host", "haproxy", "keepalived", "API endpoint"], [_host_row(context, host) for host in context.hosts]),
         _matrix("API servers as each haproxy sees them", {host.name: _backend_cells(host) for host in context.hosts}),
         _matrix("SSH logins, from row to column", {host.name: _login_cells(host) for host in context.hosts}),
         _node_table(context.cluster.nodes),
@@ -138,11 +138,11 @@ def _header(context: StatusContext) -> Iterator[str]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
 
 
-def _host_row(host: HostStatus) -> list[str]:
+def _host_row(context: StatusContext, host: HostStatus) -> list[str]:
     if host.unknown_reason:
         return [host.name, host.unknown_reason]
     median = host.endpoint.get("latency_ms", {}).get("median")
-    first_clause = re.split(r"\. | \(|;", host.endpoint.get("message", "-"))[0]
+    first_clause = re.split(r"\. | \(|;", context.endpoint_message(host))[0]
     units = (unit.text if unit else "-" for unit in map(host.unit, ("haproxy", "keepalived")))
     return [host.name, *units, first_clause if median is None else f"{first_clause}, {median:.0f} ms"]
 

@@ -51,6 +51,12 @@ class StatusContext(NamedTuple):
         """Return the hosts on which health_info succeeded, in inventory order."""
         return [host for host in self.hosts if not host.unknown_reason and (only is None or host.name in only)]
 
+    def endpoint_message(self, host: HostStatus) -> str:
+        """Return the result of a host's probe. haproxy opens its own connections, so its timeouts are no hairpin."""
+        if self.topology["mode"] == "keepalived" and host.endpoint.get("state") == "hairpin":
+            return "connections time out; check the load and the network of the host with the VIP"
+        return str(host.endpoint.get("message", "-"))
+
     @property
     def kubeadm_nodes(self) -> set[str]:
         """The hosts on which the collection runs a kubelet."""

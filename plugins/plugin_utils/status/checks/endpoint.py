@@ -60,5 +60,5 @@ def backends(context: StatusContext) -> Iterator[str]:
 def connections(context: StatusContext) -> Iterator[str]:
     """Report the hosts from which connections to the API endpoint fail."""
     unhealthy = (host for host in context.hosts if host.endpoint.get("state", "healthy") != "healthy")
-    for error, names in group_by_error((host.endpoint["message"], host.name) for host in unhealthy):
+    for error, names in group_by_error((context.endpoint_message(host), host.name) for host in unhealthy):
         yield f"API endpoint from {names}: {error}"

@@ -14,7 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import
     Pod,
     as_data,
 )
-from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import problems, warnings
+from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import problems, render, warnings
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 
@@ -75,3 +75,12 @@ CASES = {
 @pytest.mark.parametrize(("fields", "expected"), CASES.values(), ids=CASES.keys())
 def test_a_fault_adds_one_line(fields, expected):
     assert expected == "\n".join(lines(**fields) - lines())
+
+
+def test_an_overloaded_haproxy_is_not_reported_as_a_hairpin():
+    results = {"host": {"health": {}}, "endpoint": {"state": "hairpin", "message": "3 of 6 fail: hairpin"}}
+
+    shown = render(StatusContext(TOPOLOGY, [host_status("m1", results)]))
+
+    assert "API endpoint from m1: connections time out" in shown
+    assert "hairpin" not in shown
