@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo defaults test test-all lint unit integration sanity dist package reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults test test-all lint unit integration sanity dist package reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION or STEPS for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -21,6 +21,9 @@ test: ## Run the tests for every change, from lint to a cluster with a failover 
 
 test-all: ## Run all tests, as in CI: every scenario, Python and ansible-core, and the long comparisons
 	@.ci/pipeline test-all $(STEPS)
+
+docs: ## Build the documentation site in build/docs (ARGS=--check also tests it in a browser)
+	@$(WITH_PROGRESS) .ci/docs $(ARGS)
 
 defaults: ## Generate the defaults of each role from its argument_specs
 	@. .ci/env; python .ci/quorum_ci/defaults.py roles/*
@@ -78,6 +81,6 @@ lab-down: ## Remove the hosts and their network
 	@molecule/lab/lab down
 
 clean: ## Delete caches and build results. An inventory's etcd CA, backups and kubeconfig stay
-	@rm -rf .ansible .cache .hypothesis .*_cache build collections dist docs/build tests/output \
+	@rm -rf .ansible .cache .hypothesis .*_cache build collections dist tests/output \
 		changelogs/.plugin-cache.yaml quorum-kube-*.tar.gz
 	@find . -name __pycache__ -prune -exec rm -r {} +

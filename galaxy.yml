@@ -44,7 +44,6 @@ build_ignore:
   - changelogs/.plugin-cache.yaml
   - collections
   - dist
-  - docs/build
   - extensions
   - molecule
   - tests

@@ -25,6 +25,12 @@ need_packages() {
     ) >&2 9>/run/quorum.kube.apt || die "apt-get cannot install ${missing[*]}"
 }
 
+need_chromium() {
+    if [ -z "${CHROMIUM:-}$(type -P chromium chromium-browser google-chrome google-chrome-stable | head -n 1)" ]; then
+        need_packages chromium fonts-dejavu-core
+    fi
+}
+
 # python_for 3.13 prints the path of that interpreter, or nothing: the real one, not a version manager's shim.
 # The distribution's Python comes first: profile-guided optimization saves a fifth of a playbook's run time.
 python_for() {

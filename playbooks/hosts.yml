@@ -1,4 +1,5 @@
 ---
+# Writes the names of all hosts and of the API endpoint into every /etc/hosts. See docs/hosts.md.
 # The entries come from the inventory, so they include hosts that are down.
 - name: Set up /etc/hosts
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"

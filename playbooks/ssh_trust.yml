@@ -1,4 +1,5 @@
 ---
+# Sets up and tests SSH logins from the control plane nodes to the other hosts. See docs/ssh_trust.md.
 # Do not set serial: the hosts exchange their keys within one batch.
 - name: Set up SSH trust
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"

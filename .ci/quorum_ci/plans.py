@@ -96,9 +96,10 @@ TEST_ALL = (
     # At the priority of the checks, so that these finish during a long build.
     Step("programs", ".ci/assets", pool=Pool("builds", 1, CHECKS.niceness)),
     *(scenarios(number, *group, **CHAOS) for number, group in enumerate(SCENARIO_GROUPS, 1)),
-    # These two come first, because servers and the browser can time out once all labs run.
+    # These three come first, because servers and the browser can time out once all labs run.
     Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
     check("reports", ".ci/reports"),
+    check("docs", ".ci/docs --check"),
     check("unit", ".ci/unit"),
     check("lint", ".ci/lint"),
     check("sanity", ".ci/sanity"),

@@ -28,7 +28,9 @@ def is_left_out(path: str) -> bool:
     return any(fnmatch.fnmatch(way, pattern) for way in ways for pattern in IGNORED)
 
 
-PAGES = sorted({page for where in ("", "docs/", "molecule/", "roles/*/") for page in ROOT.glob(f"{where}*.md")})
+PAGES = sorted(
+    {page for where in ("", ".github/", "docs/**/", "molecule/", "roles/*/") for page in ROOT.glob(f"{where}*.md")}
+)
 
 
 def anchors(page: Path) -> set[str]:
@@ -79,15 +81,6 @@ def test_the_gate_knows_every_variable_of_its_own():
     play = yaml.safe_load((ROOT / "playbooks/gate.yml").read_text(encoding="utf-8"))[0]
 
     assert [name for name in VARIABLES if name.startswith("kube_gate_")] == play["tasks"][0]["vars"]["__gate_known"]
-
-
-def test_the_readme_names_every_playbook_and_every_page():
-    readme = (ROOT / "README.md").read_text(encoding="utf-8")
-    playbooks = [path.stem for path in ROOT.glob("playbooks/*.yml")]
-    pages = [path.relative_to(ROOT).as_posix() for path in ROOT.glob("docs/*.md")]
-
-    assert [] == [name for name in playbooks if not re.search(rf"`(quorum\.kube)?\.{name}`", readme)]
-    assert [] == [page for page in pages if f"({page})" not in readme]
 
 
 def ids_in(*roots):

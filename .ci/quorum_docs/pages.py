@@ -1,0 +1,104 @@
+"""Converts the Markdown pages, which are written to be read in the repository, to pages of the site."""
+
+from __future__ import annotations
+
+import html
+import os
+import re
+from pathlib import Path
+from typing import NamedTuple
+
+from quorum_docs import GALAXY, ROOT
+from quorum_docs.blocks import Block, find_blocks, replace_blocks
+from quorum_docs.commands import Result, run_page
+
+DOCS = ROOT / "docs"
+HOME = DOCS / "README.md"
+CHINESE_DIRECTORY = "guides/zh/"
+CHINESE = {
+    "Run when this page was built": "构建本页时已实际运行",
+    "Not run": "未运行",
+    "installs software": "会安装软件",
+    "needs a cluster": "需要集群",
+    "needs hosts": "需要主机",
+}
+
+
+class Page(NamedTuple):
+    recorded: str  # the source with the current output of its commands
+    labeled: str  # the same, with a label below each block of commands
+    problems: list[str]
+
+
+def site_files() -> dict[Path, str]:
+    """Return the path in the site's sources for each file of the repository that the site contains."""
+    return {
+        **{path: path.relative_to(DOCS).as_posix() for path in sorted(DOCS.rglob("[!.]*.*"))},
+        HOME: "index.md",
+        ROOT / "CHANGELOG.md": "changelog.md",
+        ROOT / "CONTRIBUTING.md": "contributing.md",
+    }
+
+
+def evaluate(source: str, *, chinese: bool = False) -> Page:
+    """Run the commands of a page. Each problem starts with its line number."""
+    blocks = find_blocks(source)
+    recorded, labeled, problems = [], [], []
+    for block, results in zip(blocks, run_page(blocks)):
+        if not results:
+            continue
+        text = _current_text(block, results)
+        if text != block.text:
+            recorded.append((block, f"```console\n{text}```\n"))
+        language = "transcript" if block.is_transcript else "bash"
+        labeled.append((block, f"```{language}\n{text}```\n\n{_label(results, CHINESE if chinese else {})}\n\n"))
+        problems += [f"{block.lines.start + 1}: {result.problem}" for result in results if result.problem]
+    return Page(replace_blocks(source, recorded), replace_blocks(source, labeled), problems)
+
+
+def _current_text(block: Block, results: list[Result]) -> str:
+    if not block.is_transcript:
+        return block.text
+    return "".join(f"$ {result.command.line}\n{result.command.output}" for result in results)
+
+
+def _label(results: list[Result], words: dict[str, str]) -> str:
+    numbers: dict[str, list[str]] = {}
+    for number, result in enumerate(results, 1):
+        numbers.setdefault(result.skip_reason, []).append(str(number))
+    spans = []
+    for reason, commands in numbers.items():
+        parts = ["Not run", reason] if reason else ["Run when this page was built"]
+        text = ": ".join(words.get(part, part) for part in parts)
+        which = f" (command {', '.join(commands)})" if len(numbers) > 1 else ""
+        spans.append(f'<span class="{"not-run" if reason else "run"}">{html.escape(text)}{which}</span>')
+    return f'<div class="command-status">{" ".join(spans)}</div>'
+
+
+def relink(text: str, page: Path, files: dict[Path, str]) -> str:
+    """Point relative links at the site, or at the repository if the site does not contain their target."""
+
+    def target(link: re.Match[str]) -> str:
+        path = (page.parent / link[0]).resolve()
+        if path in files:
+            return os.path.relpath(files[path], Path(files[page]).parent)
+        return f"{GALAXY['repository']}/blob/main/{path.relative_to(ROOT)}" if path.exists() else link[0]
+
+    return re.sub(r"(?<=\]\()[\w./-]+(?=[#)])", target, text)
+
+
+def navigation(home: str, pages: list[str]) -> str:
+    """Return the sidebar: the lists of the home page under their headings, then all pages that these lack."""
+    sections = {
+        heading: re.findall(r"(?m)^- \[(.+?)\]\(([\w/-]+\.md)\)", body)
+        for heading, body in re.findall(r"(?m)^### (.+)\n\n((?:- .*\n)+)", home)
+    }
+    listed = {"index.md", *(page for links in sections.values() for title, page in links)}
+    entries = {heading: [f"{title} <{page}>" for title, page in links] for heading, links in sections.items()}
+    entries["Reference"] = ["reference/playbooks", "Plugins and roles <reference/index>"]
+    entries["More"] = [page for page in pages if page not in listed]
+    return "".join(
+        "\n".join(["", "```{toctree}", ":hidden:", f":caption: {heading}", "", *lines, "```", ""])
+        for heading, lines in entries.items()
+        if lines
+    )

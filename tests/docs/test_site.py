@@ -1,0 +1,99 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the site in build/docs, which the browser opens from files."""
+
+from __future__ import annotations
+
+import html
+import re
+from importlib.metadata import distribution
+from urllib.parse import unquote, urlsplit
+
+import pytest
+from browser import browser, program
+from quorum_docs import ROOT
+
+SITE = ROOT / "build/docs"
+PAGES = {path: path.read_text(encoding="utf-8") for path in sorted(SITE.rglob("*.html"))}
+AXE = distribution("axe-core-python").locate_file("axe_core_python/axe.min.js").read_text(encoding="utf-8")
+PHONE, DESKTOP = 390, 1400
+
+
+@pytest.fixture(name="chromium", scope="module")
+def running_browser():
+    with browser(program()) as running:
+        yield running
+
+
+def test_every_link_within_the_site_has_a_target():
+    dead = []
+    for page, text in PAGES.items():
+        for link in set(re.findall(r'<\w+ [^>]*?(?:href|src)="(?!https?:)([^"]+)"', text)):
+            url = urlsplit(html.unescape(link))
+            target = (page.parent / unquote(url.path)).resolve() if url.path else page
+            if not target.exists() or (url.fragment and f'id="{unquote(url.fragment)}"' not in PAGES[target]):
+                dead.append(f"{page.name}: {link}")
+
+    assert [] == dead
+
+
+def test_the_reference_has_all_roles_and_only_public_modules():
+    names = {page.stem for page in PAGES}
+
+    assert {"manifest_module", *(f"{role.name}_role" for role in ROOT.glob("roles/*"))} <= names
+    assert "remove_files_module" not in names
+
+
+def test_every_page_loads_offline_and_fits_a_phone(chromium):
+    problems = []
+    for page in PAGES:
+        chromium.open(page, PHONE)
+        found = chromium.console + [url for url in chromium.requests if not url.startswith(("file:", "data:"))]
+        if chromium.value("document.documentElement.scrollWidth") > PHONE:
+            found.append("too wide")
+        problems += [f"{page.name}: {problem}" for problem in found]
+
+    assert [] == problems
+
+
+@pytest.mark.parametrize(("width", "dark"), [(DESKTOP, False), (PHONE, True)])
+@pytest.mark.parametrize("page", ["index", "guides/zh/public-cloud", "reference/qos_class_filter"])
+def test_contrast_and_labels(chromium, page, width, dark):
+    rules = ["color-contrast", "button-name", "image-alt", "label", "link-name", "html-lang-valid"]
+    chromium.open(SITE / f"{page}.html", width, dark=dark)
+    chromium.value(f"{AXE}; null")
+    violations = chromium.value(f"axe.run({{runOnly: {rules}, preload: false}}).then(result => result.violations)")
+
+    assert [] == [(node["html"], node["failureSummary"]) for rule in violations for node in rule["nodes"]]
+
+
+def tab_to(chromium, selector):
+    for _attempt in range(10):
+        chromium.press("Tab", 9)
+        if chromium.value(f"document.activeElement.matches('{selector}')"):
+            return
+    pytest.fail(f"the Tab key does not reach {selector}")
+
+
+@pytest.mark.parametrize(
+    ("width", "query", "found", "absent"),
+    [
+        (DESKTOP, "hairpins", "external_lb", "qos"),
+        (DESKTOP, "haproxy脑裂", "guides/zh/private-cloud", "haproxy"),
+        (PHONE, "调度失败原因", "guides/zh/pending", "guides/zh/affinity"),
+    ],
+)
+def test_search_works_with_only_the_keyboard(chromium, width, query, found, absent):
+    chromium.open(SITE / "index.html", width)
+    if width == PHONE:
+        tab_to(chromium, "#__navigation")
+        chromium.press(" ", 32, " ")
+    tab_to(chromium, ".sidebar-search")
+    chromium.type(query)
+    chromium.press("Enter", 13, "\r")
+    chromium.until("document.querySelector('.search-summary')?.textContent")
+    links = chromium.value("[...document.querySelectorAll('ul.search a')].map(link => link.getAttribute('href'))")
+
+    assert {found} == {found, absent} & {link.partition(".html")[0] for link in links}
+    assert [] == chromium.console

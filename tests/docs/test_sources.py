@@ -1,0 +1,62 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the rules for pages, the issue templates and the execution environment."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+
+import pytest
+from quorum_docs import ROOT
+from quorum_docs.blocks import find_blocks
+from quorum_docs.pages import evaluate, navigation
+
+
+def test_a_command_that_fails_is_a_problem():
+    assert "exits with 2" in evaluate("    kubectl-gate --no-such-option\n").problems[0]
+
+
+def test_outdated_output_is_replaced():
+    assert "```console\n$ jq -n 1+1\n2\n```\n" == evaluate("```console\n$ jq -n 1+1\n3\n```\n").recorded
+
+
+@pytest.mark.parametrize("line", ["ansible-playbook site.yml", "kubectl-gate --live", "jq -n 1 && false"])
+def test_other_commands_are_marked_as_not_run(line):
+    assert "Not run: " in evaluate(f"```sh\n{line}\n```\n").labeled
+
+
+def test_an_unlisted_page_is_in_the_sidebar():
+    assert ":caption: More\n\nnew.md\n```" in navigation("### Setup\n\n- [Old](old.md)\n", ["new.md", "old.md"])
+
+
+@pytest.mark.parametrize("guide", sorted(ROOT.glob("docs/guides/*.md")), ids=lambda path: path.stem)
+def test_a_translation_has_the_same_code(guide):
+    translation = guide.parent / "zh" / guide.name
+
+    assert find_blocks(guide.read_text(encoding="utf-8")) == find_blocks(translation.read_text(encoding="utf-8"))
+
+
+def test_pages_name_only_playbooks_and_targets_that_exist():
+    text = "".join(path.read_text(encoding="utf-8") for path in [ROOT / "README.md", *ROOT.glob("docs/**/*.md")])
+    playbooks = {path.stem for path in ROOT.glob("playbooks/*.yml")}
+    targets = set(re.findall(r"(?m)^([a-z-]+):", (ROOT / "Makefile").read_text(encoding="utf-8")))
+
+    assert set() == set(re.findall(r"ansible-playbook (?:-i \S+ )?quorum\.kube\.([a-z_]+)", text)) - playbooks
+    assert set() == set(re.findall(r"(?m)(?:^|`|\$ )make ([a-z-]+)", text)) - targets
+
+
+def test_issue_templates_match_their_schema():
+    templates = ROOT.glob(".github/ISSUE_TEMPLATE/*.yml")
+
+    subprocess.run(["check-jsonschema", "--builtin-schema", "github-issue-forms", *templates], check=True)
+
+
+def test_the_context_of_the_execution_environment_installs_the_collection(tmp_path):
+    create = ["ansible-builder", "create", "-f", "examples/execution-environment.yml", "--context", tmp_path]
+    install = ["ansible-galaxy", "collection", "install", "-r", "requirements.yml", "--no-deps", "-f", "-p", tmp_path]
+    subprocess.run(create, cwd=ROOT, check=True)
+    subprocess.run(install, cwd=tmp_path / "_build", check=True)
+
+    assert "netaddr" in subprocess.check_output(["ansible-builder", "introspect", tmp_path], text=True)
