@@ -68,9 +68,7 @@ def generated_manifest(host: Host, cluster: Params, address: str) -> dict[str, A
     argv = [host.which("kubeadm", prefer=["/usr/local/bin"]) or "kubeadm", "init", "phase", "control-plane"]
     argv += ["apiserver", "--dry-run", f"--config={host.path(directory)}/kubeadm.yaml"]
     host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(directory)}, timeout=60, check=True)
-    # Some versions create a subdirectory.
-    paths = host.glob(f"{directory}/*/kube-apiserver.yaml") or [f"{directory}/kube-apiserver.yaml"]
-    return parse_yaml(host, host.read(paths[0]))
+    return parse_yaml(host, host.read(f"{directory}/kube-apiserver.yaml"))
 
 
 def saved_file(host: Host, path: str) -> SavedFile:

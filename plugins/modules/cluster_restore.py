@@ -129,7 +129,7 @@ def member(host: Host, params: Params) -> Result:
     with host_lock(host):  # The module of an interrupted run can still be at work.
         if host.exists(f"{data_dir}/member"):
             return {}
-        etcdutl = f"{params['bin_dir']}/etcdutl"
+        etcdutl = [f"{params['bin_dir']}/etcdutl"]
         restore_member(host, etcdutl, params["member_name"], addresses, data_dir, params["wal_dir"])
     return {"changed": True}
 

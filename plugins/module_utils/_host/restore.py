@@ -8,6 +8,7 @@ from __future__ import annotations
 import base64
 import json
 import os
+import secrets
 import shutil
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
@@ -60,7 +61,7 @@ def stacked_data_dir(cluster: Mapping[str, Any]) -> str:
 
 
 def restore_member(
-    host: Host, etcdutl: str, name: str, addresses: Mapping[str, str], data_dir: str, wal_dir: str = ""
+    host: Host, etcdutl: Sequence[str], name: str, addresses: Mapping[str, str], data_dir: str, wal_dir: str = ""
 ) -> None:
     """Create the data of the member `name` from the staged snapshot. The directories can be mount points."""
     # The data goes last, because its presence marks the member as restored.
@@ -83,7 +84,7 @@ def restore_member(
         f"--data-dir={scratch[-1]}",
         *([f"--wal-dir={scratch[0]}/{os.path.basename(wal_dir)}"] if wal_dir else []),
     ]
-    host.run([etcdutl, "snapshot", "restore", host.path(RESTORE_SNAPSHOT), *flags], check=True)
+    host.run([*etcdutl, "snapshot", "restore", host.path(RESTORE_SNAPSHOT), *flags], check=True)
     host.run(["chown", "--recursive", f"--reference={host.path(data_dir)}", *scratch], check=True)
     for directory, target in zip(scratch, targets):
         os.rename(os.path.join(directory, os.path.basename(target)), host.path(target))
@@ -103,18 +104,17 @@ def restore_stacked_member(kubeadm: Kubeadm, config: Config, timeout: float) -> 
     if image is None:
         raise OSError(None, " ".join(listed), "kubeadm config images list")
     ctr = [host.which("ctr", prefer=["/usr/local/bin"]) or "ctr", "--namespace=k8s.io"]
-    ctr += [f"--address={node['criSocket'].removeprefix('unix://')}", "images"]
-    root = "/run/quorum.kube/etcd-image"
-    for directory in (data_dir, root):
-        os.makedirs(host.path(directory), mode=0o700, exist_ok=True)
-    try:
-        host.run([*ctr, "mount", image, host.path(root)], check=True)
-        # An image of etcd 3.5 may lack etcdutl, but its etcdctl can restore.
-        etcdutl = host.which(f"{root}/usr/local/bin/etcdutl") or f"{root}/usr/local/bin/etcdctl"
-        addresses = {node["name"]: init["localAPIEndpoint"]["advertiseAddress"]}
-        restore_member(host, etcdutl, node["name"], addresses, data_dir)
-    finally:
-        host.run([*ctr, "unmount", "--rm", host.path(root)])
+    ctr += [f"--address={node['criSocket'].removeprefix('unix://')}", "run", "--rm"]
+    ctr += [f"--mount=type=bind,src={path},dst={path},options=rbind:rw" for path in (RESTORE_DIR, data_dir)]
+    os.makedirs(host.path(data_dir), mode=0o700, exist_ok=True)
+
+    def in_container(binary: str) -> list[str]:
+        return [*ctr, image, f"quorum-kube-restore-{secrets.token_hex(4)}", f"/usr/local/bin/{binary}"]
+
+    # An image of etcd 3.5 may lack etcdutl, but its etcdctl can restore.
+    binary = "etcdctl" if host.run([*in_container("etcdutl"), "version"]).rc else "etcdutl"
+    addresses = {node["name"]: init["localAPIEndpoint"]["advertiseAddress"]}
+    restore_member(host, in_container(binary), node["name"], addresses, data_dir)
 
 
 def update_objects(kubeadm: Kubeadm, staged: Staged, node_name: str) -> None:
