@@ -55,6 +55,7 @@ action_groups:
     - kubeadm_info
     - kubeadm_join_credentials
     - kubeadm_objects
+    - kubeadm_upgrade
     - kubelet_update
     - load_balancer_info
     - manifest
@@ -75,6 +76,8 @@ action_groups:
     - ssh_trust_peers
     - ssh_trust_revoked_keys
     - status
+    - upgrade_info
+    - upgrade_plan
     - vrrp_info
   ssh_trust:
     - ssh_trust_key

@@ -70,7 +70,6 @@ problems: {type: list, elements: str, returned: success, description: Why the ho
 """
 
 import os
-import re
 import sys
 
 from ..module_utils._cluster.next_step import ENDPOINT, ApiServer, NextStep, next_step
@@ -79,13 +78,13 @@ from ..module_utils._cluster.versions import FIX, parse_version, skew_problems
 from ..module_utils._cluster.x509 import alternative_names
 from ..module_utils._host.cluster_state import PKI, read_host_state, ready_api_servers
 from ..module_utils._host.host import Host
+from ..module_utils._host.runtime import kubernetes_versions
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.host_facts import memory_bytes
 
 CONTROLLER_MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml"
 ETCD_UNIT = "/etc/systemd/system/etcd.service"
-VERSION_ARGS = {"kubeadm": ["version", "-o", "short"], "kubelet": ["--version"], "kubectl": ["version", "--client"]}
 
 ARGUMENT_SPEC = {
     "hostname": {"type": "str", "required": True},
@@ -121,7 +120,7 @@ def work(host: Host, params: Params) -> Result:
         return bool(servers) if step.next_step == "none" else step.next_step != "wait"
 
     step, servers = host.poll(inspect, is_final, params["wait"], interval=1)
-    binaries = {name: installed_version(host, params["bin_dir"], name) for name in VERSION_ARGS}
+    binaries = kubernetes_versions(host, params["bin_dir"])
     desired = parse_version(params["version"] or "")
     running = servers[0].version if servers else ""
     problems = skew_problems(desired, binaries["kubelet"], running, hostname in control_plane) if desired else []
@@ -150,12 +149,6 @@ def node_files(host: Host, overrides: Params) -> Result:
         "kubelet_drop_in": kubelet_drop_in(memory, quota, overrides),
         "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
     }
-
-
-def installed_version(host: Host, bin_dir: str, binary: str) -> str:
-    """Return the version of a binary, or "" if it is missing or broken."""
-    match = re.search(r"v(\d+\.\d+\.\d+\S*)", host.run([os.path.join(bin_dir, binary), *VERSION_ARGS[binary]]).stdout)
-    return match.group(1) if match else ""
 
 
 def main() -> None:

@@ -39,6 +39,10 @@ _PLAIN_SETTINGS = (
     "source_remote",
     "status_fail_on",
     "status_json",
+    "upgrade_batch",
+    "upgrade_drain_timeout_seconds",
+    "upgrade_force_drain",
+    "upgrade_via",
     "version",
 )
 """Keys that hold the value of the variable `kube_<key>`."""

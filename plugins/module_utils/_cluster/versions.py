@@ -13,7 +13,7 @@ from .._kube.api.errors import Problem
 OLDEST = (1, 33)
 NEWEST = (1, 37)
 
-FIX = "set kube_version to that version; no playbook upgrades a cluster yet, so run kubeadm upgrade first"
+FIX = "set kube_version to that version, or run quorum.kube.upgrade"
 
 _VERSION = re.compile(r"v?(\d+)\.(\d+)\.(\d+)(?:[-+].*)?")
 

@@ -76,7 +76,7 @@ class Kubeadm(NamedTuple):
 
     def _diagnose(self, output: Sequence[str], start: float) -> KubeadmFailure:
         evidence = _kubelet_evidence(self.host, output, start)._replace(
-            pod_logs={name: _static_pod_log(self.host, name) for name in STATIC_PODS},
+            pod_logs={name: static_pod_log(self.host, name) for name in STATIC_PODS},
             endpoint=self.endpoint,
             endpoint_error=connection_error(self.endpoint, self.endpoint_port),
         )
@@ -137,8 +137,8 @@ def _kubelet_evidence(host: Host, output: Sequence[str], start: float) -> Eviden
     )
 
 
-def _static_pod_log(host: Host, name: str) -> list[str]:
+def static_pod_log(host: Host, name: str) -> list[str]:
     """Return the last lines of the newest log, without the time, stream and tag of the CRI log format."""
-    paths = host.glob(f"/var/log/pods/kube-system_{name}-*/{name}/*.log")
+    paths = list(filter(host.read, host.glob(f"/var/log/pods/kube-system_{name}-*/{name}/*.log")))
     paths.sort(key=lambda path: os.stat(host.path(path)).st_mtime)
     return [line.split(" ", 3)[-1] for line in host.read(paths[-1]).splitlines()[-20:]] if paths else []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read the versions of the container runtime."""
+"""Read the versions of the container runtime and of Kubernetes."""
 
 from __future__ import annotations
 
@@ -14,6 +14,16 @@ from .host import Host
 VERSION = re.compile(r"(?:^|[\s:])v?(\d+\.\d+\.\d+\S*)")
 # crun's version can have two parts, and both runtimes also print the version of the specification.
 OCI_VERSION = re.compile(r"version v?(\d+(?:\.\d+)+)")
+KUBERNETES_BINARIES = {
+    "kubeadm": ["version", "-o", "short"],
+    "kubelet": ["--version"],
+    "kubectl": ["version", "--client"],
+}
+
+
+def kubernetes_versions(host: Host, directory: str) -> dict[str, str]:
+    """Return the versions of kubeadm, kubelet and kubectl; "" for a binary that is missing or broken."""
+    return {name: read_version(host, f"{directory}/{name}", *args) for name, args in KUBERNETES_BINARIES.items()}
 
 
 def read_version(host: Host, *argv: str, pattern: re.Pattern[str] = VERSION) -> str:

@@ -73,6 +73,10 @@ def _serial(value: Any) -> Any:
     return value
 
 
+def _batch(value: Any) -> str:
+    return str(_serial(str(value)))
+
+
 def _seconds(value: Any) -> float:
     try:
         seconds = float(value)
@@ -255,6 +259,10 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_source_remote": Variable(_boolean, False),
     "kube_status_fail_on": Variable(_one_of("never", "problem", "warning"), "never"),
     "kube_status_json": Variable(_string, ""),
+    "kube_upgrade_batch": Variable(_batch, "1"),
+    "kube_upgrade_drain_timeout_seconds": Variable(_integer(1, 86400), 600),
+    "kube_upgrade_force_drain": Variable(_boolean, False),
+    "kube_upgrade_via": Variable(lambda value: list(map(_version, _string_list(value))), []),
     "kube_version": Variable(_version, "1.37.2"),
 }
 

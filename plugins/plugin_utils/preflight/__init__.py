@@ -82,20 +82,20 @@ def check_inventory(inventory: Inventory) -> tuple[Topology, list[PreflightFindi
     """Return the topology and the findings of the checks that contact no host."""
     topology, findings = parse_topology(inventory)
     findings += [finding for check in INVENTORY_CHECKS for finding in check(topology)]
-    return topology, inventory.redact(_downgrade_ignored(topology, findings))
+    return topology, inventory.redact(downgrade_ignored(topology.settings["kube_preflight_ignore"], findings))
 
 
 def run_checks(inventory: Inventory, host_info: Mapping[str, HostInfo]) -> list[PreflightFinding]:
     """Return all findings, errors first. `host_info` has the module's result for each host of the run."""
     topology, findings = check_inventory(inventory)
     host_findings = [finding for check in HOST_CHECKS for finding in check(PreflightContext(topology, host_info))]
-    findings += inventory.redact(_downgrade_ignored(topology, host_findings))
+    findings += inventory.redact(downgrade_ignored(topology.settings["kube_preflight_ignore"], host_findings))
     return sorted(findings, key=lambda finding: finding.severity != ERROR)
 
 
-def _downgrade_ignored(topology: Topology, findings: list[PreflightFinding]) -> list[PreflightFinding]:
+def downgrade_ignored(checks: list[str] | None, findings: list[PreflightFinding]) -> list[PreflightFinding]:
     """Turn the errors of ignored checks into warnings, and drop their warnings."""
-    ignored = set(topology.settings["kube_preflight_ignore"] or ()) & set(IGNORABLE_CHECKS)
+    ignored = set(checks or ()) & set(IGNORABLE_CHECKS)
     return [
         finding._replace(severity=WARNING) if finding.check in ignored else finding
         for finding in findings

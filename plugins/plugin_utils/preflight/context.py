@@ -34,6 +34,10 @@ IGNORABLE_CHECKS = (
     "spelling",
     "swap",
     "two-holders",
+    "upgrade-cordon",
+    "upgrade-disk",
+    "upgrade-manifests",
+    "upgrade-objects",
     "vrrp-heard",
 )
 """The values of `kube_preflight_ignore`. An error from any other check prevents a working cluster."""

@@ -134,3 +134,6 @@ kubeadm_excluded_hosts: []
 
 # Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
 kubeadm_update_excluded_hosts: true
+
+# Kubernetes versions to stage. The playbook upgrade lists those of its path.
+kubeadm_staged_versions: []

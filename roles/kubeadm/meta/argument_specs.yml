@@ -226,6 +226,16 @@ argument_specs:
         description: Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
         type: bool
         default: true
+  stage:
+    short_description: Stage the binaries of an upgrade
+    description: Downloads or copies them to the host, and installs nothing.
+    author: [The quorum.kube authors]
+    options:
+      kubeadm_staged_versions:
+        description: Kubernetes versions to stage. The playbook upgrade lists those of its path.
+        type: list
+        elements: str
+        default: []
   uninstall:
     short_description: Reset the node and uninstall Kubernetes
     description: Runs C(kubeadm reset) on a managed node, and removes the managed binaries, units, routes and rules.

@@ -8,8 +8,9 @@ __kubeadm_pinned_checksums:
 # Binaries that are not on the host yet are staged there during the installation.
 __kubeadm_source_on_host: "{{ kubeadm_source == 'local' and kubeadm_source_remote | bool }}"
 __kubeadm_staging_dir: /var/lib/quorum.kube/kubeadm-release
+__kubeadm_release: "{{ kubeadm_version }}"
 __kubeadm_release_dir: >-
-  {{ kubeadm_source_dir if __kubeadm_source_on_host else __kubeadm_staging_dir }}/kubernetes-v{{ kubeadm_version }}
+  {{ kubeadm_source_dir if __kubeadm_source_on_host else __kubeadm_staging_dir }}/kubernetes-v{{ __kubeadm_release }}
 
 # Uninstall removes only the packages that the role has added.
 __kubeadm_package_record: /var/lib/quorum.kube/kubeadm-packages
@@ -135,6 +136,7 @@ __kubeadm_directories:
   - "{{ __kubeadm_rules_file | dirname }}"
   - /etc/kubernetes/manifests
   - /etc/kubernetes/pki
+  - /etc/kubernetes/tmp
   - /etc/kubernetes
   - /etc/cni/net.d
   - /etc/cni

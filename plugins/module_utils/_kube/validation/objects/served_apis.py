@@ -98,6 +98,11 @@ def is_built_in(version: str, kind: str, gates: FeatureGates) -> bool:
     return since is not None and since <= gates.version.minor and not removal_hint(version, kind, gates)
 
 
+def has_api_version(version: str, gates: FeatureGates) -> bool:
+    """Return whether this Kubernetes version has any kind in this API version."""
+    return any(is_built_in(version, kind, gates) for other, kind in _SINCE if other == version)
+
+
 def is_enabled_by_default(version: str) -> bool:
     """Return whether a built-in API version needs no `--runtime-config` (`pkg/controlplane/instance.go`)."""
     return version.rpartition("v")[2].isdigit() or version.startswith("flowcontrol.")

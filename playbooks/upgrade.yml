@@ -1,0 +1,157 @@
+---
+# Upgrades the cluster to kube_version. --check shows the plan, and you can repeat an interrupted run.
+# See docs/upgrade.md.
+- name: Plan and stage the upgrade
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node', 'etcd']) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: [steps/upgrade_values.yml, steps/etcd_values.yml]
+  vars:
+    __bin_dir: "{{ '/usr/bin' if __topology.source == 'packages' else '/usr/local/bin' }}"
+    __is_member: "{{ inventory_hostname in etcd_members | map(attribute='name') }}"
+    __own_hops: "{{ __upgrade.hops | selectattr('hosts', 'contains', inventory_hostname) }}"
+  module_defaults:
+    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+  pre_tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [kubeadm]
+
+    - name: Wait for an interrupted step, or roll it back
+      quorum.kube.kubeadm_upgrade:
+        step: recover
+      when: __is_node
+      ignore_unreachable: true
+
+    - name: Get the state of the nodes and the cluster
+      quorum.kube.upgrade_info:
+        node_name: "{{ __node_name }}"
+        bin_dir: "{{ __bin_dir }}"
+        objects: "{{ inventory_hostname == __api_host }}"
+      when: __is_node
+      register: __upgrade_info
+      failed_when: false
+      ignore_unreachable: true
+      no_log: true
+
+    - name: Get the etcd members
+      quorum.kube.etcd_cluster_info:
+        members: "{{ etcd_members }}"
+        ca_cert: "{{ '/etc/kubernetes/pki/etcd/ca.crt' if etcd_stacked else omit }}"
+        client_cert: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.crt' if etcd_stacked else omit }}"
+        client_key: "{{ '/etc/kubernetes/pki/etcd/healthcheck-client.key' if etcd_stacked else omit }}"
+      when: __is_member
+      register: __upgrade_etcd
+      failed_when: false
+      ignore_unreachable: true
+
+    - name: Check the upgrade and show its plan
+      quorum.kube.upgrade_plan:
+        info: __upgrade_info
+        etcd: __upgrade_etcd
+      run_once: true
+      register: __upgrade
+
+    - name: Stop in check mode
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode
+
+  tasks:
+    - name: Uncordon the nodes of an interrupted run
+      quorum.kube.node_drain:
+        name: "{{ item }}"
+        state: schedulable
+      loop: "{{ __upgrade.cordoned }}"
+      delegate_to: "{{ __api_host }}"
+      run_once: true
+
+    - name: Stage the binaries
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: stage
+      vars:
+        kubeadm_staged_versions: "{{ __own_hops | map(attribute='version') }}"
+        kubeadm_version: "{{ __topology.version }}"
+        kubeadm_source: "{{ __topology.source }}"
+        kubeadm_source_dir: "{{ __topology.source_dir }}"
+        kubeadm_source_remote: "{{ __topology.source_remote }}"
+        kubeadm_control_plane: "{{ __topology.api_servers }}"
+        kubeadm_endpoint: "{{ __topology.name }}"
+        kubeadm_endpoint_port: "{{ __topology.port }}"
+      when: __own_hops | length > 0 and __topology.source != 'packages'
+
+    - name: Import the image archives of each version
+      quorum.kube.container_images:
+        archives: "{{ container_runtime_image_archives | map('replace', __topology.version, item) }}"
+        ctr: "{{ __bin_dir }}/ctr"
+      loop: "{{ __own_hops | map(attribute='version') }}"
+      when: container_runtime_image_archives | default([]) | length > 0
+
+    - name: Download packages and images, and verify the binaries
+      quorum.kube.kubeadm_upgrade:
+        step: stage
+        cluster_configuration: "{{ __upgrade.cluster_configuration }}"
+      loop: "{{ __own_hops }}"
+      loop_control:
+        loop_var: __hop
+        label: "{{ __hop.version }}"
+
+    - name: Save a snapshot of etcd
+      ansible.builtin.include_role:
+        name: quorum.kube.etcd
+        tasks_from: backup
+      when: __is_member and __upgrade.hops | selectattr('preflight') | length > 0
+
+    - name: Start the upgrade
+      ansible.builtin.set_fact:
+        __upgrade_hops: "{{ __upgrade.hops }}"
+      run_once: true
+
+# Ansible cannot loop over plays. The longest path leads from the oldest supported minor version to the newest.
+- name: Upgrade to the first version of the path
+  ansible.builtin.import_playbook: upgrade/hop.yml
+  vars: {__index: 0}
+
+- name: Upgrade to the second version of the path
+  ansible.builtin.import_playbook: upgrade/hop.yml
+  vars: {__index: 1}
+
+- name: Upgrade to the third version of the path
+  ansible.builtin.import_playbook: upgrade/hop.yml
+  vars: {__index: 2}
+
+- name: Upgrade to the fourth version of the path
+  ansible.builtin.import_playbook: upgrade/hop.yml
+  vars: {__index: 3}
+
+- name: Complete the upgrade
+  hosts: >-
+    {{ '!all' if ansible_check_mode else groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: [steps/upgrade_values.yml]
+  module_defaults:
+    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+  tasks:
+    - name: Configure DNS for the new kubelets
+      quorum.kube.kubeadm_objects:
+      when: inventory_hostname == __api_host
+
+    - name: Wait for the rollout of CoreDNS
+      quorum.kube.kubeadm_upgrade:
+        step: dns
+      when: inventory_hostname == __api_host
+
+    - name: Remove the staged files
+      quorum.kube.kubeadm_upgrade:
+        step: clean
+
+    - name: Show the result
+      ansible.builtin.debug:
+        msg: >-
+          {{ ansible_play_hosts | length }} nodes run Kubernetes {{ __topology.version }}.
+          Keep this kube_version in the inventory.
+      run_once: true

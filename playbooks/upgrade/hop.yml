@@ -1,0 +1,49 @@
+---
+# Upgrades the cluster to the version at __index of the path, if the path is that long.
+- name: Upgrade the control plane
+  hosts: "{{ __hop.control_plane | default([]) or '!all' }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars: &hop
+    __hop: "{{ hostvars[groups.kube_control_plane[0]].__upgrade_hops[__index] | default({}) }}"
+  vars_files: [../steps/upgrade_values.yml]
+  module_defaults:
+    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+  tasks:
+    - name: Run the preflight checks of kubeadm
+      quorum.kube.kubeadm_upgrade:
+        step: preflight
+      run_once: true
+      when: __hop.preflight
+
+    - name: Upgrade one node at a time
+      ansible.builtin.include_tasks: ../steps/upgrade_node.yml
+      loop: "{{ __hop.turns }}"
+      loop_control:
+        loop_var: __turn
+
+    - name: Upgrade kube-proxy and CoreDNS
+      quorum.kube.kubeadm_upgrade:
+        step: addons
+      run_once: true
+
+    - name: Start the rollout of CoreDNS
+      quorum.kube.kubeadm_objects:
+      run_once: true
+
+- name: Upgrade the worker nodes
+  hosts: "{{ __hop.workers | default([]) or '!all' }}"
+  serial: "{{ __hop.batch | default(1) }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars: *hop
+  vars_files: [../steps/upgrade_values.yml]
+  module_defaults:
+    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+  tasks:
+    - name: Upgrade the nodes of this batch
+      ansible.builtin.import_tasks: ../steps/upgrade_node.yml
+      vars:
+        __turn: {step: kubelet, host: "{{ inventory_hostname }}"}

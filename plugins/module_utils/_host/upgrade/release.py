@@ -1,0 +1,146 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The binaries and images of a Kubernetes version, staged on a host."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from ..._cluster.kubeadm_config import KUBEADM, Config, deep_merge
+from ..._kube.api.errors import InputError, Problem
+from ..control_plane import local_api_server
+from ..host import Host
+from ..packages import uses_apt
+from ..runtime import KUBERNETES_BINARIES, kubernetes_versions
+
+STAGING = "/var/lib/quorum.kube/kubeadm-release"
+_WORKER_IMAGES = ("coredns", "kube-proxy", "pause")
+_APT_INSTALL = ("apt-get", "install", "--yes", "--allow-change-held-packages", "--allow-downgrades")
+_APT_OPTIONS = ("--no-remove", "-oDPkg::Lock::Timeout=300", "-oDPkg::Options::=--force-confold")
+
+
+def config_flag(host: Host, config: Config) -> str:
+    """Write the documents to a temporary file, and return the flag that passes it to kubeadm."""
+    path = os.path.join(host.tmpdir(), "kubeadm.yaml")
+    host.write(path, "\n---\n".join(json.dumps({"apiVersion": KUBEADM, **document}) for document in config), 0o600)
+    return f"--config={host.path(path)}"
+
+
+def node_configuration(host: Host, node_name: str) -> dict[str, Any]:
+    """Return the InitConfiguration from which kubeadm generates the manifests of this control plane node."""
+    endpoint = dict(zip(("advertiseAddress", "bindPort"), local_api_server(host) or ()))
+    return {"kind": "InitConfiguration", "localAPIEndpoint": endpoint, "nodeRegistration": {"name": node_name}}
+
+
+def copy_file(host: Host, source: str, dest: str) -> None:
+    """Replace `dest` atomically, with the mode of `source`."""
+    with open(host.path(source), "rb") as old, host.open_atomic(dest, os.fstat(old.fileno()).st_mode & 0o777) as new:
+        shutil.copyfileobj(old, new)
+
+
+class Release(NamedTuple):
+    """A version such as `1.34.3`. Methods raise InputError, or OSError if a command fails."""
+
+    host: Host
+    version: str
+    from_packages: bool
+
+    @property
+    def directory(self) -> str:
+        return f"{STAGING}/kubernetes-v{self.version}"
+
+    @property
+    def bin_dir(self) -> str:
+        return "/usr/bin" if self.from_packages else "/usr/local/bin"
+
+    @property
+    def kubeadm(self) -> str:
+        """The staged binary, or the installed one on a node that has this version already."""
+        return self.host.which(f"{self.directory}/kubeadm") or f"{self.bin_dir}/kubeadm"
+
+    def configuration(self, cluster: Mapping[str, Any], etcd_tag: str = "") -> dict[str, Any]:
+        """Return the ClusterConfiguration with this version and, optionally, another image of the stacked etcd."""
+        etcd = {"etcd": {"local": {"imageTag": etcd_tag}}} if etcd_tag else {}
+        return deep_merge(cluster, {"kubernetesVersion": f"v{self.version}", **etcd})
+
+    def images(self, config: Mapping[str, Any]) -> dict[str, str]:
+        """Return the images that kubeadm needs for a ClusterConfiguration, by component."""
+        argv = [self.kubeadm, "config", "images", "list", config_flag(self.host, [config])]
+        images = self.host.run(argv, check=True).stdout.split()
+        return {image.rpartition("/")[2].partition(":")[0]: image for image in images}
+
+    def stage_binaries(self) -> None:
+        """Download and unpack the packages, if any. Verify that each staged binary runs and has this version."""
+        if self.from_packages:
+            self._unpack_packages()
+        if problems := [
+            Problem(f"{self.directory}/{name}", found or "it does not run", f"{self.version}; check kube_source")
+            for name, found in kubernetes_versions(self.host, self.directory).items()
+            if found != self.version
+        ]:
+            raise InputError(problems)
+
+    def stage_images(self, config: Mapping[str, Any]) -> None:
+        """Pull the images unless the host has them. kubeadm pulls through CRI, so mirrors and proxies apply."""
+        host, is_worker = self.host, local_api_server(self.host) is None
+        needed = {image for name, image in self.images(config).items() if name in _WORKER_IMAGES or not is_worker}
+
+        def missing() -> list[str]:
+            argv = [f"{self.bin_dir}/ctr", "--namespace=k8s.io", "images", "list", "--quiet"]
+            return sorted(needed.difference(host.run(argv, check=True).stdout.split()))
+
+        if missing():
+            error = host.run([self.kubeadm, "config", "images", "pull", config_flag(host, [config])]).error
+            if error and (images := missing()):
+                expected = "access to the registry, or these images in container_runtime_image_archives"
+                raise InputError([Problem(", ".join(images), error, expected)])
+
+    def install(self, name: str) -> None:
+        """Replace an installed binary."""
+        copy_file(self.host, f"{self.directory}/{name}", f"{self.bin_dir}/{name}")
+
+    def install_rest(self) -> None:
+        """Complete the installation once the new kubelet works. So a rollback never needs the old packages."""
+        host = self.host
+        if not self.from_packages:
+            self.install("kubectl")
+            self.install("kubeadm")
+        elif uses_apt(host):
+            argv = [*_APT_INSTALL, *_APT_OPTIONS, *self._package_files("deb")]
+            try:
+                host.run(argv, env={"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_SUSPEND": "1"}, check=True)
+            finally:
+                host.run(["apt-mark", "hold", *KUBERNETES_BINARIES], check=True)
+        else:
+            host.run(["dnf", "install", "-y", "--disableexcludes=all", *self._package_files("rpm")], check=True)
+
+    def _package_files(self, suffix: str) -> list[str]:
+        return list(map(self.host.path, self.host.glob(f"{self.directory}/*.{suffix}")))
+
+    def _unpack_packages(self) -> None:
+        host, directory = self.host, self.host.path(self.directory)
+        os.makedirs(directory, exist_ok=True)
+        if uses_apt(host):
+            packages = [f"{name}={self.version}-*" for name in KUBERNETES_BINARIES]
+            host.run(["apt-get", "update"])  # An unrelated repository may fail.
+            self._download([*_APT_INSTALL, *_APT_OPTIONS, "--download-only", *packages])  # for their dependencies
+            self._download(["apt-get", "download", *packages])
+            suffix, unpack = "deb", 'dpkg-deb --extract "$0" "$1"'
+        else:
+            packages = [f"{name}-{self.version}" for name in KUBERNETES_BINARIES]
+            self._download(["dnf", "download", "--disableexcludes=all", f"--arch={os.uname().machine}", *packages])
+            suffix, unpack = "rpm", 'rpm2archive - <"$0" | tar -xzC "$1"'
+        for path in self._package_files(suffix):
+            host.run(["sh", "-c", unpack, path, directory], check=True)
+        for name in KUBERNETES_BINARIES:
+            os.replace(f"{directory}/usr/bin/{name}", f"{directory}/{name}")
+
+    def _download(self, argv: Sequence[str]) -> None:
+        if error := self.host.run(["env", f"--chdir={self.host.path(self.directory)}", *argv]).error:
+            expected = "a repository with this version; add it, because each minor version has its own"
+            raise InputError([Problem(f"packages of Kubernetes {self.version}", error, expected)])

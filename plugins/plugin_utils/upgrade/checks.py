@@ -1,0 +1,158 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decide whether an upgrade may start."""
+
+from __future__ import annotations
+
+from ...module_utils._cluster.drain import blockers, has_managed_cordon, is_ready
+from ...module_utils._cluster.versions import Version, supported
+from ...module_utils._etcd.urls import peer_url
+from ..inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding
+from ..preflight import downgrade_ignored
+from ..preflight.checks.system import LAST_CGROUP_V1_VERSION
+from . import objects, settings
+from .context import CLUSTER, UNKNOWN, Findings, UpgradeContext, version_of
+from .plan import Hop, plan_hops
+
+CHECK = "upgrade"
+GIB_PER_HOP = 1.5  # packages, binaries, and images both packed and unpacked
+MAX_KUBELET_SKEW = 3  # kubernetes.io/releases/version-skew-policy
+MIN_EXTERNAL_ETCD = Version(3, 5, 24)  # cmd/kubeadm/app/constants, 1.34.3 to 1.37.2
+_REPAIR = "repair it (see quorum.kube.status), or run quorum.kube.remove_node"
+
+
+def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFinding]]:
+    """Return the plan and all findings, errors first. There is no plan unless the running versions allow one."""
+    if findings := list(_control_plane(context)) or list(_versions(context)):
+        return [], [*_failed_workers(context), *findings]
+    hops = list(plan_hops(context))
+    findings = [*_failed_workers(context), *_nodes(context)]
+    if any(hop.hosts for hop in hops):
+        findings += [
+            *_etcd(context, hops),
+            *_hosts(context, hops),
+            *_drains(context, hops),
+            *settings.removed_settings(context),
+            *settings.edited_manifests(context),
+            *objects.gate_findings(context),
+            *objects.removed_apis(context),
+        ]
+    findings = downgrade_ignored(context.topology["preflight_ignore"], list(dict.fromkeys(findings)))
+    return hops, sorted(findings, key=lambda finding: finding.severity != ERROR)
+
+
+def _control_plane(context: UpgradeContext) -> Findings:
+    if context.topology["bootstrap"] != "kubeadm":
+        yield PreflightFinding(
+            CHECK, INVENTORY, "kube_bootstrap", "none", "kubeadm", "use the tool that created the cluster"
+        )
+        return
+    expected = "a healthy control plane node"
+    for host in context.topology["control_plane"]:
+        if host in context.failures:
+            yield PreflightFinding(CHECK, host, "host", context.failures[host], expected, _REPAIR)
+        elif host not in context.nodes:
+            yield PreflightFinding(CHECK, host, "--limit", "excluded", "all control plane nodes", "add the host")
+        else:
+            errors = context.nodes[host].errors.items()
+            yield from (
+                PreflightFinding(CHECK, host, name, error, expected, _REPAIR) for name, error in errors if error
+            )
+
+
+def _failed_workers(context: UpgradeContext) -> Findings:
+    for host, error in context.failures.items():
+        if host not in context.topology["control_plane"]:
+            fix = f"repair it, or upgrade it later: --limit '!{host}'"
+            yield PreflightFinding(CHECK, host, "host", error, "a reachable node", fix)
+
+
+def _versions(context: UpgradeContext) -> Findings:
+    for host in context.nodes:
+        versions = context.binary_versions(host)
+        if host in context.topology["control_plane"]:
+            versions |= context.static_pod_versions(host)
+        if UNKNOWN in versions:
+            fix = "check kube_source, or run quorum.kube.site with the running version first"
+            yield PreflightFinding(CHECK, host, "Kubernetes", "a binary or manifest is missing", "a complete node", fix)
+        elif max(versions).minor > context.target.minor:
+            found = f"{context.target}, but the node has {max(versions)}"
+            fix = "correct it; only a restore returns to an older minor version"
+            yield PreflightFinding(CHECK, host, "kube_version", found, "no older minor version", fix)
+        elif not supported(min(versions)):
+            yield PreflightFinding(
+                CHECK, host, "Kubernetes", str(min(versions)), "a supported version", "run kubeadm upgrade"
+            )
+
+
+def _nodes(context: UpgradeContext) -> Findings:
+    nodes = {node["metadata"]["name"]: node for node in context.of_kind("Node")}
+    for host, name in context.node_names.items():
+        node = nodes.pop(name, {})
+        if not is_ready(node):
+            yield PreflightFinding(CHECK, host, "Node", "not Ready" if node else "missing", "a Ready node", _REPAIR)
+        elif node["spec"].get("unschedulable") and not has_managed_cordon(node):
+            found, fix = (
+                "cordoned by another user; it would be drained and stay cordoned",
+                f"run kubectl uncordon {name}",
+            )
+            yield PreflightFinding("upgrade-cordon", host, "Node", found, "a schedulable node", fix)
+    for name, node in nodes.items():
+        version = version_of(node["status"]["nodeInfo"]["kubeletVersion"])
+        if version != context.target:
+            severity = ERROR if context.target.minor - version.minor > MAX_KUBELET_SKEW else WARNING
+            found, expected = (
+                f"not in this run, so it keeps {version}",
+                f"at most {MAX_KUBELET_SKEW} minor versions behind",
+            )
+            yield PreflightFinding(CHECK, name, "Node", found, expected, "repeat the run with this host", severity)
+
+
+def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:
+    def error(found: str, expected: str, fix: str) -> PreflightFinding:
+        return PreflightFinding(CHECK, CLUSTER, "etcd", found, expected, fix)
+
+    etcd = context.etcd
+    if not etcd.get("healthy"):
+        found = "; ".join(etcd.get("unhealthy") or etcd.get("errors") or ["no member in this run has a leader"])
+        yield error(found, "all members healthy", "see quorum.kube.status")
+        return
+    declared = {peer_url(member["address"]) for member in context.topology["etcd_members"]}
+    for member in etcd["members"]:
+        if member["learner"] or declared.isdisjoint(member["peer_urls"]):
+            found = f"{member['name']} is {'a learner' if member['learner'] else 'not in the inventory'}"
+            yield error(found, "only the voting members of the inventory", "see docs/etcd_replace.md")
+    oldest = min(version_of(member["status"]["version"]) for member in etcd["members"])
+    if context.topology["etcd_mode"] == "external" and oldest < MIN_EXTERNAL_ETCD:
+        yield error(str(oldest), f"{MIN_EXTERNAL_ETCD} or newer", "run quorum.kube.etcd_upgrade first")
+    # 3.7 cannot replay the WAL of 3.5, so 3.6 has to run until its first snapshot (docs/etcd_upgrade.md).
+    if hop := next((hop for hop in hops if hop.etcd.minor > oldest.minor + 1), None):
+        fix = f"stop before Kubernetes 1.{hop.version.minor} or set an older imageTag, and continue a day later"
+        yield error(f"{oldest} would become {hop.etcd}", "one minor version of etcd per run", fix)
+
+
+def _hosts(context: UpgradeContext, hops: list[Hop]) -> Findings:
+    allows_v1 = context.configuration("kubelet-config", "kubelet").get("failCgroupV1") is False
+    for host, node in context.nodes.items():
+        free, needed = node.free_bytes / 2**30, GIB_PER_HOP * sum(host in hop.hosts for hop in hops)
+        if free < needed:
+            yield PreflightFinding(
+                "upgrade-disk", host, "/var/lib", f"{free:.1f} GiB free", f"{needed:g} GiB", "free some space"
+            )
+        if context.target[:2] > LAST_CGROUP_V1_VERSION and not (node.has_cgroup_v2 or allows_v1):
+            fix = "boot with systemd.unified_cgroup_hierarchy=1"
+            yield PreflightFinding(CHECK, host, "kube_version", f"{context.target} with cgroup v1", "cgroup v2", fix)
+
+
+def _drains(context: UpgradeContext, hops: list[Hop]) -> Findings:
+    pods, budgets = context.of_kind("Pod"), context.of_kind("PodDisruptionBudget")
+    for host, name in context.node_names.items():
+        is_drained = any(host in hop.hosts for hop in hops)
+        for blocker in blockers([pod for pod in pods if is_drained and pod["spec"].get("nodeName") == name], budgets):
+            severity = ERROR if blocker.permanent and not context.topology["upgrade_force_drain"] else WARNING
+            place, fix = (
+                f"Pod {blocker.namespace}/{blocker.name}",
+                "fix that, or let kube_upgrade_force_drain delete it",
+            )
+            yield PreflightFinding(CHECK, host, place, blocker.found, blocker.expected, fix, severity)

@@ -1,0 +1,67 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of the live cluster's objects and clients against the target version."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from ...module_utils._cluster.versions import Version
+from ...module_utils._kube.api.findings import NOTE, Finding
+from ..gate.checks import run_checks
+from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
+from ..gate.request import read_request
+from ..inventory.findings import WARNING, PreflightFinding
+from .context import CLUSTER, Findings, UpgradeContext, version_of
+
+CHECK = "upgrade-objects"
+_METADATA = ("annotations", "labels", "name", "namespace")
+_TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Job", "Node", "ReplicaSet", "StatefulSet")
+
+
+def gate_findings(context: UpgradeContext) -> Findings:
+    """Report what the gate finds with the target version, but not with the running one."""
+    manifests = [_as_manifest(item) for item in context.objects if _is_declared(item)]
+    if not manifests or context.oldest.minor == context.target.minor:
+        return
+    known = set(map(_identity, _run_gate(manifests, context.oldest)))
+    for finding in _run_gate(manifests, context.target):
+        if finding.severity != NOTE and _identity(finding) not in known:
+            expected, fix = f"an object that works in {context.target}", finding.fix or "change the object"
+            yield PreflightFinding(
+                CHECK, CLUSTER, finding.object.title, finding.message, expected, fix, finding.severity
+            )
+
+
+def removed_apis(context: UpgradeContext) -> Findings:
+    """Warn about requests to an API that goes away. The client can be a harmless one that lists all kinds."""
+    for api in (api for node in context.nodes.values() for api in node.deprecated_apis):
+        if api["removed_release"] and version_of(f"{api['removed_release']}.0") <= context.target:
+            place = "{group}/{version} {resource}".format(**api)
+            found = f"clients use this API, which {api['removed_release']} has removed"
+            fix = "find them in the audit log by k8s.io/removed-release, and update them"
+            yield PreflightFinding(CHECK, CLUSTER, place, found, "a newer API version", fix, WARNING)
+
+
+def _is_declared(item: Mapping[str, Any]) -> bool:
+    is_generated = any(owner["kind"] in _TEMPLATE_OWNERS for owner in item["metadata"].get("ownerReferences", ()))
+    return item["kind"] not in ("ConfigMap", "Node") and not is_generated
+
+
+def _as_manifest(item: Mapping[str, Any]) -> dict[str, Any]:
+    metadata = {key: value for key, value in item["metadata"].items() if key in _METADATA}
+    return {key: value for key, value in item.items() if key != "status"} | {"metadata": metadata}
+
+
+def _identity(finding: Finding) -> tuple[object, ...]:
+    """Leave out the message, whose wording changes between versions."""
+    return finding.rule, finding.severity, finding.object, finding.field
+
+
+def _run_gate(manifests: list[dict[str, Any]], version: Version) -> Sequence[Finding]:
+    params = {name: spec.get("default") for name, spec in GATE_ARGUMENT_SPEC.items()}
+    options = GateOptions.from_params(params | {"definition": manifests, "kubernetes_version": str(version)})
+    return run_checks(read_request(options), date.min).findings  # Only waivers need the date.

@@ -1,0 +1,142 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Derive what is left of an upgrade from the versions on the hosts."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from ...module_utils._cluster.versions import Version
+from ...module_utils._etcd.upgrade import PREREQUISITES
+from ...module_utils._etcd.versions import NEWEST
+from ..table import table
+from .context import UNKNOWN, UpgradeContext, version_of
+
+
+class Bundle(NamedTuple):
+    """A tested patch version, and what its kubeadm deploys (cmd/kubeadm/app/constants)."""
+
+    kubernetes: str
+    etcd: str
+    coredns: str
+    pause: str
+
+
+BUNDLES = {
+    33: Bundle("1.33.4", "3.5.21", "1.12.0", "3.10"),
+    34: Bundle("1.34.3", "3.6.5", "1.12.1", "3.10.1"),
+    35: Bundle("1.35.4", "3.6.6", "1.13.1", "3.10.1"),
+    36: Bundle("1.36.3", "3.6.8", "1.14.2", "3.10.2"),
+    37: Bundle("1.37.2", "3.7.0", "1.14.6", "3.10.2"),
+}
+
+
+class Hop(NamedTuple):
+    """The upgrade to one version of the path. The lists have the hosts that need it, in order."""
+
+    version: Version
+    etcd: Version  # of a stacked etcd afterwards; otherwise UNKNOWN
+    etcd_patch: str  # the version that all stacked members need before that, or ""
+    static_pods: list[str]
+    kubelets: list[str]  # of control plane nodes
+    workers: list[str]
+
+    @property
+    def hosts(self) -> list[str]:
+        return list(dict.fromkeys(self.static_pods + self.kubelets + self.workers))
+
+    def as_dict(self, context: UpgradeContext) -> dict[str, Any]:
+        """Return the hop for the playbook. No kubelet may be newer than any API server, so all of these go first."""
+        control_plane = context.topology["control_plane"]
+        steps = (
+            ("etcd", self.static_pods if self.etcd_patch else []),
+            ("control_plane", self.static_pods),
+            ("kubelet", self.kubelets),
+        )
+        return {
+            "version": str(self.version),
+            "etcd_tag": self.etcd_patch and f"{self.etcd_patch}-0",
+            "hosts": self.hosts,
+            "preflight": self.static_pods == control_plane,
+            "turns": [{"step": step, "host": host} for step, hosts in steps for host in hosts],
+            "control_plane": control_plane if self.kubelets or self.version == context.target else [],
+            "workers": self.workers,
+            "batch": batch_size(context),
+        }
+
+
+def upgrade_path(context: UpgradeContext) -> list[Version]:
+    """Return a version for each minor version up to the target. One that an interrupted run has begun stays."""
+    tested = [bundle.kubernetes for bundle in BUNDLES.values()]
+    candidates = [*map(version_of, tested + context.topology["upgrade_via"]), *sorted(context.versions())]
+    by_minor = {version.minor: version for version in candidates}
+    return [*(by_minor[minor] for minor in range(context.oldest.minor + 1, context.target.minor)), context.target]
+
+
+def plan_hops(context: UpgradeContext) -> Iterator[Hop]:
+    """Yield at least one hop. It has no hosts if the cluster is up to date."""
+    control_plane = context.topology["control_plane"]
+    members = {host: min(context.static_pod_versions(host, ["etcd"])) for host in control_plane}
+    pinned = version_of((context.cluster_configuration.get("etcd", {}).get("local") or {}).get("imageTag", ""))
+    etcd = min(members.values())
+    for version in upgrade_path(context):
+        previous = etcd
+        if etcd != UNKNOWN:
+            etcd = max(etcd, version_of(BUNDLES[version.minor].etcd) if pinned == UNKNOWN else pinned)
+        needs_patch = previous[:2] in NEWEST and previous < PREREQUISITES.get(etcd[:2], UNKNOWN)
+        static_pods = [
+            host
+            for host in control_plane
+            if _needs(context.static_pod_versions(host), version)
+            or (version == context.target and members[host] < pinned)
+        ]
+        nodes = [host for host in context.nodes if _needs(context.binary_versions(host), version)]
+        yield Hop(
+            version=version,
+            etcd=etcd,
+            etcd_patch=str(NEWEST[previous[:2]]) if needs_patch else "",
+            static_pods=static_pods,
+            kubelets=[host for host in nodes if host in control_plane],
+            workers=[host for host in nodes if host not in control_plane],
+        )
+
+
+def _needs(installed: set[Version], version: Version) -> bool:
+    return any(each != version and each.minor <= version.minor for each in installed)
+
+
+def batch_size(context: UpgradeContext) -> int:
+    """Return how many worker nodes are upgraded at once. A percentage is rounded up."""
+    topology = context.topology
+    batch, workers = topology["upgrade_batch"], set(topology["nodes"]) - set(topology["control_plane"])
+    return max(1, math.ceil(len(workers) * int(batch[:-1]) / 100)) if batch.endswith("%") else int(batch)
+
+
+def describe(context: UpgradeContext, hops: Sequence[Hop]) -> str:
+    """Return the plan for people."""
+    if not any(hop.hosts for hop in hops):
+        return f"all nodes of this run have Kubernetes {context.target}"
+    members = {member["status"].get("version", "?") for member in context.etcd.get("members", ())}
+    rows = [
+        [
+            str(hop.version),
+            "external" if hop.etcd == UNKNOWN else ", then ".join(filter(None, (hop.etcd_patch, str(hop.etcd)))),
+            BUNDLES[hop.version.minor].coredns,
+            BUNDLES[hop.version.minor].pause,
+            ", ".join(hop.static_pods) or "done",
+            ", ".join(hop.kubelets + hop.workers) or "done",
+        ]
+        for hop in hops
+    ]
+    runtimes = sorted({node.containerd for node in context.nodes.values()})
+    start = min(context.versions() - {context.target}, default=context.target)
+    lines = [
+        "upgrade: " + " -> ".join(map(str, [start, *(hop.version for hop in hops)])),
+        *table(("Kubernetes", "etcd", "CoreDNS", "pause", "static pods", "kubelets"), rows),
+        f"etcd runs {', '.join(sorted(members))}; containerd stays at {', '.join(runtimes)}",
+        f"control plane nodes are drained one at a time, worker nodes in batches of {batch_size(context)}",
+    ]
+    return "\n".join(lines)

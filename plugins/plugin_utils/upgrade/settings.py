@@ -1,0 +1,118 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find flags, feature gates and API versions in the configuration that the target version rejects."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from ...module_utils._cluster.static_pods import COMPONENTS, manifest_path
+from ...module_utils._kube.api.errors import InputError
+from ...module_utils._kube.api.feature_gates import GATES
+from ...module_utils._kube.api.versions import parse_feature_gates
+from ...module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
+from ...module_utils._kube.validation.objects.served_apis import has_api_version
+from ..inventory.findings import PreflightFinding
+from .context import CLUSTER, Findings, UpgradeContext, load_mapping
+
+CHECK = "upgrade-settings"
+# Columns: component, first minor version without the flags, flags. From --help of 1.33.4 to 1.37.2.
+_TABLE = """
+kubelet 34 cloud-config register-schedulable
+kubelet 35 pod-infra-container-image
+kubelet 37 application-metrics-count-limit boot-id-file container-hints containerd containerd-namespace
+kubelet 37 enable-load-reader event-storage-age-limit event-storage-event-limit global-housekeeping-interval
+kubelet 37 log-cadvisor-usage machine-id-file storage-driver-buffer-duration storage-driver-db storage-driver-host
+kubelet 37 storage-driver-password storage-driver-secure storage-driver-table storage-driver-user
+kube-controller-manager 37 concurrent-service-syncs
+"""
+REMOVED_FLAGS = {
+    (component, flag): int(minor)
+    for component, minor, *flags in map(str.split, _TABLE.strip().splitlines())
+    for flag in flags
+}
+# cmd/kubeadm/app/features
+_REMOVED_KUBEADM_GATES = {
+    "WaitForAllControlPlaneComponents": 35,
+    "ControlPlaneKubeletLocalMode": 36,
+    "NodeLocalCRISocket": 37,
+    "PublicKeysECDSA": 37,
+}
+_REMOVED_BY_KUBEADM = ("/var/lib/kubelet/kubeadm-flags.env", "pod-infra-container-image")
+_FLAG = re.compile(r"""(?<![\w-])--([\w-]+)(?:[= ]\\?["']?(?!-)([^\s"'\\]*))?""")
+_KUBEADM_CONFIG = "ConfigMap kubeadm-config"
+
+
+class _Source(NamedTuple):
+    host: str
+    place: str
+    component: str
+    flags: list[tuple[str, str]]
+    feature_gates: Mapping[str, Any]
+
+
+def removed_settings(context: UpgradeContext) -> Findings:
+    """Report the settings with which a component of the target version does not start."""
+    for source in _sources(context):
+        for found in _rejections(source, context.target.minor):
+            expected = f"settings that {source.component} {context.target} accepts"
+            yield PreflightFinding(CHECK, source.host, source.place, found, expected, "remove it there")
+
+
+def edited_manifests(context: UpgradeContext) -> Findings:
+    """Report the flags that would be lost, because kubeadm generates the manifests again."""
+    for host, node in context.nodes.items():
+        for component, flags in node.edited_flags.items():
+            if flags:
+                found = f"the upgrade would drop or change {', '.join(flags)}"
+                fix = "set the same in both places: kubectl edit configmap kubeadm-config -n kube-system"
+                expected = f"the flags of the {_KUBEADM_CONFIG}"
+                yield PreflightFinding("upgrade-manifests", host, f"{component}.yaml", found, expected, fix)
+
+
+def _sources(context: UpgradeContext) -> Iterator[_Source]:
+    """Yield what the new components will read. Their manifests come from the ClusterConfiguration."""
+    cluster = context.cluster_configuration
+    yield _Source(CLUSTER, _KUBEADM_CONFIG, "kubeadm", [], cluster.get("featureGates") or {})
+    for component, section in zip(COMPONENTS, ("apiServer", "controllerManager", "scheduler")):
+        args = (cluster.get(section) or {}).get("extraArgs") or []
+        # In v1beta3, they are a mapping.
+        pairs = args.items() if isinstance(args, Mapping) else ((arg["name"], arg.get("value", "")) for arg in args)
+        yield _Source(CLUSTER, _KUBEADM_CONFIG, component, list(pairs), {})
+    for component, name, key in (("kubelet", "kubelet-config", "kubelet"), ("kube-proxy", "kube-proxy", "config.conf")):
+        gates = context.configuration(name, key).get("featureGates") or {}
+        yield _Source(CLUSTER, f"ConfigMap {name}", component, [], gates)
+    for host, node in context.nodes.items():
+        for path in sorted(node.files.keys() - map(manifest_path, (*COMPONENTS, "etcd"))):
+            text = re.sub(r"(?m)^\s*[#;].*", "", node.files[path])
+            yield _Source(host, path, "kubelet", _FLAG.findall(text), load_mapping(text).get("featureGates") or {})
+
+
+def _rejections(source: _Source, minor: int) -> Iterator[str]:
+    gates = dict(source.feature_gates)
+    for spelling, value in source.flags:
+        flag, entries = spelling.replace("_", "-"), re.findall(r"([\w./-]+)(?:\s*=\s*(\w+))?", str(value))
+        removed = REMOVED_FLAGS.get((source.component, flag))
+        if removed and removed <= minor and (source.place, flag) != _REMOVED_BY_KUBEADM:
+            yield f"--{flag}, which 1.{removed} has removed"
+        elif flag == "feature-gates":
+            gates.update((name, enabled.lower() in ("1", "t", "true")) for name, enabled in entries)
+        elif flag == "runtime-config":
+            versions = ("/".join(entry[0].split("/")[:2]) for entry in entries)
+            yield from (f"--{flag} names the removed API {name}" for name in versions if _is_removed_api(name, minor))
+    for name, enabled in gates.items():
+        if _REMOVED_KUBEADM_GATES.get(name, minor + 1) <= minor:
+            yield f"{name}: kubeadm 1.{minor} has no such feature gate"
+        elif name in GATES:
+            try:
+                parse_feature_gates(f"1.{minor}", {name: enabled})
+            except InputError as error:
+                yield f"{name}: {error.problems[0].found}"
+
+
+def _is_removed_api(version: str, minor: int) -> bool:
+    has_lost_kinds = any(key[0] == version for key in REMOVED_APIS)
+    return has_lost_kinds and not has_api_version(version, parse_feature_gates(f"1.{minor}", None))
