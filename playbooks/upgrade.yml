@@ -111,19 +111,19 @@
 
 # Ansible cannot loop over plays. The longest path leads from the oldest supported minor version to the newest.
 - name: Upgrade to the first version of the path
-  ansible.builtin.import_playbook: upgrade/hop.yml
+  ansible.builtin.import_playbook: steps/upgrade_hop.yml
   vars: {__index: 0}
 
 - name: Upgrade to the second version of the path
-  ansible.builtin.import_playbook: upgrade/hop.yml
+  ansible.builtin.import_playbook: steps/upgrade_hop.yml
   vars: {__index: 1}
 
 - name: Upgrade to the third version of the path
-  ansible.builtin.import_playbook: upgrade/hop.yml
+  ansible.builtin.import_playbook: steps/upgrade_hop.yml
   vars: {__index: 2}
 
 - name: Upgrade to the fourth version of the path
-  ansible.builtin.import_playbook: upgrade/hop.yml
+  ansible.builtin.import_playbook: steps/upgrade_hop.yml
   vars: {__index: 3}
 
 - name: Complete the upgrade

@@ -88,7 +88,7 @@
   become: true
   tags: protections
   tasks:
-    - name: "L1, L6, M6: the lock is private, super-admin.conf has moved, and containerd is held"
+    - name: "L1, L6, M6, O12: the lock is private, super-admin.conf has moved, and containerd is held"
       ansible.builtin.shell:
         cmd: |
           set -ex

@@ -39,6 +39,7 @@ INVENTORY_CHECKS = (
     variables.unknown_checks,
     variables.misspelled_role_variables,
     variables.role_values,
+    variables.sandbox_image,
     etcd.versions_and_flags,
     etcd.ca_key,
 )

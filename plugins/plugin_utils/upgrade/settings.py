@@ -18,7 +18,7 @@ from ...module_utils._kube.validation.objects.served_apis import has_api_version
 from ..inventory.findings import PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping
 
-CHECK = "upgrade-settings"
+CHECK = "upgrade"
 # Columns: component, first minor version without the flags, flags. From --help of 1.33.4 to 1.37.2.
 _TABLE = """
 kubelet 34 cloud-config register-schedulable

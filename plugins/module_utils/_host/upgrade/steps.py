@@ -23,10 +23,10 @@ from ..._cluster.versions import parse_version
 from ..._etcd.members import health_error
 from ..._etcd.urls import client_url
 from ..._kube.api.errors import InputError, Problem
-from .. import health
 from ..cluster_state import PKI, connection_error
 from ..control_plane import WAIT_SECONDS, api_error, cluster_configuration, kubectl, local_api_server, wait_for
 from ..etcd_restart import check_restart, transfer_leadership
+from ..health import components
 from ..host import Host
 from ..kubeadm import static_pod_log
 from ..services import Service
@@ -184,7 +184,7 @@ class NodeUpgrade(NamedTuple):
         def errors() -> str:
             if problems := crashes.problems():
                 raise InputError(problems)
-            return "; ".join(f"{name}: {error}" for name, error in health.components(self.host) if error)
+            return "; ".join(f"{name}: {error}" for name, error in components(self.host) if error)
 
         wait_for(self.host, "control plane", "healthy components", errors)
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from difflib import get_close_matches
 
+from ....module_utils._cluster.static_pods import image_tag
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.hostvars import Unresolved
 from ...inventory.topology import Topology
@@ -54,6 +55,16 @@ def unknown_checks(topology: Topology) -> Findings:
             found = f"{name!r} is not an ignorable check"
             expected = " or ".join(get_close_matches(name, IGNORABLE_CHECKS, n=2) or IGNORABLE_CHECKS)
             yield invalid_value(INVENTORY, "kube_preflight_ignore", found, expected, check="spelling")
+
+
+def sandbox_image(topology: Topology) -> Findings:
+    """Report a sandbox image without a tag. From 2.3, containerd does not find it, and no pod starts."""
+    name, findings = "container_runtime_sandbox_image", []
+    for host in topology.hosts:
+        image = host.variables.get(name)
+        if isinstance(image, str) and not (image_tag(image) or "@" in image):
+            findings.append(PreflightFinding("value", host.name, name, image, "a tag or a digest", f"correct {name}"))
+    yield from merge_duplicates(findings, len(topology.hosts))
 
 
 def role_values(topology: Topology) -> Findings:

@@ -7,7 +7,7 @@
   any_errors_fatal: true
   vars: &hop
     __hop: "{{ hostvars[groups.kube_control_plane[0]].__upgrade_hops[__index] | default({}) }}"
-  vars_files: [../steps/upgrade_values.yml]
+  vars_files: [upgrade_values.yml]
   module_defaults:
     quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
@@ -18,7 +18,7 @@
       when: __hop.preflight
 
     - name: Upgrade one node at a time
-      ansible.builtin.include_tasks: ../steps/upgrade_node.yml
+      ansible.builtin.include_tasks: upgrade_node.yml
       loop: "{{ __hop.turns }}"
       loop_control:
         loop_var: __turn
@@ -39,11 +39,11 @@
   become: true
   any_errors_fatal: true
   vars: *hop
-  vars_files: [../steps/upgrade_values.yml]
+  vars_files: [upgrade_values.yml]
   module_defaults:
     quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
     - name: Upgrade the nodes of this batch
-      ansible.builtin.import_tasks: ../steps/upgrade_node.yml
+      ansible.builtin.import_tasks: upgrade_node.yml
       vars:
         __turn: {step: kubelet, host: "{{ inventory_hostname }}"}

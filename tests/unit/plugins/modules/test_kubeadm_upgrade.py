@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The failures of an upgrade on one node. The scenario operate runs the real programs."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._host.upgrade.release import STAGING
+from ansible_collections.quorum.kube.plugins.modules import kubeadm_upgrade
+
+STAGED = f"{STAGING}/kubernetes-v1.34.3"
+FILES = ("/usr/local/bin/kubelet", "/var/lib/kubelet/config.yaml")
+
+
+def run(host, step):
+    return host.run_module(kubeadm_upgrade, step=step, version="1.34.3", node_name="n1")
+
+
+@pytest.fixture(name="worker")
+def worker_whose_new_kubelet_fails(host):
+    for path in FILES:
+        host.write(path, "old ")
+    host.write(f"{STAGED}/kubelet", "new ")
+    host.add_script(f"{STAGED}/kubeadm", f"printf 'new ' >.{FILES[1]}")
+    host.add_script("systemctl", f'[ "$1" != restart ] || cat .{FILES[0]} .{FILES[1]} >>started')
+    host.add_script("journalctl", "echo unknown flag")
+    return host
+
+
+def test_O10_binary_and_configuration_change_and_roll_back_together(worker):
+    assert [
+        "kubelet 1.34.3: it has exited: unknown flag (expected a running process)",
+        f"Rolled back: {', '.join(FILES)}. Fix the cause and repeat the run.",
+    ] == run(worker, "kubelet")["msg"].splitlines()
+    assert "new new old old " == worker.read("/started")
+
+
+def test_O9_kubeadm_gets_only_an_upgrade_configuration(worker):
+    run(worker, "kubelet")
+
+    assert "UpgradeConfiguration" == json.loads(worker.read("/tmp/kubeadm.yaml"))["kind"]
+
+
+def test_the_next_run_rolls_back_a_killed_step(worker):
+    poll = worker.poll
+
+    def die_after_the_restart(*args, **options):
+        if worker.exists("/started"):
+            raise SystemExit
+        return poll(*args, **options)
+
+    worker.poll = die_after_the_restart
+    with pytest.raises(SystemExit):
+        run(worker, "kubelet")
+    worker.poll = poll
+
+    assert [{"changed": True}, {"changed": False}] == [run(worker, "recover"), run(worker, "recover")]
+    assert "new new old old " == worker.read("/started")
+
+
+@pytest.mark.parametrize("running", ["3.6.5-0", "3.6.14-0"])
+def test_O3_etcd_restarts_only_for_a_newer_version(host, running):
+    host.write(
+        "/etc/kubernetes/manifests/kube-apiserver.yaml", "kube-apiserver.advertise-address.endpoint: 127.0.0.1:1"
+    )
+    host.write("/etc/kubernetes/manifests/etcd.yaml", f"image: registry.k8s.io/etcd:{running}")
+    host.add_script("kubectl", "echo {}")
+    host.add_script(f"{STAGED}/kubeadm", "echo registry.k8s.io/etcd:3.6.5-0")
+
+    assert {"changed": False} == run(host, "etcd")
+
+
+def test_staging_names_the_images_that_a_worker_node_cannot_get(host):
+    host.add_script(f"{STAGED}/kubeadm", '[ "$3" != pull ] || exit 1', "echo v1.34.3 r/etcd:1 r/kube-proxy:1 r/pause:1")
+    for name in ("kubelet", "kubectl"):
+        host.add_script(f"{STAGED}/{name}", "echo v1.34.3")
+    host.add_script("/usr/local/bin/ctr", "echo r/pause:1")
+
+    assert ["r/kube-proxy:1"] == [problem["place"] for problem in run(host, "stage")["problems"]]

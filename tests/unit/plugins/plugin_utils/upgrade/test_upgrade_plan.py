@@ -1,0 +1,205 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The plan of an upgrade and its checks."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.static_pods import (
+    COMPONENTS,
+    edited_flags,
+    manifest_path,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.upgrade_state import NodeState
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.versions import NEWEST, OLDEST
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
+from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import check_upgrade
+from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import UpgradeContext
+from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.plan import BUNDLES, batch_size
+
+CONTROL_PLANE, WORKERS = ["m1", "m2", "m3"], ["n1", "n2", "n3"]
+ADDRESSES = {name: f"10.0.0.{number}" for number, name in enumerate(CONTROL_PLANE + WORKERS, 1)}
+READY = {"conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kubeletVersion": "v1.33.4"}}
+
+
+def node(kubelet="1.33.4", pods="1.33.4", etcd="", **fields):
+    tags = dict.fromkeys(COMPONENTS, f"v{pods}") | ({"etcd": f"{etcd}-0"} if etcd else {})
+    files = {manifest_path(name): f"    image: mirror:5000/{name}:{tag}\n" for name, tag in tags.items()}
+    return NodeState({"kubelet": kubelet}, files, {}, {}, [], "2.4.2", True, 2**40)._replace(**fields)
+
+
+def cluster(target="1.34.3", nodes=None, objects=(), etcd="3.6.14", **variables):
+    variables.update(kube_version=target, kube_ha_address="10.0.0.100", kube_ha_name="api.example.com")
+    hostvars = {name: {"ansible_host": address, **variables} for name, address in ADDRESSES.items()}
+    groups = {"all": list(ADDRESSES), "kube_control_plane": CONTROL_PLANE, "kube_node": WORKERS}
+    members = [
+        {"name": name, "learner": False, "peer_urls": [f"https://{ADDRESSES[name]}:2380"], "status": {"version": etcd}}
+        for name in CONTROL_PLANE
+    ]
+    states = dict.fromkeys(ADDRESSES, node(etcd=etcd if "kube_etcd" in variables else "")) | (nodes or {})
+    return UpgradeContext(
+        topology(hostvars, groups, ["container_runtime"]),
+        {name: state for name, state in states.items() if state},
+        {},
+        [*({"kind": "Node", "metadata": {"name": name}, "spec": {}, "status": READY} for name in ADDRESSES), *objects],
+        {"healthy": True, "members": members},
+    )
+
+
+def found(context):
+    return [f"{each.severity} {each.host}: {each.found}" for each in check_upgrade(context)[1]]
+
+
+def turns(context):
+    return ["{step} {host}".format(**turn) for turn in check_upgrade(context)[0][0].as_dict(context)["turns"]]
+
+
+def kubeadm_config(**fields):
+    return {
+        "kind": "ConfigMap",
+        "metadata": {"name": "kubeadm-config"},
+        "data": {"ClusterConfiguration": json.dumps(fields)},
+    }
+
+
+def api_flag(name, value):
+    return kubeadm_config(apiServer={"extraArgs": [{"name": name, "value": value}]})
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ({"target": "1.33.9"}, "1.33.9"),
+        ({"target": "1.37.1"}, "1.34.3 1.35.4 1.36.3 1.37.1"),
+        ({"target": "1.35.0", "kube_upgrade_via": ["1.34.9"]}, "1.34.9 1.35.0"),
+        ({"target": "1.35.0", "nodes": {"m2": node(pods="1.34.1")}}, "1.34.1 1.35.0"),
+    ],
+)
+def test_O2_the_path_skips_no_minor_version(options, expected):
+    assert expected.split() == [str(hop.version) for hop in check_upgrade(cluster(**options))[0]]
+
+
+def test_the_playbook_has_room_for_the_longest_path():
+    plays = yaml.safe_load((Path(__file__).resolve().parents[5] / "playbooks/upgrade.yml").read_text(encoding="utf-8"))
+
+    assert list(range(OLDEST[1], NEWEST[1] + 1)) == list(BUNDLES)
+    assert list(range(len(BUNDLES) - 1)) == [play["vars"]["__index"] for play in plays if "hosts" not in play]
+
+
+def test_O13_an_interrupted_upgrade_continues_one_node_at_a_time():
+    expected = ["control_plane m2", "control_plane m3", "kubelet m1", "kubelet m2", "kubelet m3"]
+
+    assert expected == turns(cluster(nodes={"m1": node(pods="1.34.3")}))
+    assert [] == turns(cluster("1.33.4"))
+
+
+def test_O5_all_stacked_members_get_the_last_patch_version_first():
+    assert ["etcd m1", "etcd m2", "etcd m3", "control_plane m1"] == turns(cluster(etcd="3.5.21", kube_etcd="stacked"))[
+        :4
+    ]
+    assert "control_plane m1" == turns(cluster(etcd="3.5.33", kube_etcd="stacked"))[0]
+
+
+def test_O6_an_unknown_member_prevents_the_upgrade():
+    context = cluster()
+    context.etcd["members"][2].update(name="old", peer_urls=["https://10.0.0.99:2380"])
+
+    assert ["error cluster: old is not in the inventory"] == found(context)
+
+
+@pytest.mark.parametrize(("batch", "expected"), [(2, 2), ("1%", 1), ("34%", 2), ("100%", 3)])
+def test_a_percentage_of_the_workers_is_rounded_up(batch, expected):
+    assert expected == batch_size(cluster(kube_upgrade_batch=batch))
+
+
+PAUSE = 'ARGS="--v=2 --pod-infra-container-image=pause"'
+CASES = {
+    "healthy": ({}, ""),
+    "O1 removed flag": (
+        {"nodes": {"n1": node(files={"/etc/default/kubelet": PAUSE})}},
+        "error n1: --pod-infra-container-image, which 1.35 has removed",
+    ),
+    "O1 not removed yet": ({"target": "1.34.3", "nodes": {"n1": node(files={"/etc/default/kubelet": PAUSE})}}, ""),
+    "O1 comment": ({"nodes": {"n1": node(files={"/etc/default/kubelet": f"#{PAUSE}"})}}, ""),
+    "O1 kubeadm removes it": ({"nodes": {"n1": node(files={"/var/lib/kubelet/kubeadm-flags.env": PAUSE})}}, ""),
+    "O7 cgroup v1": ({"nodes": {"n1": node(has_cgroup_v2=False)}}, "error n1: 1.35.4 with cgroup v1"),
+    "removed feature gate": (
+        {"objects": [api_flag("feature-gates", "AllAlpha=false,ComponentSLIs=true")]},
+        "error cluster: ComponentSLIs: Kubernetes 1.35 has no such feature gate",
+    ),
+    "locked feature gate": (
+        {"objects": [api_flag("feature-gates", "InPlacePodVerticalScaling=false")]},
+        "error cluster: InPlacePodVerticalScaling: locked to true in Kubernetes 1.35",
+    ),
+    "removed API": (
+        {"objects": [api_flag("runtime-config", "storage.k8s.io/v1alpha1=true,storage.k8s.io/v1beta1,api/all=true")]},
+        "error cluster: --runtime-config names the removed API storage.k8s.io/v1alpha1",
+    ),
+    "edited manifest": (
+        {"nodes": {"m1": node(edited_flags={"kube-apiserver": ["--v"]})}},
+        "error m1: the upgrade would drop or change --v",
+    ),
+    "full disk": ({"nodes": {"n1": node(free_bytes=2**31)}}, "error n1: 2.0 GiB free"),
+    "downgrade": ({"nodes": {"m1": node(pods="1.36.0")}}, "error m1: 1.35.4, but the node has 1.36.0"),
+    "O13 unhealthy node": ({"nodes": {"m2": node(errors={"kube-apiserver": "down"})}}, "error m2: down"),
+    "excluded control plane node": ({"nodes": {"m1": None}}, "error m1: excluded"),
+    "excluded worker node": ({"nodes": {"n1": None}}, "warning n1: not in this run, so it keeps 1.33.4"),
+    "old external etcd": ({"etcd": "3.5.23"}, "error cluster: 3.5.23"),
+    "two minor versions of etcd": (
+        {"target": "1.37.2", "etcd": "3.5.33", "kube_etcd": "stacked"},
+        "error cluster: 3.5.33 would become 3.7.0",
+    ),
+}
+
+
+@pytest.mark.parametrize(("options", "expected"), CASES.values(), ids=CASES)
+def test_findings(options, expected):
+    assert expected == "\n".join(found(cluster(**{"target": "1.35.4", **options})))
+
+
+@pytest.mark.parametrize(("force", "severity"), [(False, "error"), (True, "warning")])
+def test_O8_a_budget_that_blocks_a_drain_is_named(force, severity):
+    metadata = {"name": "db", "namespace": "shop"}
+    owned = {**metadata, "ownerReferences": [{"kind": "StatefulSet", "controller": True}]}
+    status = {"currentHealthy": 1, "desiredHealthy": 1, "expectedPods": 1, "disruptionsAllowed": 0}
+    objects = [
+        {"kind": "Pod", "metadata": owned, "spec": {"nodeName": "n2"}, "status": READY},
+        {"kind": "PodDisruptionBudget", "metadata": metadata, "spec": {"selector": {}}, "status": status},
+    ]
+    expected = f"{severity} n2: the PodDisruptionBudget db requires 1 of 1 pods, with 1 healthy"
+
+    assert [expected] == found(cluster("1.33.9", objects=objects, kube_upgrade_force_drain=force))
+
+
+def test_the_gate_reports_only_what_the_upgrade_breaks():
+    objects = [
+        {
+            "apiVersion": "autoscaling/v2",
+            "kind": "HorizontalPodAutoscaler",
+            "metadata": {"name": name, "namespace": "shop"},
+            "spec": {
+                "maxReplicas": replicas,
+                "scaleTargetRef": {"apiVersion": api, "kind": "Deployment", "name": name},
+            },
+        }
+        for name, api, replicas in (("breaks", "", 2), ("broken", "apps/v1", -1))
+    ]
+    findings = check_upgrade(cluster(objects=objects))[1]
+
+    assert [("error", "HorizontalPodAutoscaler shop/breaks")] == [(each.severity, each.variable) for each in findings]
+
+
+def test_O4_the_order_of_flags_is_no_change():
+    assert [] == edited_flags("- --a=1,2\n- --b\n", "- --b\n- --a=2,1\n- --new=1\n")
+    assert ["--a", "--b"] == edited_flags("- --a=1\n- '--b=x: y'\n", "- --a=2\n")
+
+
+def test_O11_the_sandbox_image_needs_a_tag():
+    with pytest.raises(InputError, match="a tag or a digest"):
+        cluster(container_runtime_sandbox_image="mirror:5000/pause")
