@@ -16,6 +16,7 @@ plugin_routing:
 action_groups:
   kube:
     - affinity_info
+    - api_server_update
     - backup_file
     - certificate_plan
     - certificate_timer
@@ -59,10 +60,14 @@ action_groups:
     - kubelet_update
     - load_balancer_info
     - manifest
+    - membership_info
     - node_certificates
     - node_drain
     - node_eviction_info
     - node_labels
+    - node_services
+    - nodes_plan
+    - os_updates
     - package_record
     - pod_qos_info
     - preflight

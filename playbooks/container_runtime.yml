@@ -7,11 +7,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars: &values
-    container_runtime_source: "{{ __topology.source }}"
-    container_runtime_source_dir: "{{ __topology.source_dir }}"
-    container_runtime_source_remote: "{{ __topology.source_remote }}"
-    container_runtime_ipv6: "{{ ':' in __topology.pod_subnet }}"
+  vars_files: [steps/container_runtime_values.yml]
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
@@ -45,7 +41,7 @@
   serial: >-
     {{ [1] * groups.get('__runtime_pending', []) | intersect(groups.get('kube_control_plane', [])) | length
        + [1, '25%'] }}
-  vars: *values
+  vars_files: [steps/container_runtime_values.yml]
   tasks:
     - name: Update containerd
       ansible.builtin.include_role:

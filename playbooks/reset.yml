@@ -1,11 +1,12 @@
 ---
 # Uninstalls everything that site has set up, in reverse order.
 # It must work with an inventory that preflight rejects, so it does not load the topology.
+# remove_node sets __reset_hosts, and must not release the volumes of a node whose reset has failed.
 - name: Reset the hosts
-  hosts: kube_control_plane:kube_node:kube_load_balancer:etcd
+  hosts: "{{ __reset_hosts | default('kube_control_plane:kube_node:kube_load_balancer:etcd') }}"
   gather_facts: false
   become: true
-  any_errors_fatal: false
+  any_errors_fatal: "{{ __reset_hosts is defined }}"
   vars:
     __cluster_name: "{{ kube_cluster_name | default('kubernetes') }}"
     __source: "{{ kube_source | default('urls') }}"

@@ -59,6 +59,7 @@ api_servers:
   sample: [{name: master-1, version: v1.37.2, ca_cert_hash: "sha256:0f…"}]
 binaries: {type: dict, returned: success, description: "Versions of kubeadm, kubelet and kubectl; empty if missing."}
 cert_sans: {type: list, elements: str, returned: success, description: SANs of the local API server certificate.}
+used_etcd_servers: {type: list, elements: str, returned: success, description: etcd URLs of the local API server.}
 kubelet_drop_in: {type: dict, returned: success, description: KubeletConfiguration with the reservations of this host.}
 manifests: {type: list, elements: dict, returned: success, description: Static pod manifests that need an update.}
 python: {type: str, returned: success, description: Python interpreter for services., sample: /usr/bin/python3}
@@ -72,6 +73,7 @@ problems: {type: list, elements: str, returned: success, description: Why the ho
 import os
 import sys
 
+from ..module_utils._cluster.membership import etcd_servers
 from ..module_utils._cluster.next_step import ENDPOINT, ApiServer, NextStep, next_step
 from ..module_utils._cluster.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
 from ..module_utils._cluster.versions import FIX, parse_version, skew_problems
@@ -130,6 +132,7 @@ def work(host: Host, params: Params) -> Result:
         "api_servers": [server._asdict() for server in servers],
         "binaries": binaries,
         "cert_sans": alternative_names(certificate) if certificate else [],
+        "used_etcd_servers": etcd_servers(host.read("/etc/kubernetes/manifests/kube-apiserver.yaml")),
         **node_files(host, params["kubelet_configuration"]),
         "python": host.which("/usr/bin/python3") or sys.executable,
         "kernel": os.uname().release,

@@ -14,6 +14,14 @@ options:
   state: {type: str, choices: [present, absent], default: present, description: V(absent) revokes the node's tokens.}
   control_plane: {type: bool, default: false, description: Whether the node joins the control plane.}
   delete_node: {type: bool, default: false, description: Whether to delete the Node object of an incomplete join.}
+  cert_sans: {type: list, elements: str, default: [], description: SANs to add to C(kubeadm-config) before the join.}
+  address:
+    description: Address of a control plane node. A stacked etcd loses its dead member with this address or O(name).
+    type: str
+  api_servers:
+    description: All control plane nodes, with C(name) and C(address). Required with O(address).
+    type: list
+    elements: dict
   ttl_minutes: {type: int, default: 30, description: Minutes until the token expires.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of kubeadm and kubectl.}
 attributes:
@@ -54,6 +62,8 @@ import os
 from ..module_utils._host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
 from ..module_utils._host.files import read_exact
 from ..module_utils._host.host import Host
+from ..module_utils._host.kubeadm import STACKED_ETCD_MANIFEST
+from ..module_utils._host.membership import remove_predecessors, update_cert_sans
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
@@ -62,6 +72,9 @@ ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "control_plane": {"type": "bool", "default": False},
     "delete_node": {"type": "bool", "default": False},
+    "cert_sans": {"type": "list", "elements": "str", "default": []},
+    "address": {"type": "str"},
+    "api_servers": {"type": "list", "elements": "dict"},
     "ttl_minutes": {"type": "int", "default": 30},
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
 }
@@ -75,6 +88,10 @@ def work(host: Host, params: Params) -> Result:
         return {"changed": revoke_tokens(host, bin_dir, description)}
     if params["delete_node"]:
         run_as_admin(host, bin_dir, ["kubectl", "delete", "node", params["name"], "--ignore-not-found", "--wait=false"])
+    if params["cert_sans"]:
+        update_cert_sans(host, added=params["cert_sans"])
+    if params["address"] and host.exists(STACKED_ETCD_MANIFEST):
+        remove_predecessors(host, params["name"], params["address"], params["api_servers"])
     create = ["kubeadm", "token", "create", f"--ttl={params['ttl_minutes']}m", "--description", description]
     return {
         "changed": True,

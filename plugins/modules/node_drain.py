@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: node_drain
-short_description: "Internal: drain a node within its disruption budgets, or make it schedulable again"
+short_description: "Internal: drain a node within its disruption budgets, uncordon it, or delete it"
 description:
   - Runs on a control plane node and uses its own API server.
   - Fails before any change, also in check mode, if a pod would block the drain forever.
@@ -17,9 +17,12 @@ description:
 options:
   name: {type: str, required: true, description: Name of the Node.}
   state:
-    description: V(schedulable) waits until the node is Ready, and then uncordons it.
+    description:
+      - V(schedulable) waits until the node is Ready, and then uncordons it.
+      - V(out_of_service) releases its pods and volumes at once, so the host must be off or reset.
+      - V(absent) does the same, and deletes the Node.
     type: str
-    choices: [drained, schedulable]
+    choices: [absent, drained, out_of_service, schedulable]
     default: drained
   timeout_seconds: {type: int, default: 600, description: How long to wait for the pods or for the node.}
   force:
@@ -53,7 +56,7 @@ from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},
-    "state": {"type": "str", "choices": ["drained", "schedulable"], "default": "drained"},
+    "state": {"type": "str", "choices": ["absent", "drained", "out_of_service", "schedulable"], "default": "drained"},
     "timeout_seconds": {"type": "int", "default": 600},
     "force": {"type": "bool", "default": False},
 }
@@ -63,6 +66,10 @@ def work(host: Host, params: Params) -> Result:
     node, timeout = Node(host, params["name"]), params["timeout_seconds"]
     if params["state"] == "schedulable":
         return {"changed": node.make_schedulable(timeout)}
+    if params["state"] == "out_of_service":
+        return {"changed": node.set_out_of_service()}
+    if params["state"] == "absent":
+        return {"changed": node.delete()}
     changed, pods = node.drain(timeout, force=params["force"])
     return {"changed": changed, "pods": pods}
 

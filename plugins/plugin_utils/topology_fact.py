@@ -30,6 +30,8 @@ _PLAIN_SETTINGS = (
     "external_lb_method",
     "external_lb_proxy_address",
     "external_lb_proxy_port",
+    "maintenance_packages",
+    "maintenance_reboot",
     "network",
     "preflight_clock_seconds",
     "restore_confirm",
@@ -85,7 +87,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         },
         "etcd_mode": topology.etcd_mode,
         "etcd_endpoints": topology.etcd_endpoints,
-        "etcd_allow_even_members": settings["kube_etcd_allow_even_members"] or "even-members" in ignored_checks,
+        "etcd_allow_even_members": topology.allows_even_members or "even-members" in ignored_checks,
         "preflight_ignore": list(ignored_checks),
         "kubeconfig": topology.kubeconfig,
         "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
@@ -96,6 +98,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "load_balancers": list(topology.load_balancers),
         "etcd": list(topology.etcd),
         "nodes": list(topology.nodes),
+        "leaving": [host.name for host in topology.hosts if host.name in settings["kube_remove_node"]],
         **_host_lists(topology),
     }
 

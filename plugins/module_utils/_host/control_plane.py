@@ -90,8 +90,8 @@ def _patch_yaml(host: Host, text: str, patch: Mapping[str, Any], output: str) ->
     return kubectl(host, "patch", *flags, stdin=text)
 
 
-def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str]) -> None:
-    """Replace the API server's key and certificate, with its present SANs and `added`, and wait until it serves these.
+def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str] = (), removed: Sequence[str] = ()) -> None:
+    """Reissue the API server certificate with SANs added or removed, and wait until it serves the new SANs.
 
     It needs no restart, because it watches both files (k8s.io/apiserver pkg/server/dynamiccertificates, 1.33 to 1.37).
     """
@@ -99,7 +99,8 @@ def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str]) ->
     staging = os.path.join(host.tmpdir(), "pki")
     for name in ("ca.crt", "ca.key"):
         host.write(f"{staging}/{name}", host.read(f"{PKI}/{name}"), 0o600)
-    sans = [*filter(None, alternative_names(host.read(f"{PKI}/apiserver.crt"))), *added]
+    present = alternative_names(host.read(f"{PKI}/apiserver.crt"))
+    sans = [name for name in (*present, *added) if name and name not in removed]
     cluster = {**cluster_configuration(host), "certificatesDir": host.path(staging), "apiServer": {"certSANs": sans}}
     node = {
         "apiVersion": KUBEADM,
@@ -122,11 +123,17 @@ def restart_component(host: Host, name: str) -> None:
 
     The process gets SIGTERM and the kubelet replaces it, so an interrupted run cannot leave the component stopped.
     """
+    old = terminate_component(host, name)
+    end_back_off(host, name, old)
+    wait_for_component(host, name, old)
+
+
+def terminate_component(host: Host, name: str) -> set[int]:
+    """Send SIGTERM to the processes of a control plane component, and return their IDs."""
     old = component_processes(host, name)
     for pid in old:
         host.run(["sh", "-c", f"kill -TERM {pid}"])  # minimal hosts have only the shell's kill
-    end_back_off(host, name, old)
-    wait_for_component(host, name, old)
+    return old
 
 
 def end_back_off(host: Host, name: str, old: set[int]) -> None:

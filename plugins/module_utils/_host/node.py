@@ -10,8 +10,28 @@ from typing import Any, NamedTuple
 
 from .._cluster.drain import CORDON_ANNOTATION, Blocker, Object, blockers, has_managed_cordon, is_ready, pods_to_evict
 from .._kube.api.errors import InputError, Problem
-from .control_plane import WAIT_SECONDS, kubectl
+from .control_plane import WAIT_SECONDS, kubectl, wait_for
 from .host import Host
+
+BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
+# Kubernetes documentation, "Non-graceful node shutdown handling" (stable since 1.28).
+_OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
+
+
+def get(host: Host, path: str) -> Any:
+    """Return the object at a path of the API. Raise OSError if that fails."""
+    return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
+
+
+def _wait_for_controllers(host: Host) -> None:
+    """Wait until the leader renews its lease. During an election, evicted pods would stay in their Services."""
+
+    def renewed() -> str:
+        flags = ("--namespace=kube-system", "--ignore-not-found", "--output=jsonpath={.spec.renewTime}")
+        return kubectl(host, "get", "lease", "kube-controller-manager", *flags)
+
+    if first := renewed():
+        wait_for(host, "kube-controller-manager", "a leader", lambda: "none is active" if renewed() == first else "")
 
 
 class Node(NamedTuple):
@@ -22,15 +42,15 @@ class Node(NamedTuple):
 
     def read(self) -> Object:
         """Return the Node object."""
-        return dict(self._get(f"/api/v1/nodes/{self.name}"))
+        return dict(get(self.host, f"/api/v1/nodes/{self.name}"))
 
     def pods(self) -> list[Object]:
         """Return the pods that a drain would remove."""
-        return pods_to_evict(self._get(f"/api/v1/pods?fieldSelector=spec.nodeName={self.name}")["items"])
+        return pods_to_evict(get(self.host, f"/api/v1/pods?fieldSelector=spec.nodeName={self.name}")["items"])
 
     def blockers(self, pods: list[Object]) -> list[Blocker]:
         """Return what keeps these pods from leaving now."""
-        return blockers(pods, self._get("/apis/policy/v1/poddisruptionbudgets")["items"]) if pods else []
+        return blockers(pods, get(self.host, BUDGETS)["items"]) if pods else []
 
     def drain(self, timeout: int, *, force: bool) -> tuple[bool, list[str]]:
         """Cordon the node and evict its pods. Return whether anything changed, and the pods as `namespace/name`.
@@ -42,6 +62,8 @@ class Node(NamedTuple):
         if permanent and not force:
             raise InputError([blocker.problem(self.name) for blocker in permanent])
         if not self.host.check_mode:
+            if pods:
+                _wait_for_controllers(self.host)
             if schedulable:
                 self._set_cordon(True)
             for pod in permanent:
@@ -70,6 +92,34 @@ class Node(NamedTuple):
             raise InputError([Problem(self.name, found, expected)])
         return self._uncordon()
 
+    def set_out_of_service(self) -> bool:
+        """Let the pods and volumes of a host that runs no containers move at once. Return whether that is new."""
+        tainted = any(taint["key"] == _OUT_OF_SERVICE for taint in self.read()["spec"].get("taints", []))
+        if not self.host.check_mode:
+            kubectl(self.host, "taint", "node", self.name, f"{_OUT_OF_SERVICE}=nodeshutdown:NoExecute", "--overwrite")
+            self._delete_pods()
+        return not tainted
+
+    def delete(self) -> bool:
+        """Delete the Node of a host that runs no containers, and its pods. Return whether it existed."""
+        exists = bool(kubectl(self.host, "get", "node", self.name, "--ignore-not-found", "--output=name"))
+        if exists and not self.host.check_mode:
+            self.set_out_of_service()
+            # Without the Node and its taint, Kubernetes waits 6 minutes before it detaches a volume by force.
+            if names := self.host.poll(self._attachments, lambda names: not names, WAIT_SECONDS, interval=2):
+                self.host.warn(f"{self.name} still has the VolumeAttachments {', '.join(names)}; check the CSI driver")
+            kubectl(self.host, "delete", "node", self.name)
+            self._delete_pods()  # DaemonSets that tolerate the taint have created new ones
+        return exists
+
+    def _attachments(self) -> list[str]:
+        items = get(self.host, "/apis/storage.k8s.io/v1/volumeattachments")["items"]
+        return [item["metadata"]["name"] for item in items if item["spec"]["nodeName"] == self.name]
+
+    def _delete_pods(self) -> None:
+        flags = ("--all-namespaces", "--force", "--ignore-not-found", "--wait=false")
+        kubectl(self.host, "delete", "pods", f"--field-selector=spec.nodeName={self.name}", *flags)
+
     def _evict(self, timeout: int, *flags: str) -> str:
         """Return kubectl's last error, or "". Its --force admits pods without a controller, which `drain` checks."""
         # kubectl reads a timeout of 0 as "forever".
@@ -91,6 +141,3 @@ class Node(NamedTuple):
         annotations = {CORDON_ANNOTATION: "true" if cordoned else None}
         patch = {"metadata": {"annotations": annotations}, "spec": {"unschedulable": cordoned}}
         kubectl(self.host, "patch", "node", self.name, "--type=merge", f"--patch={json.dumps(patch)}")
-
-    def _get(self, path: str) -> Any:
-        return json.loads(kubectl(self.host, "get", f"--raw={path}", "--request-timeout=30s"))

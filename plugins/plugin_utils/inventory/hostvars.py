@@ -18,6 +18,8 @@ from .findings import INVENTORY, PreflightFinding
 GROUPS = ("kube_control_plane", "kube_node", "etcd", "kube_load_balancer")
 OPTIONAL_GROUPS = ("etcd", "kube_load_balancer")
 """Groups that default to the control plane."""
+REMOVED_GROUP = "__removed"
+"""The playbook remove_node creates this group. Its hosts count as deleted from the inventory."""
 _ANSIBLE_VARIABLES = ("ansible_connection", "ansible_host", "ansible_port", "inventory_dir")
 
 
@@ -57,7 +59,8 @@ class Inventory(NamedTuple):
 def cluster_hosts(groups: Mapping[str, Iterable[str]], names: Iterable[str] = GROUPS) -> list[str]:
     """Return the hosts of the named groups without duplicates, group by group in inventory order."""
     members = {**dict.fromkeys(OPTIONAL_GROUPS, groups.get("kube_control_plane", ())), **groups}
-    return list(dict.fromkeys(str(host) for name in names for host in members.get(name, ())))
+    removed = set(groups.get(REMOVED_GROUP, ()))
+    return list(dict.fromkeys(str(host) for name in names for host in members.get(name, ()) if host not in removed))
 
 
 def read_inventory(

@@ -94,6 +94,12 @@ class Topology(NamedTuple):
         return "external" if "etcd" in self.inventory.groups else "none"
 
     @property
+    def allows_even_members(self) -> bool:
+        """Whether etcd may have an even size. A removal passes through one, and is the way out of one."""
+        names = ("kube_etcd_allow_even_members", "kube_etcd_remove", "kube_remove_node")
+        return any(self.settings[name] for name in names)
+
+    @property
     def etcd_endpoints(self) -> list[str]:
         """The URLs at which the API servers reach an external etcd.
 

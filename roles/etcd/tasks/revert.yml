@@ -36,7 +36,7 @@
     files: ["{{ etcd_bin_dir }}/etcd", "{{ etcd_bin_dir }}/etcdctl", "{{ etcd_bin_dir }}/etcdutl"]
   when: etcd_source != 'packages'
 
-# The next run on a remaining member saves it again.
+# The next run on a remaining member saves it again. After the removal of a member, the cluster is known to remain.
 - name: Delete the cluster ID on the controller
   ansible.builtin.file:
     path: "{{ __etcd_id_file }}"
@@ -44,6 +44,7 @@
   delegate_to: localhost
   become: false
   throttle: 1
+  when: etcd_remove | length == 0
 
 # initial.env marks the host as managed. It goes last, so that an interrupted run can be repeated.
 - name: Remove the managed files

@@ -11,12 +11,19 @@
 
 # Changes roll out host by host, so an interrupted run leaves at most one host with files that it has not loaded.
 - name: Configure and start or reload keepalived
-  quorum.kube.service_config:
+  quorum.kube.service_config: &service
     name: keepalived
     config: "{{ __keepalived_files + __keepalived_nftables_files if __keepalived_host.configurable else [] }}"
     files: ["{{ keepalived_config_path }}"]
     drop_ins: ["{{ __keepalived_host.drop_in }}"]
   throttle: "{{ 0 if __keepalived_checksums == __keepalived_host.checksums else 1 }}"
+  when: __keepalived_host.installed
+
+# New hosts go last: until the others send them advertisements, they would claim the VIP, too.
+- name: Configure and start keepalived on new hosts
+  quorum.kube.service_config: *service
+  throttle: 1
+  when: not __keepalived_host.installed
 
 - name: Verify that exactly one host holds the VIP
   quorum.kube.vrrp_info:

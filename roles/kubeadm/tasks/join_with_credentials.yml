@@ -5,6 +5,9 @@
       quorum.kube.kubeadm_join_credentials:
         name: "{{ kubeadm_node_name }}"
         control_plane: "{{ __kubeadm_is_control_plane }}"
+        cert_sans: "{{ kubeadm_cert_sans if __kubeadm_is_control_plane else [] }}"
+        address: "{{ kubeadm_address if __kubeadm_is_control_plane else omit }}"
+        api_servers: "{{ kubeadm_control_plane }}"
         delete_node: "{{ kubeadm_state.state == 'incomplete' }}"
         bin_dir: "{{ __kubeadm_bin_dir }}"
       delegate_to: "{{ kubeadm_state.control_plane_host }}"

@@ -18,7 +18,7 @@
       - "{{ __kubeadm_rules_file }}"
       - "{{ __kubeadm_bridge_file }}"
       - "{{ __kubeadm_routes_unit }}"
-    apply: restart
+    apply: reload
   vars:
     __kubeadm_network: "{{ kubeadm_nodes | quorum.kube.routed_network(kubeadm_node_name, kubeadm_pod_subnet) }}"
   tags: [kubeadm, kubeadm_network]

@@ -45,7 +45,7 @@ def etcd_size(topology: Topology) -> Findings:
     """Report an even or excessive number of etcd members."""
     count = len(topology.etcd)
     group = "etcd" if "etcd" in topology.inventory.groups else "kube_control_plane"
-    for problem in size_problems(count, bool(topology.settings["kube_etcd_allow_even_members"])):
+    for problem in size_problems(count, topology.allows_even_members):
         if count > MAX_MEMBERS:
             fix = f"list at most {MAX_MEMBERS} hosts in the group etcd"
             yield PreflightFinding("groups", INVENTORY, group, problem.found, problem.expected, fix)

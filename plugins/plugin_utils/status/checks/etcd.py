@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ....module_utils._cluster.membership import removal_command
 from ....module_utils._cluster.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from ....module_utils._etcd.urls import peer_url
 from ..context import StatusContext, group_by_error
@@ -58,13 +59,16 @@ def members(context: StatusContext) -> Iterator[str]:
 
 def _membership(context: StatusContext, listed: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
     declared = {peer_url(member["address"]): member["name"] for member in context.topology["etcd_members"]}
+    hosts = {host.name for host in context.hosts}
     voting = {url for member in listed.values() if not member["learner"] for url in member["peer_urls"]}
     for url, name in declared.items():
         if url not in voting:
             yield f"{name} is not a voting member of etcd; see docs/etcd_replace.md"
     for name, member in listed.items():
         if declared.keys().isdisjoint(member["peer_urls"]):
-            yield f"the etcd member {name} is not in the inventory; see docs/etcd_replace.md"
+            is_dead_host = context.kubeadm_nodes and not member["status"] and name not in hosts
+            fix = f"if it is off, run {removal_command(name)}" if is_dead_host else "see docs/etcd_replace.md"
+            yield f"the etcd member {name} is not in the inventory; {fix}"
 
 
 def quota(context: StatusContext) -> Iterator[str]:

@@ -11,7 +11,12 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import M
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import etcd, hosts
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status
 
-TOPOLOGY = {"etcd_members": [{"name": f"m{number}", "address": f"10.0.0.{number}"} for number in (1, 2, 3)]}
+TOPOLOGY = {
+    "bootstrap": "kubeadm",
+    "control_plane": ["m1", "m2", "m3"],
+    "nodes": [],
+    "etcd_members": [{"name": f"m{number}", "address": f"10.0.0.{number}"} for number in (1, 2, 3)],
+}
 
 
 def view(down=(), numbers=(1, 2, 3), **status):
@@ -47,6 +52,16 @@ CASES = {
     "an alarm is no lost quorum": (
         [view(errors=["memberID:2 alarm:NOSPACE "])],
         ["etcd on m1, m2, m3 is unhealthy: memberID:2 alarm:NOSPACE; run quorum.kube.etcd_maintenance"],
+    ),
+    "O20 the removal of a dead host is offered": (
+        [view(["m4"], numbers=(1, 2, 3, 4))],
+        [
+            "etcd on m4 is unhealthy: refused",
+            (
+                "the etcd member m4 is not in the inventory; if it is off, run "
+                "quorum.kube.remove_node -e kube_remove_node=m4 -e kube_remove_node_dead=true"
+            ),
+        ],
     ),
     "F5 a removed and an unknown member": (
         [view(numbers=(1, 2, 4))],

@@ -1,0 +1,117 @@
+---
+# Updates OS packages and containerd, and reboots, one drained host at a time. See docs/maintenance.md.
+- name: Plan the maintenance
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  tags: always
+  vars_files: [steps/container_runtime_values.yml]
+  tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [container_runtime]
+
+    - name: Check whether containerd changes
+      ansible.builtin.include_role:
+        name: quorum.kube.container_runtime
+        tasks_from: check
+      when: __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane + __topology.nodes
+
+    - name: Get the pending updates
+      quorum.kube.os_updates:
+        state: "{{ 'listed' if __topology.maintenance_packages else 'ignored' }}"
+        held: &containerd_package "{{ [__container_runtime_host.package | default('')] | select }}"
+      register: __updates
+
+    - name: Check the cluster
+      ansible.builtin.import_tasks: steps/nodes_plan.yml
+      vars:
+        __playbook: maintenance
+
+    - name: Save the order of the hosts
+      ansible.builtin.add_host:
+        name: "{{ item }}"
+        groups: __maintenance
+      loop: "{{ [] if ansible_check_mode else __plan.hosts }}"
+      changed_when: false
+
+# A batch of one host that fails or becomes unreachable ends the run.
+- name: Maintain one host at a time
+  hosts: "{{ groups.get('__maintenance', '!all') }}"
+  gather_facts: false
+  become: true
+  serial: 1
+  tags: always
+  vars_files: [steps/container_runtime_values.yml]
+  vars:
+    __node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
+  tasks:
+    - name: Start what an interrupted run has stopped
+      quorum.kube.node_services: &started
+        state: started
+        node_name: "{{ __node_name }}"
+        service_subnet: "{{ __topology.service_subnet }}"
+      # A change of containerd may be the repair that the node needs.
+      when: inventory_hostname in __plan.resumed and not container_runtime_pending | default(false)
+
+    - name: Move the pods to other nodes
+      quorum.kube.node_drain:
+        name: "{{ __node_name }}"
+        timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
+        force: "{{ __plan.drain_force }}"
+      delegate_to: "{{ __plan.coordinator }}"
+      when: inventory_hostname in __plan.nodes
+
+    - name: Install the package updates
+      quorum.kube.os_updates:
+        state: "{{ 'installed' if __topology.maintenance_packages else 'ignored' }}"
+        held: *containerd_package
+      register: __updates
+
+    - name: Update containerd
+      ansible.builtin.include_role:
+        name: quorum.kube.container_runtime
+      when:
+        - inventory_hostname in __plan.nodes
+        - container_runtime_pending | default(false) or __topology.source == 'packages'
+
+    - name: Restart the host if that is due
+      when: >-
+        __topology.maintenance_reboot == 'always'
+        or __topology.maintenance_reboot == 'if_required' and __updates.reboot_required
+      block:
+        - name: Verify that the control plane is still healthy
+          quorum.kube.membership_info: &healthy
+            api_servers: "{{ __topology.api_servers }}"
+            etcd_members: "{{ __topology.etcd_members }}"
+            wait: true
+          delegate_to: "{{ __plan.coordinator }}"
+          when: inventory_hostname in __plan.critical
+
+        - name: Move the VIP and the API clients to other hosts
+          quorum.kube.node_services:
+            state: stopped
+          when: inventory_hostname in __topology.control_plane and __topology.control_plane | length > 1
+
+        - name: Restart the host
+          ansible.builtin.reboot:
+            msg: Reboot by quorum.kube.maintenance
+            reboot_timeout: 1800
+            # A system container keeps the boot ID of its machine, but its first process gets a new start time.
+            boot_time_command: cut -d " " -f 22 /proc/sys/kernel/random/boot_id /proc/1/stat
+
+    - name: Wait for the services of the host
+      quorum.kube.node_services: *started
+
+    - name: Wait for a healthy control plane
+      quorum.kube.membership_info: *healthy
+      delegate_to: "{{ __plan.coordinator }}"
+      when: inventory_hostname in __plan.critical
+
+    - name: Enable scheduling on the node
+      quorum.kube.node_drain:
+        name: "{{ __node_name }}"
+        state: schedulable
+      delegate_to: "{{ __plan.coordinator }}"
+      when: inventory_hostname in __plan.nodes

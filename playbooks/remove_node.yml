@@ -1,0 +1,165 @@
+---
+# Removes running or dead hosts from the cluster: -e kube_remove_node=node-1. See docs/nodes.md.
+# To resume an interrupted run, repeat it.
+- name: Plan the removal
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  tags: always
+  tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+
+    - name: Check the cluster
+      ansible.builtin.import_tasks: steps/nodes_plan.yml
+      vars:
+        __playbook: remove_node
+
+    - name: Check the API endpoint
+      ansible.builtin.import_tasks: steps/same_endpoint.yml
+
+    - name: Save the part of each host
+      ansible.builtin.add_host:
+        name: "{{ item.0 }}"
+        groups: "{{ item.1 }}"
+      loop: >-
+        {{ [[__plan.coordinator, '__coordinator']] + __plan.hosts | product(['__removed'])
+           + __plan.reset_hosts | product(['__reset']) }}
+      changed_when: false
+
+    # From here on, the filters cluster_hosts and topology leave out the group __removed.
+    - name: Load the topology without the removed hosts
+      ansible.builtin.set_fact:
+        __topology: >-
+          {{ hostvars | quorum.kube.topology(groups, ['external_lb', 'haproxy', 'hosts', 'keepalived', 'ssh_trust']) }}
+      run_once: true
+
+- name: Move pods, clients and etcd away from the hosts
+  hosts: &coordinator "{{ '!all' if ansible_check_mode else groups.get('__coordinator', '!all') }}"
+  gather_facts: false
+  become: true
+  tags: always
+  tasks:
+    # Dead nodes go first, because their pods use up the disruption budgets.
+    - name: Move the pods and volumes of dead nodes
+      quorum.kube.node_drain:
+        name: "{{ item }}"
+        state: out_of_service
+      loop: "{{ __plan.dead_nodes }}"
+
+    - name: Move the pods of running nodes
+      quorum.kube.node_drain:
+        name: "{{ item }}"
+        timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
+        force: "{{ __plan.drain_force }}"
+      loop: "{{ __plan.drained_nodes }}"
+      loop_control: &stop_at_failure
+        break_when: __step is failed or __step is unreachable
+      register: __step
+
+    - name: Remove the hosts from the other API servers
+      quorum.kube.api_server_update:
+        node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[item] }}"
+        api_servers: "{{ __topology.api_servers }}"
+        etcd_endpoints: >-
+          {{ kubeadm_cluster_configuration.etcd.external.endpoints | default(__topology.etcd_endpoints) }}
+        removed_sans: "{{ __plan.removed_sans }}"
+      loop: "{{ __plan.staying_api_servers }}"
+      loop_control: *stop_at_failure
+      delegate_to: "{{ item }}"
+      register: __step
+
+    - name: Move the VIP and the API clients to other hosts
+      quorum.kube.node_services:
+        state: stopped
+      loop: "{{ __plan.reset_hosts }}"
+      loop_control: *stop_at_failure
+      delegate_to: "{{ item }}"
+      register: __step
+
+    - name: Remove the etcd members
+      quorum.kube.etcd_member:
+        members: "{{ __topology.etcd_members }}"
+        member: "{{ item.id }}"
+        state: absent
+        ca_cert: "{{ __plan.etcd_tls.0 }}"
+        client_cert: "{{ __plan.etcd_tls.1 }}"
+        client_key: "{{ __plan.etcd_tls.2 }}"
+      loop: "{{ __plan.members }}"
+      loop_control: *stop_at_failure
+      register: __step
+
+- name: Reset the removed hosts
+  ansible.builtin.import_playbook: reset.yml
+  tags: always
+  vars:
+    __reset_hosts: "{{ '!all' if ansible_check_mode else groups.get('__reset', '!all') }}"
+    kube_reset_confirm: true
+    etcd_remove: "{{ __plan.hosts }}"
+
+- name: Delete the nodes
+  hosts: *coordinator
+  gather_facts: false
+  become: true
+  tags: always
+  tasks:
+    - name: Delete the Node objects and their pods
+      quorum.kube.node_drain:
+        name: "{{ item }}"
+        state: absent
+      loop: "{{ __plan.deleted_nodes }}"
+
+    - name: Get the remaining nodes
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: nodes
+      vars:
+        kubeadm_source: "{{ __topology.source }}"
+        kubeadm_control_plane_host: "{{ inventory_hostname }}"
+      when: __topology.network == 'routed'
+
+- name: Remove the hosts from routes and etcd settings
+  hosts: "{{ '!all' if ansible_check_mode else groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  tags: always
+  vars_files: [steps/etcd_values.yml]
+  tasks:
+    - name: Update the routes to the pods
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: routes
+      vars:
+        kubeadm_nodes: "{{ hostvars[__plan.coordinator].kubeadm_node_list.stdout | from_json }}"
+        kubeadm_node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
+        kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
+      when: __topology.network == 'routed' and inventory_hostname in __plan.staying_nodes
+
+    - name: Update the member lists of etcd
+      ansible.builtin.include_role:
+        name: quorum.kube.etcd
+        tasks_from: member_lists
+      when: inventory_hostname in __plan.staying_members | intersect(etcd_members | map(attribute='name'))
+
+- name: Remove the hosts from the load balancers
+  ansible.builtin.import_playbook: load_balancer.yml
+  when: not ansible_check_mode
+
+- name: Remove the hosts from /etc/hosts
+  ansible.builtin.import_playbook: hosts.yml
+  when: not ansible_check_mode
+
+- name: Remove the hosts from the SSH trust
+  ansible.builtin.import_playbook: ssh_trust.yml
+  when: not ansible_check_mode
+
+- name: Complete the removal
+  hosts: *coordinator
+  gather_facts: false
+  tags: always
+  tasks:
+    - name: Show the next step
+      ansible.builtin.debug:
+        msg: >-
+          Delete {{ __plan.hosts | join(', ') }} from the inventory. quorum.kube.site joins every host that it lists.
+      when: __plan.hosts | length > 0

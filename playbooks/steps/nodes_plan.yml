@@ -1,0 +1,21 @@
+---
+# Registers the plan of __playbook as __plan. It delegates, because --limit can exclude the control plane.
+- name: Get the nodes, API servers and etcd members
+  quorum.kube.membership_info:
+    api_servers: "{{ __topology.api_servers }}"
+    etcd_members: "{{ __topology.etcd_members }}"
+  loop: "{{ (__topology.control_plane + __topology.load_balancers + __topology.leaving) | unique }}"
+  delegate_to: "{{ item }}"
+  # With run_once, an unreachable delegate removes all hosts from the run, despite ignore_unreachable.
+  when: inventory_hostname == ansible_play_batch[0]
+  ignore_unreachable: true
+  ignore_errors: true
+  register: __membership
+
+- name: Check and show the plan
+  quorum.kube.nodes_plan:
+    playbook: "{{ __playbook }}"
+    probes: "{{ __membership.results }}"
+  run_once: true
+  any_errors_fatal: true
+  register: __plan

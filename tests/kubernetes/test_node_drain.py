@@ -1,0 +1,134 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`node_drain` with the real kubectl, API server and disruption controller."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.quorum.kube.plugins.modules import node_drain
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+
+BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
+PODS = "/api/v1/namespaces/default/pods"
+MERGE = "application/merge-patch+json"
+
+
+class Cluster:
+    """The node n1. Its pods have no grace period, so they need no kubelet to disappear."""
+
+    def __init__(self, plane: ControlPlane, root: Path) -> None:
+        self.request, self.host = plane.client.request, FakeHost(root)
+        kubectl = plane.binaries.kube_apiserver.with_name("kubectl")
+        self.host.add_script("kubectl", f'exec {kubectl} "$@" --kubeconfig={plane.kubeconfig} --cache-dir=cache')
+        status = {"conditions": [{"type": "Ready", "status": "True"}]}
+        must(self.request("POST", "/api/v1/nodes", {"metadata": {"name": "n1"}, "status": status}))
+
+    def add_pod(self, name: str, node: str = "n1", *, ready: bool = True, owner: str = "Database") -> None:
+        reference = {"apiVersion": "v1", "kind": owner, "name": "db", "uid": "1", "controller": True}
+        metadata = {"name": name, "ownerReferences": [reference] if owner else []}
+        spec = {"nodeName": node, "terminationGracePeriodSeconds": 0, "containers": [{"name": "c", "image": "i"}]}
+        must(self.request("POST", PODS, {"metadata": metadata, "spec": spec}))
+        status = {"phase": "Running", "conditions": [{"type": "Ready", "status": str(ready)}]}
+        must(self.request("PATCH", f"{PODS}/{name}/status", {"status": status}, MERGE))
+
+    def add_budget(self, name: str, healthy: int) -> None:
+        """Require one of all pods, and wait until the controller has counted them."""
+        must(self.request("POST", BUDGETS, {"metadata": {"name": name}, "spec": {"minAvailable": 1, "selector": {}}}))
+        expected, deadline = {"currentHealthy": healthy, "expectedPods": len(self.state()[1])}, time.monotonic() + 90
+        while not expected.items() <= must(self.request("GET", f"{BUDGETS}/{name}"))["status"].items():
+            assert time.monotonic() < deadline
+            time.sleep(0.1)
+
+    def run(self, **options: Any) -> dict[str, Any]:
+        return self.host.run_module(node_drain, **{"name": "n1", "timeout_seconds": 60, **options})
+
+    def state(self) -> tuple[dict[str, Any] | None, list[str]]:
+        """Return the spec of the node and the names of all pods."""
+        pods = [pod["metadata"]["name"] for pod in must(self.request("GET", PODS))["items"]]
+        return self.request("GET", "/api/v1/nodes/n1").body.get("spec"), pods
+
+
+@pytest.fixture(scope="module")
+def plane(binaries: Binaries) -> Iterator[ControlPlane]:
+    with ControlPlane(binaries, scheduler=False) as running:
+        running.start_controllers("disruption")
+        yield running
+
+
+@pytest.fixture
+def cluster(plane: ControlPlane, tmp_path: Path) -> Cluster:
+    for path in (BUDGETS, PODS, "/api/v1/nodes"):
+        must(plane.client.request("DELETE", path))
+    return Cluster(plane, tmp_path)
+
+
+@pytest.mark.parametrize("ready", [True, False])
+def test_a_drain_within_the_budget_and_back(cluster: Cluster, ready: bool) -> None:
+    cluster.add_pod("a", ready=ready)
+    cluster.add_pod("b", "n2")
+    cluster.add_budget("db", healthy=1 + ready)
+
+    assert {"changed": True, "pods": ["default/a"]} == cluster.run(check_mode=True)
+    assert ({}, ["a", "b"]) == cluster.state()
+    assert [True, False] == [cluster.run()["changed"], cluster.run()["changed"]]
+    assert ({"unschedulable": True}, ["b"]) == cluster.state()
+    assert {"changed": True} == cluster.run(state="schedulable")
+    assert ({}, ["b"]) == cluster.state()
+
+
+def test_the_cordon_of_an_operator_stays(cluster: Cluster) -> None:
+    must(cluster.request("PATCH", "/api/v1/nodes/n1", {"spec": {"unschedulable": True}}, MERGE))
+
+    assert [False, False] == [cluster.run()["changed"], cluster.run(state="schedulable")["changed"]]
+    assert ({"unschedulable": True}, []) == cluster.state()
+
+
+@pytest.mark.parametrize(
+    ("owner", "budgets", "found"),
+    [
+        ("Database", ["db"], "the PodDisruptionBudget db requires 1 of 1 pods, with 1 healthy"),
+        ("Database", ["all", "db"], "the PodDisruptionBudgets all, db all select it"),
+        ("", [], "no controller would recreate it"),
+    ],
+)
+def test_o8_only_force_starts_an_endless_drain(cluster: Cluster, owner: str, budgets: list[str], found: str) -> None:
+    cluster.add_pod("a", owner=owner)
+    for name in budgets:
+        cluster.add_budget(name, healthy=1)
+
+    assert [found] == [problem["found"] for problem in cluster.run(check_mode=True)["problems"]]
+    assert {"changed": True, "pods": ["default/a"]} == cluster.run(force=True)
+    assert ({"unschedulable": True}, []) == cluster.state()
+
+
+def test_a_timeout_names_the_budget_and_lifts_the_cordon(cluster: Cluster) -> None:
+    cluster.add_pod("a")
+    cluster.add_pod("b", "n2", ready=False)
+    cluster.add_budget("db", healthy=1)
+
+    assert (
+        "pod default/a on n1: the PodDisruptionBudget db requires 1 of 2 pods, with 1 healthy "
+        "(expected one allowed disruption; check that its pods can run on other nodes)"
+    ) == cluster.run(timeout_seconds=1)["msg"]
+    assert ({}, ["a", "b"]) == cluster.state()
+    assert {"changed": True, "pods": ["default/a"]} == cluster.run(timeout_seconds=1, force=True)
+    assert ({"unschedulable": True}, ["b"]) == cluster.state()
+
+
+def test_o19_a_dead_node_loses_only_its_own_pods(cluster: Cluster) -> None:
+    cluster.add_pod("a")
+    cluster.add_pod("b", "n2")
+    taint = {"key": "node.kubernetes.io/out-of-service", "value": "nodeshutdown", "effect": "NoExecute"}
+
+    assert {"changed": True} == cluster.run(state="out_of_service")
+    assert ({"taints": [taint]}, ["b"]) == cluster.state()
+    assert [{"changed": True}, {"changed": False}] == [cluster.run(state="absent"), cluster.run(state="absent")]
+    assert (None, ["b"]) == cluster.state()
