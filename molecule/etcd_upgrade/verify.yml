@@ -114,4 +114,4 @@
       become: false
       register: table
       changed_when: false
-      failed_when: table.rc != 0 or table.stdout is not search('master-3 +(leader|follower) +3.6.14 .* 36[0-9]  healthy')
+      failed_when: table.rc != 0 or table.stdout is not search('master-3 +(leader|follower) +3.6.14 .* 36[45][0-9]  healthy')

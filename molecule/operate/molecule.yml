@@ -7,7 +7,7 @@ ansible:
         - --diff
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/examples/private-cloud/inventory
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
-        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/operate/variables.yml
+        - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/operate/steps/values.yml
   playbooks:
     side_effect: upgrade.yml
 scenario:

@@ -4,7 +4,7 @@
 - name: "Run the playbook: {{ arguments | first }}"
   ansible.builtin.command:
     argv: >-
-      {{ ['ansible-playbook', '--extra-vars=@' ~ operate_root ~ '/molecule/operate/variables.yml']
+      {{ ['ansible-playbook', '--extra-vars=@' ~ operate_root ~ '/molecule/operate/steps/values.yml']
          + inventories | default(ansible_inventory_sources) | map('regex_replace', '^', '--inventory=') + arguments }}
   environment:
     ANSIBLE_FORCE_COLOR: "0"

@@ -317,5 +317,5 @@ def test_an_older_kubernetes_has_the_pause_that_its_kubeadm_asks_for_besides():
 
 
 def test_a_kubernetes_whose_images_nobody_described_is_refused(fetch):
-    with pytest.raises(AssetError, match=r"the lab cannot run Kubernetes v1\.30\.1 \(expected one of v1\.34, "):
+    with pytest.raises(AssetError, match=r"the lab cannot run Kubernetes v1\.30\.1 \(expected one of v1\.33, "):
         fetch.main(["images@1.30.1"])

@@ -75,7 +75,7 @@ def test_the_cases_of_a_policy_are_counted(line: str, tested: dict[str, int]) ->
     assert f"{line}\ngate: accepted (no findings)\n" == render("text", alone)
     assert (
         f"{line}\n1 pod template: 1 Guaranteed\ngate: accepted (no findings)\n"
-        == render("text", beside).split("\n\n")[-1]
+        == render("text", beside).rpartition("\n\n")[2]
     )
 
 
