@@ -14,6 +14,18 @@
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
 
+    # A peer URL or an ID leaves its host in this play, and the first host removes the members.
+    - name: Test the connection
+      ansible.builtin.ping:
+      register: __etcd_ping
+      ignore_unreachable: true
+
+    - name: Skip a host that is down if another one responds
+      ansible.builtin.meta: end_host
+      when:
+        - __etcd_ping is unreachable
+        - ansible_play_hosts | map('extract', hostvars, '__etcd_ping') | select('reachable') | length > 0
+
   tasks:
     - name: Remove the members
       ansible.builtin.include_role:
@@ -32,6 +44,10 @@
       when: item.value in etcd_removal.results | map(attribute='removed_peer_urls') | flatten
       changed_when: false
 
+    - name: Save that the members have left
+      ansible.builtin.set_fact:
+        __etcd_left: true
+
 - name: Stop the removed members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node'])
@@ -41,6 +57,17 @@
   ignore_unreachable: true
   tags: [always, etcd_remove]
   tasks:
+    # Ansible gets here even if the first play has no hosts, or has failed while one of them is down.
+    - name: Fail unless the members have left the cluster
+      ansible.builtin.assert:
+        that: __members | selectattr('__etcd_left', 'defined') | length > 0
+        fail_msg: >-
+          kube_etcd_remove: {{ kube_etcd_remove }}, but no other member has confirmed the removal
+          (expected a running member that stays; fix the error above, name fewer members, or run without --limit)
+        quiet: true
+      vars:
+        __members: "{{ groups | quorum.kube.cluster_hosts(['etcd']) | map('extract', hostvars) }}"
+
     - name: Stop the member and move its data aside
       ansible.builtin.include_role:
         name: quorum.kube.etcd

@@ -110,3 +110,57 @@ def test_f6_site_continues_without_an_unreachable_control_plane_node_but_not_wit
 
     stops = re.findall(r"fatal: \[(\w+)\].*stops before \W+(\w+).*control plane: (.*?)\.", output)
     assert [("m3", "etcd", "m1"), ("n1", "etcd", "m1")] == stops, output
+
+
+ETCD_ROLE_STUB = {
+    "remove": [
+        {"raw": "{{ removal | default('true') }}", "run_once": True, "register": "etcd_removal"},
+        {"set_fact": {"etcd_removal": {"results": [{"removed_peer_urls": ["https://10.77.0.1:2380"]}]}}},
+    ],
+    "decommission": [{"debug": {"msg": "decommissioned {{ inventory_hostname }}"}}],
+}
+
+
+def run_etcd_remove(directory, down, *arguments):
+    """Run the playbook with a role that changes nothing. Return its success and the decommissioned hosts."""
+    collection = directory / "ansible_collections/quorum/kube"
+    (collection / "roles/etcd/tasks").mkdir(parents=True)
+    (collection / "plugins").symlink_to(PLAYBOOKS.parent / "plugins")
+    for name, tasks in ETCD_ROLE_STUB.items():
+        (collection / f"roles/etcd/tasks/{name}.yml").write_text(yaml.safe_dump(tasks))
+    hosts = {
+        f"m{number}": {"kube_node_ip": f"10.77.0.{number}", "ansible_host": f"127.0.0.{number}", "ansible_port": 1}
+        for number in (1, 2, 3)
+    }
+    for name in hosts.keys() - down:
+        hosts[name].update(ansible_connection="local", ansible_python_interpreter=sys.executable)
+    site = {"ansible_become": False, "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
+    (directory / "hosts.yml").write_text(yaml.safe_dump({"kube_control_plane": {"hosts": hosts, "vars": site}}))
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts.yml", PLAYBOOKS / "etcd_remove.yml"]
+    env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+    env["ANSIBLE_COLLECTIONS_PATH"] = str(directory)
+
+    result = subprocess.run(
+        [*argv, *arguments], env=env, cwd=directory, input="", capture_output=True, text=True, check=False
+    )
+
+    assert "PLAY RECAP" in result.stdout, result.stderr
+    return result.returncode == 0, re.findall(r'"decommissioned (\w+)"', result.stdout)
+
+
+@pytest.mark.parametrize(
+    ("down", "arguments"),
+    [
+        pytest.param(set(), ["-e", "kube_etcd_remove=m1,m2,m3"], id="all members"),
+        pytest.param(set(), ["-e", "kube_etcd_remove=m2,m3", "--limit=m2,m3"], id="the others are excluded"),
+        pytest.param({"m2", "m3"}, ["-e", "kube_etcd_remove=m1"], id="the others are down"),
+        pytest.param({"m2"}, ["-e", "kube_etcd_remove=m1 removal=false"], id="the quorum would be lost"),
+    ],
+)
+def test_m7_a_host_keeps_its_keys_and_data_unless_its_member_was_removed(tmp_path, down, arguments):
+    assert (False, []) == run_etcd_remove(tmp_path, down, *arguments)
+
+
+@pytest.mark.parametrize("member", ["m1", "https://10.77.0.1:2380"])
+def test_f5_a_dead_first_member_can_be_removed(tmp_path, member):
+    assert (True, ["m1"]) == run_etcd_remove(tmp_path, {"m1"}, "-e", f"kube_etcd_remove={member}")
