@@ -6,6 +6,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_rotate_ca]
   pre_tasks:
@@ -37,7 +38,7 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
-  any_errors_fatal: true
+  # Without any_errors_fatal, a batch of one host that fails or becomes unreachable ends the run.
   serial: 1
   tags: [always, etcd_rotate_ca]
   tasks:
@@ -51,6 +52,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_rotate_ca]
   tasks:
@@ -67,6 +69,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_rotate_ca]
   tasks:

@@ -164,3 +164,20 @@ def test_m7_a_host_keeps_its_keys_and_data_unless_its_member_was_removed(tmp_pat
 @pytest.mark.parametrize("member", ["m1", "https://10.77.0.1:2380"])
 def test_f5_a_dead_first_member_can_be_removed(tmp_path, member):
     assert (True, ["m1"]) == run_etcd_remove(tmp_path, {"m1"}, "-e", f"kube_etcd_remove={member}")
+
+
+@pytest.mark.parametrize("index", [0, 2, 3, 5])
+def test_m4_a_rotation_of_the_etcd_ca_ends_when_a_host_is_lost(tmp_path, index):
+    """With any_errors_fatal alone, Ansible counts an unreachable host twice, and then starts the next batch or play."""
+    play = plays("etcd_rotate_ca")[index]
+    policy = {key: play[key] for key in ("any_errors_fatal", "max_fail_percentage", "serial") if key in play}
+    site = [{"hosts": "m1,m2", **policy, "tasks": [{"raw": "true"}]}, {"hosts": "m3", "tasks": [{"raw": "true"}]}]
+    hosts = "m1 ansible_host=127.0.0.1 ansible_port=1\nm2 ansible_connection=local\nm3 ansible_connection=local\n"
+    (tmp_path / "hosts").write_text(hosts)
+    (tmp_path / "site.yml").write_text(yaml.safe_dump([{**entry, "gather_facts": False} for entry in site]))
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts", "site.yml"]
+    env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+
+    output = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
+
+    assert (True, False) == ("[m1]: UNREACHABLE" in output, "[m3]" in output), output
