@@ -1,5 +1,5 @@
 ---
-# What all scenarios share: their inventory is the guides' example, their hosts are the lab's.
+# Settings of all scenarios: they use the example inventory with the hosts of the lab.
 prerun: false
 ansible:
   cfg:
@@ -11,10 +11,10 @@ ansible:
     ssh_connection:
       pipelining: true
   env:
-    # A lab of their own, so that no scenario touches hosts that someone works with.
+    # A separate lab, so that no scenario touches hosts that are in use.
     QUORUM_LAB_NAME: ${QUORUM_LAB_NAME:-molecule}
     QUORUM_LAB_SUBNET: ${QUORUM_LAB_SUBNET:-172.19.171.0/24}
-    # Nothing, or `deploy` to run everything as a user with a sudo password.
+    # Empty, or `deploy` to run everything as a user with a sudo password.
     QUORUM_LAB_USER: ${QUORUM_LAB_USER:-root}
   executor:
     args:

@@ -1,6 +1,6 @@
 ---
-# A cluster behind a provider's load balancer that sends a control plane node's own connections back to it, from the first `kubeadm init` on: from packages,
-# on kubeadm's own etcd, and with a network that manifests bring.
+# Creates a cluster behind a provider's load balancer that cannot hairpin, with packages, a stacked etcd,
+# and a pod network from manifests.
 ansible:
   executor:
     args:
@@ -13,7 +13,7 @@ ansible:
   playbooks:
     verify: ../cluster/verify.yml
 scenario:
-  # That a second run changes nothing is shown by the scenario cluster.
+  # The scenario cluster verifies that a second run changes nothing.
   test_sequence:
     - destroy
     - create

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts the real kube-apiserver of this release on this cluster of etcd, waits until it is ready, writes and reads through it, and stops it.
+# Starts this version of kube-apiserver on the etcd cluster, writes and reads through it, and stops it.
 # apiserver.sh VERSION ENDPOINTS
 set -u
 directory=$(mktemp -d)

@@ -1,5 +1,5 @@
 ---
-# A writer writes every 50 ms through all members while they are changed.
+# A client writes every 50 ms through all members while they change.
 - name: Writer before a flag change
   hosts: etcd
   gather_facts: false
@@ -94,7 +94,7 @@
         fail_msg: "{{ before.stdout_lines | difference(after.stdout_lines) | join('; ') }}"
         quiet: true
       vars:
-        # On master-2 there was no peer.crt; its backup.key is new, which makes backup.crt another's.
+        # master-2 has lost peer.crt and has a new backup.key, which backup.crt does not match.
         gone: "{{ ['backup.crt', 'server.crt'] if inventory_hostname == 'master-2' else ['peer.crt', 'server.crt'] }}"
 
     - name: "E8: the running member serves the new SANs"

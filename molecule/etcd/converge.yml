@@ -1,5 +1,5 @@
 ---
-# The first run goes from host to host (E26), those after it to all at once.
+# The first run sets up one host at a time (E26), and later runs all at once.
 - name: Converge
   ansible.builtin.import_playbook: quorum.kube.etcd
   vars:

@@ -1,5 +1,5 @@
 ---
-# The scenario's own inventory puts the group etcd and the source of the programs on top of the example.
+# The scenario's inventory adds the group etcd and the source of the binaries to the example.
 ansible:
   executor:
     args:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts one release of etcd alone with the given flags, on ports of its own, and fails on what it says of them.
+# Starts a single member of one etcd version with these flags on separate ports, and fails if it objects to them.
 # release.sh VERSION FLAG...
 set -u
 program=/opt/lab/programs/etcd-v$1/etcd

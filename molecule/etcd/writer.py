@@ -1,10 +1,10 @@
-"""Writes to a cluster of etcd every 50 ms, through each endpoint in turn, until a file says stop; then counts.
+"""Write to an etcd cluster every 50 ms, through each endpoint in turn, until a stop file appears.
 
     writer.py DIRECTORY ENDPOINT...
 
-DIRECTORY gets `report.json`: how many writes were acknowledged and how many failed, the longest time between two
-acknowledged writes in milliseconds, every such time from 200 ms on with the moment of its end, and the acknowledged
-writes that the cluster does not hold any more.
+Saves `report.json` in DIRECTORY: the numbers of acknowledged and failed writes, the longest time between two
+acknowledged writes in milliseconds, each such time of 200 ms or more with its end, and the acknowledged writes that
+the cluster has lost.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ def context() -> ssl.SSLContext:
 
 
 class Client:
-    """One connection to one member, reopened after every failure, with the certificates that are there then."""
+    """A connection to one member. After a failure, it reconnects with the current certificates."""
 
     def __init__(self, address: str, tls: Callable[[], ssl.SSLContext] = context) -> None:
         self._tls = tls
@@ -68,7 +68,7 @@ def written(client: Client, number: int) -> bool:
 
 
 def held(clients: list[Client]) -> set[int]:
-    """The numbers of the writes that the cluster holds, by a read that a quorum agrees to."""
+    """Return the numbers of the writes that the cluster has, from a linearizable read."""
     body = {"key": coded(PREFIX), "range_end": coded(PREFIX[:-1] + "0"), "keys_only": True}
     for dummy in range(20):
         for client in clients:

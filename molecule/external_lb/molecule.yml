@@ -1,5 +1,5 @@
 ---
-# The public cloud: a load balancer on .200 that sends a control plane node's own connections back to it.
+# The public cloud: a load balancer on .200 that cannot hairpin.
 # Tests each method, then the mode keepalived.
 ansible:
   executor:

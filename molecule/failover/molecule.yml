@@ -1,5 +1,5 @@
 ---
-# What a client sees while hosts die. The roles' own idempotence is proven by the scenarios haproxy and keepalived.
+# What a client sees while hosts die. The scenarios haproxy and keepalived test idempotence.
 scenario:
   test_sequence:
     - destroy

@@ -9,7 +9,7 @@
         argv: ["{{ ansible_playbook_python }}", "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/tests/bench/bench_failover.py"]
       environment:
         PYTHONPATH: "{{ lookup('env', 'ANSIBLE_COLLECTIONS_PATH') }}:{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab"
-        # 20 and 60 are the whole measurement, as `make bench` makes it.
+        # The full measurement of `make bench` uses 20 and 60.
         QUORUM_BENCH_ROUNDS: "{{ lookup('env', 'QUORUM_BENCH_ROUNDS') | default('2', true) }}"
         QUORUM_BENCH_UNREADY: "{{ lookup('env', 'QUORUM_BENCH_UNREADY') | default('5', true) }}"
       register: measured
@@ -22,7 +22,7 @@
 - name: Stop keepalived of the active host, as people do who try their own site
   ansible.builtin.import_playbook: quorum.kube.failover_test
 
-# The bound is that of a busy machine; the measurement above has its own.
+# This limit allows for a busy machine. The measurement above has its own.
 - name: Kill keepalived and haproxy of the new active host, in the same run
   ansible.builtin.import_playbook: quorum.kube.failover_test
   vars:

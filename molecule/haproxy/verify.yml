@@ -9,7 +9,7 @@
     address: "{{ (site.hosts | selectattr('name', 'equalto', inventory_hostname) | first).address }}"
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
     directory: "{{ lookup('env', 'MOLECULE_SCENARIO_DIRECTORY') }}"
-    # A silent stream is cut after 20 to 50 s by the settings that are known to fail; 600 is the whole proof.
+    # Known bad settings cut an idle stream after 20 to 50 s. The full test takes 600.
     silence_seconds: "{{ lookup('env', 'QUORUM_SILENCE_SECONDS') | default('70', true) }}"
     haproxy_backends: "{{ pairs | selectattr('name', 'in', site.control_plane) }}"
     haproxy_load_balancers: "{{ pairs | selectattr('name', 'in', site.load_balancers) }}"

@@ -36,7 +36,7 @@
         cmd: ping -6 -c 1 -W 2 {{ site.address }}
       changed_when: false
 
-# The bound is that of a busy machine; `make bench NAME=failover` with QUORUM_LAB_IPV6=yes measures.
+# This limit allows for a busy machine. To measure, run `make bench NAME=failover` with QUORUM_LAB_IPV6=yes.
 - name: Kill keepalived and haproxy on the active host
   ansible.builtin.import_playbook: quorum.kube.failover_test
   vars:

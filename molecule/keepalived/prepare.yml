@@ -1,5 +1,5 @@
 ---
-# No API server is behind the load balancers: the VIP is held all the same, as on hosts whose cluster is yet to be made.
+# No API server runs, as before the cluster is created. One host must hold the VIP anyway.
 - name: Run the load balancers that keepalived checks
   ansible.builtin.import_playbook: quorum.kube.haproxy
 

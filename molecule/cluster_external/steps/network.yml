@@ -1,6 +1,6 @@
 ---
-# A network such as users bring, in few lines: on each node a pod writes the bridge for pods and keeps the routes to the other nodes. No image has
-# a shell where there is no registry, so the image is the one that holds pods, and the binaries are the node's own.
+# A minimal pod network from manifests: on each node, a pod configures the bridge and the routes to the other nodes.
+# Without a registry, no image has a shell, so the pod runs the node's binaries in the pause image.
 apiVersion: v1
 kind: List
 items:

@@ -1,5 +1,5 @@
 ---
-# What the scenarios of etcd's operation add to the example's inventory.
+# What the scenarios of etcd's operations add to the example inventory.
 kube_bootstrap: kubeadm
 etcd_ca_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/etcd-ca"
 etcd_backup_copy_dir: "{{ lookup('env', 'MOLECULE_EPHEMERAL_DIRECTORY') }}/etcd-backup"

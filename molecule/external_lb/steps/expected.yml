@@ -1,5 +1,5 @@
 ---
-# The expected state of a host, by the mode and the method that are chosen for it.
+# The expected state of a host with each mode and method.
 way: "{{ 'keepalived' if kube_ha_mode == 'keepalived' else kube_external_lb_method }}"
 master: "{{ inventory_hostname in groups.kube_control_plane }}"
 parts: "{{ {'local_proxy': ['forward'], 'local_address': ['address', 'forward'], 'redirect': ['redirect']}[way] | default([]) if master else [] }}"

@@ -1,5 +1,5 @@
 ---
-# Read beside the others: then every host is a load balancer.
+# An additional inventory in which every host is a load balancer.
 kube_load_balancer:
   hosts:
     master-1:

@@ -1,9 +1,9 @@
-"""Forwards port 6443 of its address to the backends that answer, in turn, with the client's address left as it is.
+"""Forward port 6443 round-robin to the healthy backends, and preserve the client's address.
 
     balancer.py OWN-ADDRESS BACKEND …
 
-A backend is taken out after two failed connections, one a second, and comes back with the first that works. They come
-from an address of 100.64.0.0/10, as Alibaba's do: a backend may hold the balancer's address itself.
+Health checks run once a second. Two failures mark a backend as down, and one success as up. Like Alibaba's, they come
+from 100.64.0.0/10, because a backend may hold the load balancer's address itself.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ def answers(address: str) -> bool:
 
 
 def forward(own: str, backends: list[str]) -> None:
-    """One nft transaction: connections that exist keep their backend, new ones go to these."""
+    """Send new connections to these backends, in one nft transaction. Existing connections keep their backend."""
     turns = ", ".join(f"{turn} : {backend}" for turn, backend in enumerate(backends))
     target = f"dnat to numgen inc mod {len(backends)} map {{ {turns} }}" if backends else "drop"
     rules = f"""

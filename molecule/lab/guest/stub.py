@@ -1,4 +1,4 @@
-"""Answers every request on port 6443 over TLS with the status that a file names at that moment.
+"""Respond to every TLS request on port 6443 with the status code that a file contains at that moment.
 
 stub.py CERTIFICATE KEY CODE-FILE
 """
@@ -14,7 +14,7 @@ from typing import Any
 
 
 class Answer(http.server.BaseHTTPRequestHandler):
-    """The same answer to every method."""
+    """Sends the same response to every method."""
 
     protocol_version = "HTTP/1.1"
 
@@ -38,7 +38,7 @@ for method in ("DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT"):
 
 
 class Server(http.server.ThreadingHTTPServer):
-    """The handshake belongs to each connection's thread: a silent client must not keep others waiting."""
+    """Does the handshake in each connection's thread, so that a silent client blocks no other."""
 
     address_family = socket.AF_INET6
     daemon_threads = True

@@ -1,1 +1,1 @@
-"""The lab: real systemd hosts in containers, in a network of their own."""
+"""The lab: real systemd hosts in containers, in a separate network."""

@@ -1,4 +1,4 @@
-"""How Ansible and people reach the hosts: keys, known hosts, and an inventory with nothing but connection settings."""
+"""SSH access to the hosts: keys, known hosts, and an inventory that has only connection settings."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from quorum_lab.certificates import Authority
 from quorum_lab.process import run, write_file
 from quorum_lab.settings import DEFAULT_SUBNET, Host, Settings
 
-# 108 bytes of a socket's name without the file name that ssh and Ansible choose.
+# The 108 bytes of a socket's path, minus the file name that ssh and Ansible choose.
 SOCKET_FOLDER_LENGTH = 79
 USERS = ("root", "deploy")
 
 
 @dataclass(frozen=True)
 class Access:
-    """The files of one lab that open its hosts."""
+    """The files that give access to the hosts of one lab."""
 
     settings: Settings
 
@@ -55,11 +55,11 @@ class Access:
         return self.settings.state / f"connection-{user}.yml"
 
     def hosts(self, user: str) -> dict[str, dict[str, Any]]:
-        """What the inventory says of each host; nothing when there is no lab."""
+        """Return the inventory variables of each host; none if there is no lab."""
         return self._published(user).get("hosts", {})
 
     def variables(self, user: str) -> dict[str, Any]:
-        """What the inventory says of all hosts, whether they run or not."""
+        """Return the inventory variables that apply to all hosts, running or not."""
         return self._published(user).get("vars", {})
 
     def _published(self, user: str) -> dict[str, Any]:
@@ -70,7 +70,7 @@ class Access:
         return found
 
     def prepare(self) -> None:
-        """The key and the password of the user deploy exist; they live and die with the lab."""
+        """Create the SSH key and the password of the user deploy. They are deleted with the lab."""
         if not self.key.exists():
             self.key.parent.mkdir(parents=True, exist_ok=True)
             run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", f"lab-{self.settings.name}", "-f", str(self.key)])
@@ -78,7 +78,7 @@ class Access:
             write_file(self.password_file, secrets.token_hex(12), 0o600)
 
     def host_script(self) -> str:
-        """A shell script that opens a host for the key and prints the host's own public keys."""
+        """Return a shell script that authorizes the key on a host and prints its host keys."""
         public = self.key.with_suffix(".pub").read_text().strip()
         password = self.password_file.read_text()
         return f"""
@@ -96,11 +96,11 @@ cat /etc/ssh/ssh_host_*_key.pub
 """
 
     def remember(self, host: Host, host_keys: str) -> None:
-        """The host's public keys, for the time when it does not run."""
+        """Save the host keys, so that the host stays known while it is down."""
         write_file(self._host_keys(host), host_keys)
 
     def publish(self, hosts: Iterable[Host]) -> None:
-        """The known hosts and the inventories of both users describe those of the hosts that were opened once."""
+        """Write the known hosts and the inventories of both users, for all hosts that have ever been set up."""
         known = {host: self._host_keys(host).read_text() for host in hosts if self._host_keys(host).exists()}
         lines = [
             f"{host.address} {' '.join(line.split()[:2])}\n"
@@ -114,7 +114,7 @@ cat /etc/ssh/ssh_host_*_key.pub
             write_file(self.inventory(user), f"---\n{text}\n", 0o600)
 
     def _shared_variables(self) -> dict[str, Any]:
-        """Where the lab has API servers of its own, no role makes any."""
+        """Return the variables of all hosts. If the lab provides API servers, no role creates any."""
         made = Authority(self.settings).kubeconfig.exists()
         return {**containers.variables(), **({"kube_bootstrap": "none"} if made else {})}
 
@@ -125,17 +125,17 @@ cat /etc/ssh/ssh_host_*_key.pub
         return [
             *("-o", f"UserKnownHostsFile={self.known_hosts}", "-o", "StrictHostKeyChecking=yes"),
             *("-o", "IdentitiesOnly=yes", "-o", "ConnectTimeout=5"),
-            # Ansible keeps connections open; one to a host that was killed must not hold up the next command.
+            # Ansible keeps connections open. One to a killed host must not block the next command.
             *("-o", "ServerAliveInterval=2", "-o", "ServerAliveCountMax=3"),
         ]
 
     def _control_path(self) -> dict[str, str]:
-        """Connections that Ansible keeps open live with the lab, where the path is not too long for a socket's name."""
+        """Keep Ansible's SSH sockets in the lab's directory, unless that path is too long for a socket."""
         folder = str(self.settings.state / "ssh")
         return {"ansible_control_path_dir": folder} if len(folder) <= SOCKET_FOLDER_LENGTH else {}
 
     def _variables(self, host: Host, user: str) -> dict[str, Any]:
-        """Host variables, because they outrank what the group_vars of an example say."""
+        """Return host variables, because they override the group_vars of an example."""
         variables: dict[str, Any] = {
             "ansible_host": host.address,
             "ansible_user": user,

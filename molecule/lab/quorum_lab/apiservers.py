@@ -1,4 +1,4 @@
-"""etcd and real kube-apiservers as units of the masters, and a stub in the place of one of them."""
+"""Runs etcd and real API servers as systemd units on the control plane hosts, or a stub instead of an API server."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ FOLDER = "/etc/lab"
 CA_PATH = "/etc/kubernetes/pki/ca.crt"
 READY_SECONDS = 180
 
-# Ports of its own: an etcd that a role makes wants 2379 and 2380.
+# Separate ports, because the role etcd needs 2379 and 2380.
 ETCD_UNIT = """\
 [Unit]
 Description=Lab: etcd behind the API servers
@@ -79,7 +79,7 @@ RestartSec=1
 
 
 def apiservers(settings: Settings) -> Path:
-    """The masters that run have an API server that is ready, every host has their CA; returns an admin's kubeconfig."""
+    """Start an API server on each running control plane host, copy the CA to all hosts, and return the kubeconfig."""
     machine.install_packages({"openssl": "openssl"})
     with locked(settings.lock, f"another command changes the lab {settings.name}"):
         engine = open_engine(settings)
@@ -98,7 +98,7 @@ def apiservers(settings: Settings) -> Path:
 
 
 def stub(settings: Settings, name: str, code: int) -> None:
-    """Port 6443 of the host answers every request with this status over TLS, until `unstub`."""
+    """Respond with this status code on port 6443 of the host, until `unstub`."""
     if not 200 <= code <= 599:
         raise LabError(f"{code} is not an HTTP status that a server ends an answer with (expected 200 to 599)")
     engine, host = running_host(settings, name)
@@ -117,7 +117,7 @@ def stub(settings: Settings, name: str, code: int) -> None:
 
 
 def unstub(settings: Settings, name: str) -> None:
-    """Port 6443 of the host is the API server's again, if it has one."""
+    """Remove the stub, and start the host's API server again if it has one."""
     engine, host = running_host(settings, name)
     engine.execute(host.container, "systemctl stop lab-stub.service")
     installed = ("exec", host.container, "test", "-e", "/etc/systemd/system/lab-apiserver.service")
@@ -127,7 +127,7 @@ def unstub(settings: Settings, name: str) -> None:
 
 
 def _prepared(settings: Settings) -> Authority:
-    """The authority exists, and the inventory says that the API servers are the lab's."""
+    """Create the CA, and record in the inventory that the lab provides the API servers."""
     authority = Authority(settings)
     authority.prepare()
     Access(settings).publish(settings.hosts.values())
@@ -135,7 +135,7 @@ def _prepared(settings: Settings) -> Authority:
 
 
 def _programs(settings: Settings) -> dict[str, str]:
-    """Program → its path inside the hosts, which see the cache of programs read-only."""
+    """Return the path of each binary on the hosts, which mount the cache read-only."""
     names = ("etcd", "kube-apiserver")
     folders = fetch(*names)
     mounted = settings.cache / "programs"
@@ -183,7 +183,7 @@ def _server_files(authority: Authority, host: Host) -> str:
 
 
 def _await_ready(authority: Authority, hosts: list[Host]) -> None:
-    """Every API server answers /readyz with 200 over verified TLS."""
+    """Wait until every API server responds to /readyz with 200 over verified TLS."""
     say(f"waiting for the API servers of {', '.join(host.name for host in hosts)}")
     context = ssl.create_default_context(cafile=str(authority.ca))
     deadline = time.monotonic() + READY_SECONDS

@@ -1,7 +1,7 @@
-"""A provider's balancer: a box that holds .200 and forwards port 6443 to the masters without changing the source.
+"""Simulates a provider's load balancer: a container on .200 that forwards port 6443 and preserves the client address.
 
-The masters' answers go back through the box, as a provider's network sees to. A connection that comes back to the
-master it started from is lost there: the kernel drops packets from outside that claim the host's own address.
+Responses return through the container, as in a provider's network. A hairpin connection fails, because the kernel
+drops incoming packets that have the host's own address as their source.
 """
 
 from __future__ import annotations
@@ -18,8 +18,8 @@ from quorum_lab.settings import Settings
 PROGRAM = Path(__file__).resolve().parents[1] / "guest" / "balancer.py"
 UNIT = "lab-balancer-route.service"
 
-# What the hosts answer on port 6443 takes the way back through the box; all else goes straight. The way has an address
-# of its own, because a host may hold the balancer's.
+# Only responses from port 6443 are routed through the load balancer. Their gateway has a separate address,
+# because a host may hold that of the load balancer.
 GATEWAY_BYTE = 201
 ROUTE_UNIT = """\
 [Unit]
@@ -42,7 +42,7 @@ WantedBy=multi-user.target
 
 
 def balancer_up(settings: Settings) -> None:
-    """The box runs and forwards to those masters whose port 6443 answers."""
+    """Start the load balancer, and route the responses of the control plane through it."""
     with locked(settings.lock, f"another command changes the lab {settings.name}"):
         engine = open_engine(settings)
         masters = [host for host in running_hosts(engine, settings) if host.is_master]
@@ -57,7 +57,7 @@ def balancer_up(settings: Settings) -> None:
 
 
 def balancer_down(settings: Settings) -> None:
-    """The box is gone, and with it the way back on the masters that run."""
+    """Remove the load balancer, and its routes on the running hosts."""
     with locked(settings.lock, f"another command changes the lab {settings.name}"):
         engine = open_engine(settings)
         engine.remove(_container(settings), check=False)

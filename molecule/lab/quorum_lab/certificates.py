@@ -1,4 +1,4 @@
-"""The lab's own certificate authority: the API servers' certificates and an administrator's, made on this machine."""
+"""The lab's CA, which issues the certificates of the API servers and of an administrator."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ DAYS = ("-days", "365")
 
 @dataclass(frozen=True)
 class Authority:
-    """The folder of one lab's certificates; what is there is never made again."""
+    """The directory with the certificates of one lab. Existing files are reused."""
 
     settings: Settings
 
@@ -57,7 +57,7 @@ class Authority:
         return self.settings.state / "kubeconfig"
 
     def prepare(self) -> None:
-        """The authority, the key of the service accounts and the administrator's kubeconfig exist."""
+        """Create the CA, the service account key and the administrator's kubeconfig."""
         self.folder.mkdir(parents=True, exist_ok=True)
         if not self.ca.exists():
             configuration = self.folder / "ca.cnf"
@@ -74,7 +74,7 @@ class Authority:
         self._write_kubeconfig()
 
     def server(self, host: Host) -> tuple[Path, Path]:
-        """Certificate and key of the API server on this host, good for every way that leads to it."""
+        """Return the certificate and key of the host's API server, valid for all addresses that lead to it."""
         settings = self.settings
         names = [API_NAME, "localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc"]
         names += ["kubernetes.default.svc.cluster.local"]

@@ -1,8 +1,8 @@
-"""What a host of the lab needs to be a node, beyond what a host on its own hardware needs.
+"""What a host in a container needs to be a Kubernetes node.
 
-containerd's layers cannot lie on the layers of the host's own container: they get a volume. Where the machine's cgroup
-version 2 has no controllers (hybrid cgroups), containerd and kubelet run in a view of version 1, and where the limits
-of a process cannot be raised, their units ask for less. The roles see none of it but ordinary variables.
+containerd gets a volume, because its overlay mounts cannot be nested in those of the host. With hybrid cgroups,
+containerd and the kubelet run in a view of cgroup v1. If resource limits cannot be raised, their units request
+lower ones. The roles see only ordinary variables.
 """
 
 from __future__ import annotations
@@ -57,17 +57,17 @@ SHARED_DISK = {
     "evictionHard": {"memory.available": "100Mi", "imagefs.available": "1Gi", "nodefs.available": "1Gi"},
 }
 
-# By its name alone, like containerd: packages bring programs to another folder than releases do.
+# No absolute path, because packages and release archives install into different directories.
 KUBELET = "kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS"
 
 
 def engine_options(settings: Settings) -> list[str]:
-    """Options of the container engine: the programs, and a place where layers can lie."""
+    """Return the engine's options that mount the binaries and containerd's volume."""
     return ["--volume", f"{settings.cache / 'programs'}:{PROGRAMS_MOUNT}:ro", "--volume", "/var/lib/containerd"]
 
 
 def host_script(settings: Settings, host: Host) -> str:
-    """A shell script after which containerd and kubelet can be installed on the host and run."""
+    """Return a shell script that prepares a host for containerd and the kubelet."""
     parts = []
     units = {"containerd": ("", "containerd"), "kubelet": (" containerd.service", KUBELET)}
     if machine.needs_cgroup_view():
@@ -84,13 +84,13 @@ def host_script(settings: Settings, host: Host) -> str:
 
 
 def variables() -> dict[str, Any]:
-    """Inventory variables: where the programs are, and what this machine cannot give to containerd and kubelet."""
+    """Return the inventory variables for the source of the binaries and for the limitations of this machine."""
     found: dict[str, Any] = {
         "kube_source": "local",
         "kube_source_dir": PROGRAMS_MOUNT,
         "kube_source_remote": True,
         "container_runtime_image_archives": ["{{ kube_source_dir }}/images-v{{ kube_version }}/*.tar"],
-        # The host's own name space of the network does not hold this setting.
+        # The host's network namespace does not have this setting.
         "kubeadm_kube_proxy_configuration": {"conntrack": {"maxPerCore": 0, "min": 0}},
         "kubeadm_kubelet_configuration": SHARED_DISK,
         "etcd_backup_min_free_percent": 0,
@@ -109,7 +109,7 @@ def variables() -> dict[str, Any]:
 
 
 def remove_groups(settings: Settings) -> None:
-    """The groups of the lab's hosts are gone from the machine's trees; their processes end a little after the hosts."""
+    """Remove the cgroups of the lab's hosts, whose processes exit shortly after the hosts."""
     if not machine.needs_cgroup_view():
         return
     deadline = time.monotonic() + GROUP_SECONDS

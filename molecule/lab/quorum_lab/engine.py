@@ -1,4 +1,4 @@
-"""The container engine: podman, or docker where only that exists. The few places where the two differ are here."""
+"""The container engine: podman, or else docker. All differences between the two are in this file."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ DOCKER_PACKAGES = {"ip": "iproute2", "nsenter": "util-linux", "ssh-keygen": "ope
 # A privileged container could set the machine's clock.
 KEEP_CLOCK = ("setpriv", "--bounding-set", "-sys_time", "--")
 
-# Where cgroups cannot do what podman asks by default.
+# For machines whose cgroups do not support podman's defaults.
 PODMAN_CONFIGURATION = """\
 [containers]
 pids_limit = 0
@@ -45,14 +45,14 @@ events_logger = "file"
 
 @dataclass(frozen=True)
 class Engine:
-    """Calls of the engine's command line, all of them in the right mount namespace."""
+    """Runs the engine's commands in the right mount namespace."""
 
     kind: str
     prefix: tuple[str, ...]
     environment: tuple[tuple[str, str], ...]
 
     def command(self, *arguments: str) -> list[str]:
-        """The command line as it can be given to any program that starts others."""
+        """Return the complete command line, for callers that run it themselves."""
         variables = [f"{name}={value}" for name, value in self.environment]
         return [*(["env", *variables] if variables else []), *self.prefix, self.kind, *arguments]
 
@@ -62,19 +62,19 @@ class Engine:
         return run(self.command(*arguments), stdin=stdin, check=check, timeout=timeout)
 
     def execute(self, container: str, script: str, *, check: bool = True, timeout: float = 120) -> str:
-        """What the shell script prints that runs as root in the container."""
+        """Run a shell script as root in the container, and return its output."""
         return self.run("exec", "-i", container, "sh", "-eu", stdin=script, check=check, timeout=timeout).stdout
 
     def states(self, lab: str) -> dict[str, str]:
-        """Container name → state (created, running, exited …) of every container of the lab."""
+        """Return the state of each container of the lab by name, such as running or exited."""
         listed = self.run("ps", "--all", "--quiet", "--filter", f"label={LABEL}={lab}").stdout.split()
         columns = "{{.Name}}\t{{.State.Status}}"
-        # A container that another command removes meanwhile is not in the answer, and no error.
+        # Skip a container that another command removes in the meantime.
         said = self.run("container", "inspect", "--format", columns, *listed, check=False).stdout if listed else ""
         return {name.lstrip("/"): state for name, state in (line.split("\t") for line in said.splitlines())}
 
     def is_idle(self) -> bool:
-        """No lab has a host."""
+        """Return whether no lab has a host."""
         return not self.run("ps", "--all", "--quiet", "--filter", f"label={LABEL}").stdout.strip()
 
     def has_image(self, image: str) -> bool:
@@ -91,7 +91,7 @@ class Engine:
         return found
 
     def create_network(self, settings: Settings) -> None:
-        """The lab's bridge, with the machine as gateway and no name server of the engine's in between."""
+        """Create the lab's bridge, with the machine as its gateway and without the engine's DNS server."""
         own = (
             ["--disable-dns"] if self.kind == "podman" else ["-o", f"com.docker.network.bridge.name={settings.bridge}"]
         )
@@ -101,7 +101,7 @@ class Engine:
         self.run("network", "create", "--label", f"{LABEL}={settings.name}", *own, *address, settings.network)
 
     def start_host(self, settings: Settings, host: Host, image: str, options: Sequence[str]) -> None:
-        """The host boots; its name, its addresses and its container stay the same for the lab's life."""
+        """Boot a host. It keeps its name, addresses and container as long as the lab exists."""
         if self.kind == "podman":
             own = ["--systemd=always", "--no-hosts"]
         else:
@@ -117,13 +117,13 @@ class Engine:
         )
 
     def remove(self, *containers: str, check: bool = True) -> None:
-        """The containers are gone at once, and what was stored with them."""
+        """Remove the containers and their volumes immediately."""
         at_once = ["--time", "0"] if self.kind == "podman" else []
         self.run("rm", "--force", "--volumes", *at_once, *containers, check=check)
 
 
 def network_subnets(network: dict[str, Any]) -> list[Network]:
-    """The networks, of both families, of what `network inspect` says."""
+    """Return the IPv4 and IPv6 subnets in the output of `network inspect`."""
     podman = [entry.get("subnet") for entry in network.get("subnets") or []]
     docker = [entry.get("Subnet") for entry in (network.get("IPAM") or {}).get("Config") or []]
     return [ipaddress.ip_network(text) for text in podman + docker if text]
@@ -134,12 +134,12 @@ def network_name(network: dict[str, Any]) -> str:
 
 
 def network_interface(network: dict[str, Any]) -> str | None:
-    """The bridge's interface name of what `network inspect` says."""
+    """Return the name of the bridge in the output of `network inspect`."""
     return network.get("network_interface") or (network.get("Options") or {}).get("com.docker.network.bridge.name")
 
 
 def open_engine(settings: Settings, *, install: bool = False) -> Engine:
-    """The engine that was asked for or found; with `install` it and what it needs are installed when missing."""
+    """Return the requested or detected engine. With `install`, install it and its dependencies if they are missing."""
     machine.require_root()
     kind = settings.engine or _found_engine()
     if install:
@@ -154,7 +154,7 @@ def open_engine(settings: Settings, *, install: bool = False) -> Engine:
 
 
 def has_engine(settings: Settings) -> bool:
-    """Where there is no engine, there is no lab."""
+    """Return whether an engine is installed. Without one, no lab can exist."""
     return shutil.which(settings.engine or _found_engine()) is not None
 
 

@@ -1,8 +1,8 @@
-"""Files that the lab writes in a host."""
+"""Writes files on the hosts of the lab."""
 
 
 def put(path: str, text: str, mode: int) -> str:
-    """Shell lines that write the file with a rename at the end."""
+    """Return shell commands that write the file atomically."""
     folder = path.rpartition("/")[0]
     return (
         f"mkdir -p {folder}\n(umask 077; cat > {path}.new <<'LAB-END'\n{text.rstrip()}\nLAB-END\n)\n"

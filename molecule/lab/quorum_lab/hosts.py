@@ -1,4 +1,4 @@
-"""The life of the hosts: up, down, kill, start, unplug, plug."""
+"""The life cycle of the hosts: up, down, kill, start, unplug, plug."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ BOOT_SECONDS = 90
 
 @dataclass(frozen=True)
 class HostStatus:
-    """What `lab status` tells of one host."""
+    """What `lab status` shows for one host."""
 
     name: str
     address: str
@@ -29,7 +29,7 @@ class HostStatus:
 
 
 def up(settings: Settings, names: Sequence[str], distro: str | None) -> None:
-    """The named hosts run, are reachable over ssh and are described by the connection inventory."""
+    """Start the named hosts, set up SSH access, and add them to the inventory."""
     wanted = [settings.host(name) for name in names]
     with locked(settings.lock, f"another command changes the lab {settings.name}"):
         engine = open_engine(settings, install=True)
@@ -49,7 +49,7 @@ def up(settings: Settings, names: Sequence[str], distro: str | None) -> None:
 
 
 def down(settings: Settings) -> None:
-    """Nothing of this lab is left: containers, network, files. What other labs share (image, programs) stays."""
+    """Remove the containers, network and files of this lab. The shared image and binaries stay."""
     if not has_engine(settings):
         shutil.rmtree(settings.state, ignore_errors=True)
         say(f"there was no lab {settings.name}")
@@ -71,14 +71,14 @@ def down(settings: Settings) -> None:
 
 
 def kill(settings: Settings, name: str) -> None:
-    """The host is dead at once, as by a pulled plug: not even the kernel's goodbye to its connections gets out."""
+    """Stop the host like a power failure: it does not even close its connections."""
     engine, host = running_host(settings, name)
     _set_link(engine, host, "down")
     engine.run("kill", "--signal", "KILL", host.container)
 
 
 def start(settings: Settings, name: str) -> None:
-    """The host that was killed runs again with the disk it had."""
+    """Boot a killed host with its previous disk."""
     engine = open_engine(settings)
     host = existing_host(engine, settings, name)
     if engine.states(settings.name)[host.container] != "running":
@@ -93,17 +93,17 @@ def wipe(settings: Settings, name: str) -> None:
 
 
 def unplug(settings: Settings, name: str) -> None:
-    """The host runs on with no carrier on its network interface."""
+    """Disconnect the host from the network, and leave it running."""
     _set_link(*running_host(settings, name), "down")
 
 
 def plug(settings: Settings, name: str) -> None:
-    """The host's network interface has its carrier again."""
+    """Connect the host to the network again."""
     _set_link(*running_host(settings, name), "up")
 
 
 def status(settings: Settings) -> list[HostStatus]:
-    """Every host of the lab that was ever started."""
+    """Return the status of every host that has ever been started."""
     engine = open_engine(settings)
     states = engine.states(settings.name)
     return [
@@ -135,7 +135,7 @@ def running_hosts(engine: Engine, settings: Settings) -> list[Host]:
 
 
 def _refuse_clashes(engine: Engine, settings: Settings) -> None:
-    """A network that exists and overlaps is an error before anything is changed."""
+    """Fail before any change if an existing network overlaps that of the lab."""
     own_interfaces: set[str] = set()
     clashes = []
     for network in engine.networks():
@@ -160,7 +160,7 @@ def _refuse_clashes(engine: Engine, settings: Settings) -> None:
 
 
 def _distro(settings: Settings, wanted: str | None) -> str:
-    """The release that was asked for or that the lab already runs; all hosts of a lab run the same."""
+    """Return the requested Debian release, or the one that the lab runs. All hosts of a lab run the same."""
     record = settings.state / "distro"
     found = record.read_text() if record.exists() else wanted or DISTROS[0]
     if wanted and wanted != found:
@@ -183,7 +183,7 @@ def _boot(engine: Engine, settings: Settings, host: Host, image: str) -> None:
 
 
 def _open(engine: Engine, settings: Settings, access: Access, wanted: Sequence[Host]) -> None:
-    """The wanted hosts and the others that run can be logged in to; those that were killed stay known."""
+    """Set up SSH access to the requested and the running hosts. Killed hosts stay in the inventory."""
     for host in dict.fromkeys([*wanted, *running_hosts(engine, settings)]):
         _await_boot(engine, settings, host)
         script = f"{containers.host_script(settings, host)}\n{access.host_script()}"
@@ -193,7 +193,7 @@ def _open(engine: Engine, settings: Settings, access: Access, wanted: Sequence[H
 
 
 def _await_boot(engine: Engine, settings: Settings, host: Host) -> None:
-    """systemd says `running`; units that failed are told, and nothing waits longer than BOOT_SECONDS."""
+    """Wait up to BOOT_SECONDS until systemd has booted the host, and report failed units."""
     deadline = time.monotonic() + BOOT_SECONDS
     while True:
         done = engine.run("exec", host.container, "systemctl", "is-system-running", check=False)
@@ -216,7 +216,7 @@ def _set_link(engine: Engine, host: Host, direction: str) -> None:
 
 
 def _link(engine: Engine, host: Host) -> dict[str, str]:
-    """The machine's end of the cable to the host's eth0."""
+    """Return the machine's end of the veth pair of the host's eth0."""
     index = int(engine.execute(host.container, "cat /sys/class/net/eth0/iflink"))
     for link in json.loads(run(["ip", "-json", "link"]).stdout):
         if link["ifindex"] == index:

@@ -1,7 +1,7 @@
-"""The image of a host: Debian with systemd, sshd and Python, and nothing that a role of ours would install.
+"""The image of a host: Debian with systemd, sshd and Python, and nothing that a role installs.
 
-The base comes from an image registry where one answers, else from mmdebstrap. The image is kept by the engine under a
-tag that is made from the recipe's content, so it is built once for each recipe, release and package mirror.
+The base comes from an image registry if one is reachable, and otherwise from mmdebstrap. The tag is a hash of the
+recipe, so the image is built once for each recipe, release and package mirror.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ PACKAGES = (
     *("iproute2", "iputils-ping", "iputils-arping", "kmod", "netbase", "nftables", "openssl", "perl", "procps"),
 )
 
-# Downloaded but not installed: five hosts times many scenarios would ask the mirror each time.
+# Downloaded but not installed, so that the hosts do not fetch them from the mirror in every scenario.
 DOWNLOADED = (
     *("cloud-init", "conntrack", "etcd-client", "etcd-server", "ethtool", "haproxy", "iptables", "keepalived"),
     *("runc", "socat"),
@@ -142,7 +142,7 @@ rm -f /var/lib/dbus/machine-id
 
 
 def ensure_image(engine: Engine, distro: str, cache: Path) -> str:
-    """The name of an image that is there afterwards."""
+    """Build the image if it is missing, and return its name."""
     recipe = _recipe(distro)
     image = f"localhost/quorum-kube-host:{distro}-{hashlib.sha256(recipe.encode()).hexdigest()[:12]}"
     if engine.has_image(image):
@@ -154,7 +154,7 @@ def ensure_image(engine: Engine, distro: str, cache: Path) -> str:
 
 
 def remove_images(engine: Engine) -> list[str]:
-    """The images that are gone afterwards: all of ours that no host runs."""
+    """Remove the lab's images that no host uses, and return them."""
     columns = "{{.Repository}}:{{.Tag}}"
     found = engine.run("images", "--format", columns, "--filter", "reference=localhost/quorum-kube-*").stdout.split()
     return [image for image in found if engine.run("rmi", image, check=False).returncode == 0]
@@ -181,7 +181,7 @@ def _build(engine: Engine, distro: str, recipe: str, image: str, cache: Path) ->
     say(f"building the host image of Debian {distro}")
     builder = f"quorum-lab-build-{distro}-{os.getpid()}"
     try:
-        # `chroot` would not do: packages of the recipe want /proc and /dev, and the network of the machine.
+        # `chroot` is not enough: the packages need /proc, /dev and the machine's network.
         options = ["--network", "host", "--privileged", *machine.resource_limits()]
         command = engine.command("run", "--interactive", "--name", builder, *options, base, "sh", "-eu")
         run_verbose(command, stdin=recipe)
@@ -233,7 +233,7 @@ def _bootstrapped_image(engine: Engine, distro: str, cache: Path) -> str:
 
 
 def _machine_release() -> str:
-    """The machine's own release name, or an empty text when it is no Debian."""
+    """Return the code name of the machine's Debian release, or "" on another distribution."""
     try:
         text = Path("/etc/os-release").read_text()
     except OSError:
@@ -243,7 +243,7 @@ def _machine_release() -> str:
 
 
 def _machine_sources() -> list[tuple[str, str]]:
-    """(URI, suite) of every package source that apt on this machine uses."""
+    """Return (URI, suite) of every apt source of this machine."""
     pairs = []
     for path in sorted([Path("/etc/apt/sources.list"), *Path("/etc/apt/sources.list.d").glob("*")]):
         if path.suffix not in (".list", ".sources") or not path.is_file():
@@ -267,7 +267,7 @@ def _deb822_sources(text: str) -> list[tuple[str, str]]:
 
 
 def _mirror(sources: list[tuple[str, str]], release: str) -> tuple[str, str]:
-    """The URIs of Debian and of its security updates: the machine's own where it is a Debian, else the public ones."""
+    """Return the URIs of Debian and its security updates: the machine's if it runs Debian, else the public ones."""
     main = [uri for uri, suite in sources if release and suite == release]
     security = [uri for uri, suite in sources if release and suite == f"{release}-security"]
     return (
@@ -286,7 +286,7 @@ def _apt_sources(distro: str, sources: list[tuple[str, str]], release: str) -> s
 
 
 def _apt_configuration() -> str:
-    """Proxy and transport settings of this machine's apt, which the hosts behind it need as well."""
+    """Return the proxy and transport settings of this machine's apt, which the hosts need too."""
     wanted = re.compile(r'^Acquire::(https?::(?!Proxy-Auto-Detect|User-Agent)\S*|Check-\S*|ForceIPv4) "[^"]+";$')
     lines = run(["apt-config", "dump"], check=False).stdout.splitlines() if shutil.which("apt-config") else []
     kept = [line for line in lines if wanted.match(line)]

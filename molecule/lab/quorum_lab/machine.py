@@ -1,7 +1,7 @@
-"""The machine under the lab: what it can do, and the little that is prepared on it.
+"""Inspects and prepares the machine that runs the lab.
 
-Only two things outlive the labs: packages that were missing, and fs.inotify.max_user_instances when it was too low.
-A machine with hybrid cgroups gets a mount namespace for the container engine alone; its other mounts stay as they are.
+Only two changes outlive the labs: installed packages, and a raised fs.inotify.max_user_instances.
+With hybrid cgroups, the container engine gets its own mount namespace, so the machine's mounts stay unchanged.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ CAP_SYS_RESOURCE = 24
 
 
 class Users:
-    """The commands that use the namespace now: each holds a shared lock to its end."""
+    """The commands that use the namespace. Each holds a shared lock until it exits."""
 
     def __init__(self) -> None:
         self._handle: IO[str] | None = None
@@ -61,7 +61,7 @@ def require_root() -> None:
 
 
 def install_packages(programs: dict[str, str]) -> None:
-    """Every program (name → Debian package) is there; what is missing is installed with apt and told in one line."""
+    """Install missing programs with apt, and report that. The argument maps each program to its Debian package."""
     missing = sorted({package for program, package in programs.items() if not _has_program(program)})
     if not missing:
         return
@@ -81,7 +81,7 @@ def _has_program(program: str) -> bool:
 
 
 def raise_inotify_limit() -> None:
-    """Every systemd takes instances from one pool of the machine; the kernel's 128 end with the fifth host."""
+    """Raise the limit of inotify instances. All hosts share it, and the default of 128 is too low for five."""
     found = int(INOTIFY_INSTANCES.read_text())
     if found >= INOTIFY_NEEDED:
         return
@@ -96,7 +96,7 @@ def raise_inotify_limit() -> None:
 
 
 def resource_limits() -> list[str]:
-    """Options for the container engine on a machine where the limits of a process cannot be raised."""
+    """Return the engine's options for a machine on which resource limits cannot be raised."""
     if not has_fixed_limits():
         return []
     options = []
@@ -108,7 +108,7 @@ def resource_limits() -> list[str]:
 
 
 def has_fixed_limits() -> bool:
-    """The limits of a process, and how soon the kernel ends it for memory, cannot be raised here."""
+    """Return whether processes cannot raise their resource limits or lower their OOM score."""
     return not _has_capability(CAP_SYS_RESOURCE)
 
 
@@ -122,27 +122,27 @@ def has_pure_cgroup2() -> bool:
 
 
 def has_pids_controller() -> bool:
-    """False where the one cgroup2 tree cannot count processes, and a container engine must not ask it to."""
+    """Return False if the cgroup v2 tree lacks the pids controller, so the engine must not set that limit."""
     controllers = Path("/sys/fs/cgroup/cgroup.controllers")
     return controllers.exists() and "pids" in controllers.read_text().split()
 
 
 def needs_cgroup_view() -> bool:
-    """The controllers that containers need are not in the tree of version 2 that the hosts see."""
+    """Return whether the cgroup v2 tree of the hosts lacks the controllers that containers need."""
     controllers = Path("/sys/fs/cgroup/cgroup.controllers")
     return not (controllers.exists() and {"cpu", "memory"} <= set(controllers.read_text().split()))
 
 
 def _mounts() -> list[tuple[str, str]]:
-    """Mount point and file system type of every mount, the later ones on top."""
+    """Return the mount point and file system type of every mount. Later mounts hide earlier ones."""
     lines = Path("/proc/self/mountinfo").read_text().splitlines()
     return [(line.split()[4], line.split(" - ")[1].split()[0]) for line in lines]
 
 
 def engine_namespace() -> list[str]:
-    """The command to put before the engine's own: empty, or one that enters the namespace with a pure cgroup2 mount.
+    """Return the command prefix that enters the mount namespace with only cgroup v2; empty if none is needed.
 
-    It is one lasting namespace for all labs, because podman keeps the network namespaces of its containers as mounts.
+    All labs share one persistent namespace, because podman keeps the network namespaces of its containers as mounts.
     """
     if has_pure_cgroup2():
         return []
@@ -155,7 +155,7 @@ def engine_namespace() -> list[str]:
 
 
 def drop_namespace() -> None:
-    """The namespace is gone, unless another command of any lab uses it right now."""
+    """Remove the namespace, unless a command of any lab is using it."""
     with locked(LOCK, "another lab prepares this machine"):
         if (str(NAMESPACE), "nsfs") in _mounts() and _USERS.is_alone():
             run(["umount", str(NAMESPACE)])
@@ -171,7 +171,7 @@ def _make_namespace() -> None:
     NAMESPACE.touch()
     script = "umount -R /sys/fs/cgroup && mount -t cgroup2 cgroup2 /sys/fs/cgroup"
     command = ["unshare", f"--mount={NAMESPACE}", "--propagation", "private", "sh", "-c", script]
-    # A namespace can only be bound below one with a lower number, and the numbers come from ranges of each processor.
+    # A namespace can only be bound inside one with a lower ID, and each CPU assigns IDs from its own range.
     attempts = [command, *(["taskset", "-c", str(cpu), *command] for cpu in sorted(os.sched_getaffinity(0)))]
     for attempt in attempts:
         last = run(attempt, check=False)
@@ -181,14 +181,14 @@ def _make_namespace() -> None:
 
 
 def require_ip6() -> None:
-    """The hosts of a lab can have IPv6 addresses."""
+    """Fail unless the hosts of a lab can have IPv6 addresses."""
     found = IP6_SWITCH.read_text().strip() if IP6_SWITCH.exists() else "not there"
     if found != "0":
         raise LabError(f"QUORUM_LAB_IPV6: {IP6_SWITCH} is {found} (expected 0: new interfaces have IPv6)")
 
 
 def network_clashes(subnet: Network, own_interfaces: set[str]) -> list[str]:
-    """What of this machine already uses a part of the network, one sentence each."""
+    """Return a message for everything on this machine that already uses a part of the network."""
     clashes = []
     family = f"-{subnet.version}"
     for link in json.loads(run(["ip", "-json", family, "address"]).stdout):

@@ -1,4 +1,4 @@
-"""Running other programs, telling progress, and locks between two runs of the lab."""
+"""Subprocesses, progress messages, and locks between concurrent lab commands."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from quorum_lab.errors import LabError
 
 
 def say(text: str) -> None:
-    """One line of progress for the person who waits."""
+    """Print one line of progress."""
     print(f"{time.strftime('%H:%M:%S')}  {text}", file=sys.stderr, flush=True)
 
 
@@ -26,7 +26,7 @@ def run(
     timeout: float | None = None,
     env: dict[str, str] | None = None,
 ) -> subprocess.CompletedProcess[str]:
-    """The finished program with its output; with `check` a failure is an error that shows the end of that output."""
+    """Run a command and return its result. With `check`, a failure raises an error with the end of the output."""
     try:
         done = subprocess.run(
             command,
@@ -60,7 +60,7 @@ def run_verbose(command: Sequence[str], *, stdin: str = "", env: dict[str, str] 
 
 @contextmanager
 def locked(path: Path, waiting_for: str) -> Iterator[None]:
-    """Holds the lock file; a second run waits for the first and says so."""
+    """Hold the lock file. A second command reports that it waits for the first."""
     path.parent.mkdir(parents=True, exist_ok=True)
     with path.open("a") as handle:
         try:
@@ -72,7 +72,7 @@ def locked(path: Path, waiting_for: str) -> Iterator[None]:
 
 
 def write_file(path: Path, text: str, mode: int = 0o644) -> None:
-    """The file has exactly this content, also if the lab is killed in between."""
+    """Write the file atomically."""
     path.parent.mkdir(parents=True, exist_ok=True)
     temporary = path.with_name(f".{path.name}.new")
     temporary.write_text(text)

@@ -1,4 +1,4 @@
-"""Which lab is meant: its name, its network, its hosts and where its state lies."""
+"""The settings of a lab: its name, network, hosts and state directory."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ DEFAULT_NAME = "quorum"
 DEFAULT_SUBNET = "172.19.170.0/24"
 DISTROS = ("bookworm", "trixie")
 
-# The guides' five hosts by the last byte of their address, and the two addresses of the API beside them.
+# The last byte of the address of the guides' five hosts, and of the two API endpoints.
 HOST_BYTES = {"master-1": 183, "master-2": 184, "master-3": 185, "node-1": 186, "node-2": 187}
 GATEWAY_BYTE = 1
 VIP_BYTE = 100
@@ -29,7 +29,7 @@ DOMAIN = "k8s.example.com"
 
 @dataclass(frozen=True)
 class Host:
-    """One host of the lab; its container carries the lab's name in front."""
+    """One host of the lab. The name of its container starts with the lab's name."""
 
     name: str
     address: str
@@ -44,7 +44,7 @@ class Host:
 
 @dataclass(frozen=True)
 class Settings:
-    """Everything that the environment decides about a lab."""
+    """The settings that come from the environment."""
 
     name: str
     subnet: ipaddress.IPv4Network
@@ -54,13 +54,13 @@ class Settings:
 
     @property
     def subnet6(self) -> ipaddress.IPv6Network:
-        """The same digits, so no two labs share it: fd00:172:19:170::/64 beside 172.19.170.0/24."""
+        """The IPv6 subnet. It has the digits of the IPv4 one: fd00:172:19:170::/64 for 172.19.170.0/24."""
         groups = str(self.subnet.network_address).split(".")[:3]
         return ipaddress.IPv6Network(f"fd00:{':'.join(groups)}::/64")
 
     @property
     def networks(self) -> list[Network]:
-        """The lab's network of each family, that of the cluster's own addresses last."""
+        """The lab's subnets. The last one has the addresses of the cluster."""
         return [self.subnet, self.subnet6] if self.has_ip6 else [self.subnet]
 
     @property
@@ -69,7 +69,7 @@ class Settings:
 
     @property
     def lock(self) -> Path:
-        """Beside the state, because the state goes away while others wait for the lock."""
+        """The lock file. It is outside the state directory, which can be deleted while other commands wait."""
         return self.cache / "lab" / f".{self.name}.lock"
 
     @property
@@ -78,7 +78,7 @@ class Settings:
 
     @property
     def bridge(self) -> str:
-        """The bridge's interface name: at most 15 characters, the same for the same lab."""
+        """The name of the bridge: at most 15 characters, and always the same for one lab."""
         return f"qlab-{zlib.crc32(self.name.encode()):08x}"
 
     @property
@@ -91,7 +91,7 @@ class Settings:
 
     @property
     def endpoint(self) -> str:
-        """The address that the masters' keepalived holds, of the family of the cluster's addresses."""
+        """The VIP, in the address family of the cluster."""
         return self.address6(VIP_BYTE) if self.has_ip6 else self.vip
 
     @property
@@ -106,7 +106,7 @@ class Settings:
         return str(self.subnet.network_address + byte)
 
     def address6(self, byte: int) -> str:
-        """The address with the same digits, ::183 for 183."""
+        """Return the IPv6 address with the same digits: ::183 for 183."""
         return str(self.subnet6.network_address + int(str(byte), 16))
 
     def host(self, name: str) -> Host:
@@ -122,7 +122,7 @@ class Settings:
 
 
 def read_settings(environ: Mapping[str, str]) -> Settings:
-    """The settings that the variables QUORUM_LAB_… and QUORUM_KUBE_CACHE ask for."""
+    """Return the settings from the variables QUORUM_LAB_… and QUORUM_KUBE_CACHE."""
     name = environ.get("QUORUM_LAB_NAME") or DEFAULT_NAME
     if not re.fullmatch(r"[a-z][a-z0-9-]{0,30}", name):
         raise LabError(f'QUORUM_LAB_NAME: "{name}" (expected a lower-case letter, then at most 30 of a-z, 0-9 and -)')

@@ -1,1 +1,1 @@
-"""The real programs and container images of the tests: where they come from, and how they are made."""
+"""Downloads or builds the real programs and container images that the tests run."""

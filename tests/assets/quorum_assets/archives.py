@@ -22,7 +22,7 @@ BASE_FILES = {
 
 @dataclass(frozen=True)
 class Image:
-    """What an image holds: programs and libraries by their path in it, links by theirs, and what it starts."""
+    """The content of an image: binaries, libraries and links by their paths, and its entry point."""
 
     name: str
     entrypoint: Sequence[str]
@@ -31,7 +31,7 @@ class Image:
 
 
 def write_archive(image: Image, target: Path) -> None:
-    """The archive is complete under its name, or not there; equal contents make an equal file."""
+    """Write the archive atomically. The same content gives the same bytes."""
     layer = target.with_name(f".{target.name}.layer")
     unfinished = target.with_name(f".{target.name}.new")
     try:
@@ -74,7 +74,7 @@ def write_archive(image: Image, target: Path) -> None:
 
 
 def _index(name: str, manifest: bytes) -> bytes:
-    """containerd's import takes the image's name from the first annotation."""
+    """Return the index. containerd takes the name of the image from its first annotation."""
     entry = {
         **_descriptor("application/vnd.oci.image.manifest.v1+json", manifest),
         "platform": {"architecture": arch(), "os": "linux"},

@@ -1,4 +1,4 @@
-"""Messages for the person who waits, and long commands that report their progress."""
+"""Progress messages, and long commands that report their progress."""
 
 from __future__ import annotations
 

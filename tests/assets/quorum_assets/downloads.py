@@ -1,5 +1,4 @@
-"""Files from the projects' servers, checked against the SHA-256 sums that the projects publish beside them, and against
-those of a file of pins where QUORUM_KUBE_PINS names one."""
+"""Downloads files, and verifies them with the published SHA-256 checksums and the pins in QUORUM_KUBE_PINS."""
 
 from __future__ import annotations
 
@@ -21,7 +20,7 @@ ARCH = {"x86_64": "amd64", "aarch64": "arm64"}
 
 
 def arch() -> str:
-    """This machine's architecture as the projects call it."""
+    """Return this machine's architecture as the projects name it."""
     machine = platform.machine()
     if machine not in ARCH:
         raise AssetError(f"no programs for {machine} (expected {' or '.join(ARCH)})")
@@ -37,13 +36,13 @@ def can_download(url: str) -> bool:
 
 
 def install(source: Path, target: Path) -> None:
-    """The program is complete and can be run under its name, or is not there at all."""
+    """Make the binary executable, and rename it into place."""
     source.chmod(0o755)
     source.replace(target)
 
 
 def download_program(url: str, target: Path) -> bool:
-    """One program with its sum at URL.sha256; False when the server cannot be reached."""
+    """Download a binary and verify it with URL.sha256. Return False if the server is unreachable."""
     published = read_url(f"{url}.sha256")
     if published is None:
         return False
@@ -54,7 +53,7 @@ def download_program(url: str, target: Path) -> bool:
 
 
 def download_archive(url: str, sums_url: str, members: Mapping[str, str], folder: Path) -> bool:
-    """Programs (name → member of the archive) are in the folder; False when the server cannot be reached."""
+    """Download an archive and extract `members` (binary → path in it). Return False if the server is unreachable."""
     published = read_url(sums_url)
     if published is None:
         return False
@@ -79,7 +78,7 @@ def download_archive(url: str, sums_url: str, members: Mapping[str, str], folder
 
 
 def agreed(url: str, published: str) -> str:
-    """The sum that the project publishes; with a file of pins, only when that has the same one."""
+    """Return the published checksum. With a file of pins, fail unless that has the same one."""
     pins = os.environ.get("QUORUM_KUBE_PINS", "")
     if not pins:
         return published
@@ -104,7 +103,7 @@ def read_url(url: str) -> str | None:
 
 
 def download(url: str, partial: Path, sha256: str) -> None:
-    """The file at `partial` has this sum; what an earlier run left of it is used."""
+    """Download the file to `partial` and verify its checksum. Resume an interrupted download."""
     for attempt in range(1, 4):
         try:
             _receive(url, partial)
@@ -127,7 +126,7 @@ def _receive(url: str, partial: Path) -> None:
         answer = urllib.request.urlopen(request, timeout=60)
     except urllib.error.HTTPError as error:
         error.close()
-        if error.code == 416:  # nothing is missing
+        if error.code == 416:  # the file is already complete
             return
         raise
     with answer, partial.open("ab" if answer.status == 206 else "wb") as output:

@@ -1,4 +1,4 @@
-"""The container images of a cluster, made from the programs that are here: no registry is needed."""
+"""Builds the container images of a cluster from local binaries, so that no registry is needed."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from quorum_assets.golang import UNOPTIMIZED, linker_flags, toolchain
 from quorum_assets.projects import COREDNS_OF, ETCD, KUBERNETES, minor
 
 REGISTRY = "registry.k8s.io"
-# What containerd starts by the role's default, and what kubeadm of an older release asks for besides.
+# The role's default sandbox image, and those that older versions of kubeadm also require.
 PAUSE = "3.10.2"
 PAUSE_OF = {"v1.33": "3.10", "v1.34": "3.10.1", "v1.35": "3.10.1"}
 WEB = "quorum.invalid/web:1"
@@ -29,7 +29,7 @@ PROGRAMS = (*CONTROL_PLANE, "kube-proxy", "coredns", "etcd", "etcdctl", "etcdutl
 SOURCES = Path(__file__).resolve().parents[1] / "container"
 OWN_PROGRAMS = ("pause", "web")
 
-# What kube-proxy starts, from this machine's packages.
+# The programs that kube-proxy runs, from this machine's packages.
 PROXY_TOOLS = {"nft": "nftables", "xtables-nft-multi": "iptables"}
 SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 SHELL_LIBRARY = Path(__file__).resolve().parents[3] / ".ci" / "lib.sh"
@@ -44,7 +44,7 @@ def coredns_version(kubernetes: str) -> str:
 
 
 def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path, cache: Path) -> None:
-    """Every archive in the folder is of these programs; those that are stay as they are."""
+    """Write the image archives of these binaries into the directory, unless they are up to date."""
     folder.mkdir(parents=True, exist_ok=True)
     for file, image in described({**programs, **own_programs(cache)}, versions).items():
         target = folder / f"{file}.tar"
@@ -58,7 +58,7 @@ def make(programs: Mapping[str, Path], versions: Mapping[str, str], folder: Path
 
 
 def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict[str, Image]:
-    """Name of the archive → image."""
+    """Return the images by the name of their archive."""
     kubernetes = versions[KUBERNETES.name]
     coredns = COREDNS_OF[minor(kubernetes)]
 
@@ -77,13 +77,13 @@ def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict
 
 
 def pauses(kubernetes: str) -> dict[str, str]:
-    """Name of the archive → version of pause, all the same program."""
+    """Return the versions of pause by the name of their archive. All contain the same binary."""
     older = PAUSE_OF.get(minor(kubernetes))
     return {"pause": PAUSE} | ({f"pause-{older}": older} if older else {})
 
 
 def own_programs(cache: Path) -> dict[str, Path]:
-    """The programs whose sources lie beside this file, in a folder that is named after those sources."""
+    """Build the test programs into a directory that is named after the hash of their sources."""
     digest = hashlib.sha256()
     for source in sorted(SOURCES.rglob("*")):
         if source.is_file():
@@ -99,7 +99,7 @@ def own_programs(cache: Path) -> dict[str, Path]:
 
 
 def proxy_image(name: str, kube_proxy: Path) -> Image:
-    """kube-proxy with nft, iptables and all libraries that these and iptables' extensions load."""
+    """Return an image of kube-proxy with nft, iptables, its extensions, and all their libraries."""
     tools = {name: _found(name, package) for name, package in PROXY_TOOLS.items()}
     extensions = sorted(_extensions_folder(tools["xtables-nft-multi"]).glob("*.so"))
     # Without protocols, nft lists "6" for "tcp", and a restarted kube-proxy deletes all its Services as unknown.
@@ -134,7 +134,7 @@ def _by_path(paths: Iterable[str]) -> dict[str, Path]:
 
 
 def libraries(programs: Iterable[Path]) -> list[str]:
-    """The shared libraries that the loader would load for these, the loader itself among them, by the paths it uses."""
+    """Return the shared libraries of these binaries and the dynamic loader, by the paths that the loader uses."""
     said = subprocess.run(["ldd", *map(str, programs)], capture_output=True, text=True, check=False).stdout
     found = set(re.findall(r"(?:=> |^\t)(/\S+) \(0x", said, re.MULTILINE))
     # ldd prints this for a position-independent binary without libraries, as from conda-forge. It needs the loader.
@@ -144,7 +144,7 @@ def libraries(programs: Iterable[Path]) -> list[str]:
 
 
 def fingerprint(image: Image) -> str:
-    """Changes with everything that the archive is made of, without reading the large files."""
+    """Return a text that changes with the content of the image, without reading the large files."""
     files = {
         path: [str(source), source.stat().st_size, source.stat().st_mtime_ns] for path, source in image.files.items()
     }

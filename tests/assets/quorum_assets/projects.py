@@ -1,4 +1,4 @@
-"""The projects whose programs the tests run: versions, official builds, and the packages of a build of our own."""
+"""The projects whose programs the tests run: their versions, their downloads, and how to build them."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ CNI_URL = "https://github.com/containernetworking/plugins/releases/download/{ver
 COREDNS_URL = "https://github.com/coredns/coredns/releases/download/{version}/{file}"
 COREDNS_MAIN = Path(__file__).resolve().parents[1] / "coredns" / "main.go"
 
-# Two builds at once: one uses the processor that the other leaves idle while it links.
+# Two builds at once: one uses the CPU that the other leaves idle while it links.
 BUILDS = threading.Semaphore(2)
 
 
@@ -87,7 +87,7 @@ def download_etcd(version: str, programs: Sequence[str], folder: Path) -> bool:
 
 
 def prepare_etcd(version: str, source: Path, go: Go) -> None:
-    """A module of our own that requires etcd's three programs: each is a module."""
+    """Create a module that requires etcd's three programs, each of which is a separate module."""
     (source / "go.mod").unlink(missing_ok=True)
     go.run(source, ["mod", "init", "quorum.invalid/etcd"])
     (source / "go.sum").write_text(PINNED_MODULES.read_text())
@@ -144,7 +144,7 @@ def coredns_command(_version: str, _program: str) -> list[str]:
 
 
 def program_of_module(name: str, version: str, module: str) -> Project:
-    """A program that is always built: what the module needs has the sums that it names itself."""
+    """Return a project that is always built. The module's own go.sum verifies its dependencies."""
     return Project(
         name,
         version,
@@ -208,7 +208,7 @@ CNI_PLUGINS = Project(
 # The CoreDNS version that kubeadm deploys, by Kubernetes minor version. `kubeadm upgrade` expects it.
 COREDNS_OF = {"v1.33": "v1.12.0", "v1.34": "v1.12.1", "v1.35": "v1.13.1", "v1.36": "v1.14.2", "v1.37": "v1.14.6"}
 COREDNS = Project("coredns", COREDNS_OF["v1.37"], ("coredns",), download_coredns, prepare_coredns, coredns_command)
-# What the benchmark of the gate compares it with.
+# The tools with which the benchmark compares the gate.
 OTHER_TOOLS = (
     program_of_module("kube-linter", "v0.8.3", "golang.stackrox.io/kube-linter"),
     program_of_module("kube-score", "v1.20.0", "github.com/zegl/kube-score"),

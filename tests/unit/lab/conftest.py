@@ -1,4 +1,4 @@
-"""The lab's and the assets' own files are found by path: they are programs beside the collection, not a part of it."""
+"""Adds the lab and the asset scripts to the import path, because they are not part of the collection."""
 
 import sys
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""What hosts get so that they can be nodes, on machines of different abilities."""
+"""How hosts are prepared as nodes, on machines with different limitations."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The asset script against a server of its own on loopback; the builds are proven by running it."""
+"""The asset script with a download server on loopback. No test here runs a build."""
 
 from __future__ import annotations
 

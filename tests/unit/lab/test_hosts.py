@@ -11,7 +11,7 @@ FAR = {"name": "far", "network_interface": "far0", "subnets": [{"subnet": "10.0.
 
 
 class Networks:
-    """A container engine that tells its networks, and that nobody may ask for anything else."""
+    """A container engine that only lists its networks."""
 
     def __init__(self, *networks):
         self.networks = lambda: list(networks)
@@ -24,7 +24,7 @@ def settings(tmp_path):
 
 @pytest.fixture
 def machine(monkeypatch):
-    """The machine itself, which uses networks only where a test says so; it tells the interfaces that were ours."""
+    """A machine with the clashes that a test sets. It records the interfaces that the lab reports as its own."""
     told = {}
 
     def clashes(subnet, own_interfaces):
@@ -36,7 +36,7 @@ def machine(monkeypatch):
 
 
 def start(monkeypatch, settings, *networks):
-    """What `lab up` refuses, with everything that would change the machine out of reach."""
+    """Return the error of `lab up`, with all changes to the machine disabled."""
     monkeypatch.setattr(hosts, "open_engine", lambda *_args, **_options: Networks(*networks))
     monkeypatch.setattr(hosts.machine, "require_ip6", lambda: None)
 
