@@ -1,6 +1,6 @@
 ---
 # Destroys the cluster, so it is the last step.
-- name: Test that mistakes do not spread, and that status shows them
+- name: Test that faults do not spread, and that status shows them
   hosts: localhost
   connection: local
   gather_facts: false

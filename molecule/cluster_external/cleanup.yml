@@ -4,7 +4,7 @@
   vars:
     kube_reset_confirm: true
 
-- name: Boot, with which the links and routes go that manifests have brought
+- name: Reboot to remove the links and routes of the pod network
   hosts: localhost
   connection: local
   gather_facts: false

@@ -38,7 +38,7 @@
       vars:
         arguments: "{{ current + ['--limit=kube_node', '--extra-vars=kube_ha_port=7443', 'quorum.kube.site'] }}"
 
-    - name: "F1: preflight shows the plan and both obstacles"
+    - name: "F1: preflight shows the plan and both problems"
       ansible.builtin.assert:
         that:
           - ran.rc != 0 and ran.stdout is not search('changed=[1-9]')

@@ -9,10 +9,10 @@
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", balancer, up]
       changed_when: true
 
-- name: Go on as the scenario cluster does
+- name: Run the preparation of the scenario cluster
   ansible.builtin.import_playbook: ../cluster/prepare.yml
 
-- name: Give the hosts a repository that has the binaries
+- name: Create a package repository with the binaries
   hosts: all
   gather_facts: false
   become: true

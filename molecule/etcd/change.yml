@@ -119,7 +119,7 @@
   vars:
     site: "{{ hostvars | quorum.kube.topology(groups) }}"
   tasks:
-    - name: "E28: a change with which etcd does not start"
+    - name: "E28: test a change that prevents etcd from starting"
       vars:
         etcd_members: "{{ site.etcd_members }}"
         etcd_cluster_name: "{{ site.cluster_name }}"

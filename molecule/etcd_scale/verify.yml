@@ -29,7 +29,7 @@
       register: grown
       failed_when: "not grown.healthy or grown.quorum != {'voters': 5, 'needed': 3, 'healthy': 5}"
 
-    - name: Lose a member's host with all that is on it
+    - name: Delete the host of a member with its disk
       ansible.builtin.shell:
         cmd: |
           systemctl kill -s KILL etcd
@@ -38,14 +38,14 @@
       delegate_to: node-1
       changed_when: true
 
-    - name: "E7 E9: the host comes back blank under its name, and a run that is limited to it makes it a member again"
+    - name: "E7 E9: a run with --limit joins the reinstalled host again"
       ansible.builtin.command:
         argv: "{{ five + ['quorum.kube.etcd', '--limit=node-1'] }}"
       delegate_to: localhost
       become: false
       changed_when: true
 
-    - name: The member has another ID at the same peer URL, and the others have theirs
+    - name: Verify that only this member has a new ID, at the same peer URL
       quorum.kube.etcd_cluster_info:
         members: "{{ members }}"
       register: replaced
@@ -97,7 +97,7 @@
       loop: [node-1, node-2]
       changed_when: true
 
-    - name: "E9: a third one does not leave while two are down, and the message has the numbers"
+    - name: "E9: removing a third member fails while two are down, and shows the numbers"
       quorum.kube.etcd_member:
         members: "{{ members }}"
         member: master-3
@@ -118,7 +118,7 @@
     - name: Start the writer
       ansible.builtin.include_tasks: ../etcd/steps/write.yml
 
-    - name: "E9: the two that are down leave"
+    - name: "E9: remove the two members that are down"
       ansible.builtin.command:
         argv: "{{ five + ['quorum.kube.etcd_remove', '-e', 'kube_etcd_remove=node-1,' ~ peer_url] }}"
       delegate_to: localhost
@@ -135,7 +135,7 @@
       register: shrunk
       failed_when: "not shrunk.healthy or shrunk.quorum != {'voters': 3, 'needed': 2, 'healthy': 3}"
 
-    - name: "M7: their keys are gone, their data is aside, and nothing of them runs"
+    - name: "M7: their keys are deleted, their data is moved aside, and their services are stopped"
       ansible.builtin.shell:
         cmd: "! systemctl is-active -q etcd etcd-backup.timer && test ! -e /etc/etcd/pki && ls -d /var/lib/etcd.before-*"
       delegate_to: "{{ item }}"

@@ -1,5 +1,5 @@
 ---
-- name: Upgrade from 3.5 to 3.7 and go back to 3.6 under a writer, then fill the cluster and heal it
+- name: Upgrade from 3.5 to 3.7 and downgrade under load, then fill and repair the cluster
   hosts: master-1
   gather_facts: false
   become: true
@@ -46,7 +46,7 @@
       register: upgraded
       failed_when: "not upgraded.healthy or upgraded.members | map(attribute='status.version') | unique != ['3.7.3']"
 
-    - name: "E19: no start of the last release warned of a flag"
+    - name: "E19: the last version has logged no warning about a flag"
       ansible.builtin.shell:
         cmd: journalctl -q -o cat -u etcd _PID=$(systemctl show -P MainPID etcd)
       register: log

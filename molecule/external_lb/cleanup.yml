@@ -7,7 +7,7 @@
     kube_ha_mode: keepalived
     kube_ha_port: 8443
   tasks:
-    - name: Change it with those parts of site that it concerns, twice
+    - name: Run the playbooks hosts and load_balancer twice
       ansible.builtin.command:
         argv: "{{ ['ansible-playbook'] + inventories + ['--extra-vars', mode | to_json, 'quorum.kube.hosts', 'quorum.kube.load_balancer'] }}"
       vars:
@@ -38,13 +38,13 @@
         address: "{{ kube_ha_address }}"
       register: balancer
 
-    - name: One host does
+    - name: Verify that one host holds the VIP
       ansible.builtin.assert:
         that: ansible_play_hosts | map('extract', hostvars, ['balancer', 'holds_vip']) | select | length == 1
         quiet: true
       run_once: true
 
-- name: Verify that nothing of it is left
+- name: Verify that nothing remains
   hosts: all
   gather_facts: false
   tasks:

@@ -30,5 +30,5 @@
     - name: Verify the host and its connections
       ansible.builtin.include_tasks: steps/verify_host.yml
 
-    - name: A control plane node whose own API server is dead has no other way with this method; the others notice nothing
+    - name: Verify that only the node with the dead API server has no endpoint
       ansible.builtin.include_tasks: steps/dead_api_server.yml

@@ -28,7 +28,7 @@
     - name: Verify the host and its connections
       ansible.builtin.include_tasks: steps/verify_host.yml
 
-    - name: A dead API server is not noticed by any host
+    - name: Verify that a dead API server affects no host
       ansible.builtin.include_tasks: steps/dead_api_server.yml
 
 - name: Reboot a control plane node

@@ -1,5 +1,5 @@
 ---
-- name: Put real API servers behind a load balancer that cannot hairpin
+- name: Set up API servers behind a load balancer that cannot hairpin
   hosts: localhost
   connection: local
   gather_facts: false
@@ -14,7 +14,7 @@
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", balancer, up]
       changed_when: true
 
-- name: Give one control plane node a firewall that does not know the load balancer's health checks
+- name: Configure a firewall that drops the health checks on one node
   hosts: kube_control_plane[1]
   gather_facts: false
   tasks:
@@ -22,7 +22,7 @@
       ansible.builtin.package:
         name: nftables
 
-    - name: Write its rules
+    - name: Write the firewall rules
       ansible.builtin.copy:
         dest: /etc/nftables.conf
         mode: "0755"
@@ -39,7 +39,7 @@
             }
           }
 
-    - name: Load them
+    - name: Load the firewall rules
       ansible.builtin.systemd_service:
         name: nftables.service
         state: restarted
@@ -54,7 +54,7 @@
         name: nftables
         state: absent
 
-- name: Show that the hairpin failure is real before anything is done
+- name: Verify that hairpin connections fail before the role runs
   hosts: all
   gather_facts: false
   tasks:
@@ -69,7 +69,7 @@
       failed_when: worker.state != 'healthy'
       when: inventory_hostname in groups.kube_node
 
-    - name: "L12: A good part of a control plane node's connections comes back to itself and times out"
+    - name: "L12: the hairpin connections of a control plane node time out"
       quorum.kube.endpoint_probe:
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"
@@ -84,7 +84,7 @@
       failed_when: master.state != 'hairpin' or master.errors.timeout < 5 or master.errors.timeout > 19
       when: inventory_hostname in groups.kube_control_plane and inventory_hostname != groups.kube_control_plane[1]
 
-    - name: "L16: The load balancer has taken the control plane node out that drops its health checks"
+    - name: "L16: the node that drops the health checks is no longer a backend"
       quorum.kube.endpoint_probe:
         host: "{{ kube_ha_address }}"
         server_name: "{{ kube_ha_name }}"

@@ -28,10 +28,10 @@
     - name: Verify the host and its connections
       ansible.builtin.include_tasks: steps/verify_host.yml
 
-    - name: A dead API server is not noticed by any host for long
+    - name: Verify that a dead API server affects no host for long
       ansible.builtin.include_tasks: steps/dead_api_server.yml
 
-    - name: "L12: An established connection survives that the redirect goes and comes"
+    - name: "L12: a connection survives while the redirect is removed and restored"
       ansible.builtin.script:
         cmd: >-
           steps/flip.py {{ kube_ha_name }} {{ kube_ha_port }}

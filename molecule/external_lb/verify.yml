@@ -7,7 +7,7 @@
     - name: Verify the host and its connections
       ansible.builtin.include_tasks: steps/verify_host.yml
 
-    - name: Start nftables, restart it where it ran, reload it, each of which flushes all tables
+    - name: Restart and reload nftables, which flushes all tables
       ansible.builtin.systemd_service:
         name: nftables.service
         state: "{{ item }}"
@@ -17,7 +17,7 @@
     - name: The rule is there again
       ansible.builtin.include_tasks: steps/verify_host.yml
 
-    - name: A dead API server is not noticed by any host
+    - name: Verify that a dead API server affects no host
       ansible.builtin.include_tasks: steps/dead_api_server.yml
 
 - name: Reject contradictory settings

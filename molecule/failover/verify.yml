@@ -19,7 +19,7 @@
       ansible.builtin.debug:
         msg: "{{ measured.stdout_lines }}"
 
-- name: Stop keepalived of the active host, as people do who try their own site
+- name: Stop keepalived on the active host, as in a manual test
   ansible.builtin.import_playbook: quorum.kube.failover_test
 
 # This limit allows for a busy machine. The measurement above has its own.
@@ -72,7 +72,7 @@
         path: /tmp/{{ lookup('env', 'QUORUM_LAB_NAME') }}.rolled
         state: absent
 
-    - name: "K27: more than 99 of 100 connections were answered, and the downtime is that of a planned change"
+    - name: "K27: over 99% of the connections succeed, with the downtime of a planned change"
       ansible.builtin.assert:
         that:
           - rolled.failed_count * 100 < rolled.connections

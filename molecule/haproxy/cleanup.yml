@@ -9,7 +9,7 @@
         name: quorum.kube.haproxy
         tasks_from: uninstall
 
-    - name: Nothing of it is left
+    - name: Verify that nothing remains
       ansible.builtin.shell:
         cmd: >-
           ls -d /usr/sbin/haproxy /etc/haproxy/haproxy.cfg* /var/lib/haproxy /etc/systemd/system/haproxy.service.d/quorum-kube.conf /etc/sysctl.d/*quorum*

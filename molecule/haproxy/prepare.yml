@@ -9,7 +9,7 @@
         argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", apiservers]
       changed_when: true
 
-- name: Make a control plane node without IPv6
+- name: Set up a control plane node without IPv6
   hosts: master-2
   gather_facts: false
   become: true

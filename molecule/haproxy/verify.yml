@@ -14,7 +14,7 @@
     haproxy_backends: "{{ pairs | selectattr('name', 'in', site.control_plane) }}"
     haproxy_load_balancers: "{{ pairs | selectattr('name', 'in', site.load_balancers) }}"
   tasks:
-    - name: "L1 L23: a silent watch and a client that pings every 30 s live on, also through the reloads below"
+    - name: "L1 L23: start an idle watch and a client that pings every 30 s"
       ansible.builtin.command:
         argv:
           - "{{ ansible_playbook_python }}"
@@ -131,7 +131,7 @@
       changed_when: false
       failed_when: after.stdout != before.stdout
 
-    - name: "L6 L7 L18: another API server, both address families and an address that is not held yet, on a host without IPv6 as well"
+    - name: "L6 L7 L18: add an API server, both address families and a nonlocal address, also without IPv6"
       ansible.builtin.include_role:
         name: quorum.kube.haproxy
       vars:
@@ -139,7 +139,7 @@
         haproxy_bind_addresses: ["::", "{{ site.address }}"]
         haproxy_bind_nonlocal: true
 
-    - name: "L6: the fourth server is there and is found dead; it was a reload, not a restart"
+    - name: "L6: a reload has added the fourth server, which is down"
       quorum.kube.service_config:
         name: haproxy
       register: reloaded
@@ -152,7 +152,7 @@
         validate_certs: false
       when: inventory_hostname != 'master-2'
 
-    - name: "L1 L23: both streams have lived"
+    - name: "L1 L23: both streams have survived the reloads"
       ansible.builtin.async_status:
         jid: "{{ silence.ansible_job_id }}"
       delegate_to: localhost
@@ -186,7 +186,7 @@
       retries: 15
       delay: 1
 
-    - name: "L11: put a client's certificate and its key into one file"
+    - name: "L11: write a client certificate and its key into one file"
       ansible.builtin.copy:
         dest: /etc/haproxy/check.pem
         content: "{{ user['client-certificate-data'] | b64decode }}{{ user['client-key-data'] | b64decode }}"

@@ -9,7 +9,7 @@
         name: quorum.kube.keepalived
         tasks_from: uninstall
 
-    - name: Nothing of it is left but a user that was there before, and no host holds the VIP
+    - name: Verify that only the unmanaged user remains, and no VIP
       ansible.builtin.shell:
         cmd: >-
           ls -d /usr/sbin/keepalived /etc/keepalived /etc/systemd/system/keepalived.service.d /usr/libexec/keepalived/*

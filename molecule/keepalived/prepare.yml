@@ -21,7 +21,7 @@
         system: true
       when: inventory_hostname == 'master-3'
 
-    - name: "K5 L7: a second interface and an IPv6 address; the default route says nothing of the VIP's interface"
+    - name: "K5 L7: test a second interface without the default route, and an IPv6 address"
       ansible.builtin.shell:
         cmd: |
           set -e

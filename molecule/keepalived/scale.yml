@@ -1,5 +1,5 @@
 ---
-- name: Make every host a load balancer
+- name: Set up every host as a load balancer
   hosts: localhost
   connection: local
   gather_facts: false
@@ -37,7 +37,7 @@
         name: keepalived
         state: started
 
-- name: Make the control plane nodes the load balancers again
+- name: Restore the control plane nodes as the only load balancers
   hosts: localhost
   connection: local
   gather_facts: false
@@ -47,7 +47,7 @@
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
   tasks:
-    - name: "R10: preflight knows the host that gives the VIP away"
+    - name: "R10: preflight names the host that will release the VIP"
       ansible.builtin.command:
         argv: "{{ run + ['quorum.kube.preflight'] }}"
       register: report
@@ -76,7 +76,7 @@
       changed_when: false
       failed_when: false
 
-    - name: "R10: a control plane node holds it, and the hosts that are no longer load balancers are as they were"
+    - name: "R10: a control plane node holds the VIP, and the former load balancers are restored"
       ansible.builtin.assert:
         that:
           - ansible_play_hosts | map('extract', hostvars, ['balancer', 'holds_vip']) | list | select | length == 1

@@ -20,7 +20,7 @@
       quorum.kube.vrrp_info:
       register: first
 
-    - name: Exactly one host holds it, and all say the same
+    - name: Verify that exactly one host holds the VIP, and all agree
       ansible.builtin.assert:
         that:
           - first.problems == []
@@ -31,7 +31,7 @@
         cmd: ping -c 1 -W 2 {{ site.address }}
       changed_when: false
 
-    - name: "K9: keepalived logs no warning about its scripts' security, and the script runs as a user of its own"
+    - name: "K9: the script runs as a separate user, without a security warning"
       ansible.builtin.shell:
         cmd: >-
           set -o pipefail;
@@ -71,7 +71,7 @@
           ansible.builtin.fail:
             msg: the role has accepted the interface nowhere0
       rescue:
-        - name: Verify that it was rejected by keepalived itself, with its sentence
+        - name: Verify that keepalived itself rejected it, with its message
           ansible.builtin.assert:
             that:
               - ansible_failed_result.msg is search('validate')
@@ -115,7 +115,7 @@
     - name: "K11: a firewall drops VRRP on the host with the lowest priority, which does not hold the VIP now"
       when: inventory_hostname == 'master-3'
       block:
-        - name: Drop everything that is not asked for
+        - name: Configure a firewall with the policy drop
           ansible.builtin.shell:
             cmd: >-
               nft 'add table inet filter; add chain inet filter input { type filter hook input priority 0; policy drop; };
@@ -154,7 +154,7 @@
       register: second
       failed_when: second.problems | length > 0
 
-    - name: "K1: the load balancer of the active host dies for good"
+    - name: "K1: stop haproxy on the active host permanently"
       ansible.builtin.systemd_service:
         name: haproxy
         state: stopped
@@ -166,7 +166,7 @@
       changed_when: false
       when: second.holds_vip
 
-    - name: "K25: something else that takes connections on the port is no load balancer"
+    - name: "K25: another listener on the port does not count as a load balancer"
       ansible.builtin.shell:
         cmd: |
           systemd-run -q --unit listener python3 -c "import socket, time; s = socket.create_server(('127.0.0.1', 8404)); time.sleep(60)"
@@ -180,13 +180,13 @@
       register: third
       failed_when: third.problems | length > 0 or third.holds_vip and second.holds_vip
 
-    - name: "K23: keepalived of the active host is killed hard"
+    - name: "K23: kill keepalived on the active host"
       ansible.builtin.command:
         cmd: systemctl kill -s KILL keepalived
       changed_when: true
       when: third.holds_vip
 
-    - name: It leaves no address behind, another host takes it, and keepalived runs again
+    - name: Verify that the VIP has moved and keepalived runs again
       quorum.kube.vrrp_info:
       register: fourth
       failed_when: fourth.problems | length > 0 or fourth.service != 'active' or fourth.holds_vip and third.holds_vip

@@ -5,7 +5,7 @@
     state: stopped
   when: inventory_hostname == groups.kube_control_plane[0]
 
-- name: "L12: Every connection succeeds while any API server lives"
+- name: "L12: every connection succeeds while any API server runs"
   quorum.kube.endpoint_probe:
     host: "{{ kube_ha_name }}"
     port: "{{ kube_ha_port }}"
@@ -16,7 +16,7 @@
   register: endpoint
   failed_when: (endpoint.state == 'healthy') == (inventory_hostname in (blind | default([])))
 
-- name: "L12: No rule sends anything to a dead API server"
+- name: "L12: no rule redirects to a dead API server"
   ansible.builtin.command:
     cmd: nft list chain inet quorum_kube_lb_redirect local
   register: chain

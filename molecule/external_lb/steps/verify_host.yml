@@ -1,5 +1,5 @@
 ---
-- name: Get the parts, the tables, the interface, the name, the services and the packages
+- name: Get the components, tables, interface, name, services and packages
   ansible.builtin.shell:
     executable: /bin/bash
     cmd: |
@@ -17,7 +17,7 @@
   register: seen
   changed_when: false
 
-- name: Compare all of it
+- name: Verify the state of the host
   ansible.builtin.assert:
     that: seen.stdout_lines == expected
     fail_msg: ["{{ 'seen ' ~ seen.stdout_lines }}", "{{ 'expected ' ~ expected }}"]
@@ -41,7 +41,7 @@
       - "{{ ('nft: ' ~ ('/usr/sbin/nft' if own_nft or tables | length > 0 else '')) | trim }}"
       - "{{ ('block: ' ~ ('/etc/hosts' if kube_ha_mode == 'external' else '')) | trim }}"
 
-- name: "L12: Every connection succeeds, as curl sees it"
+- name: "L12: every connection of curl succeeds"
   ansible.builtin.shell:
     executable: /bin/bash
     cmd: |
@@ -50,7 +50,7 @@
       done
   changed_when: false
 
-- name: "L16: The load balancer's health checks come through the firewall"
+- name: "L16: the firewall accepts the health checks"
   ansible.builtin.command:
     cmd: nft list chain inet filter input
   register: chain

@@ -13,7 +13,7 @@ def access(tmp_path, subnet):
     return opened
 
 
-def test_known_hosts_and_inventory_name_the_hosts_that_were_opened(tmp_path):
+def test_known_hosts_and_inventory_list_the_hosts_that_were_set_up(tmp_path):
     opened = access(tmp_path, "10.0.0.0/24")
     hosts = opened.settings.hosts
     opened.remember(hosts["node-1"], "ssh-ed25519 AAAA root@node-1\nssh-rsa BBBB root@node-1\n")
@@ -26,7 +26,7 @@ def test_known_hosts_and_inventory_name_the_hosts_that_were_opened(tmp_path):
 
 
 @pytest.mark.parametrize(("user", "expected"), [("root", None), ("deploy", "secret")])
-def test_only_the_user_without_rights_gets_a_sudo_password(tmp_path, user, expected):
+def test_only_the_unprivileged_user_gets_a_sudo_password(tmp_path, user, expected):
     opened = access(tmp_path, "10.0.0.0/24")
     opened.remember(opened.settings.host("node-1"), "ssh-ed25519 AAAA\n")
 
@@ -45,7 +45,7 @@ def test_only_the_user_without_rights_gets_a_sudo_password(tmp_path, user, expec
         pytest.param(
             "10.0.0.0/24",
             "{{ '10.0.0.200' if kube_ha_mode | default('keepalived') == 'external' else '10.0.0.100' }}",
-            id="another network brings its VIP and its balancer",
+            id="another network brings its VIP and its load balancer",
         ),
     ],
 )

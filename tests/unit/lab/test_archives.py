@@ -40,7 +40,7 @@ def test_every_blob_is_found_by_the_digest_that_names_it(image, tmp_path):
         assert (each["digest"], each["size"]) == (f"sha256:{hashlib.sha256(blob).hexdigest()}", len(blob))
 
 
-def test_the_layer_holds_programs_links_folders_and_the_names_of_users(image, tmp_path):
+def test_the_layer_contains_binaries_links_directories_and_users(image, tmp_path):
     write_archive(image, tmp_path / "image.tar")
 
     layer = max(blobs(tmp_path / "image.tar").values(), key=len)
@@ -56,7 +56,7 @@ def test_the_layer_holds_programs_links_folders_and_the_names_of_users(image, tm
     } == found
 
 
-def test_equal_contents_make_an_equal_file_and_nothing_is_left_beside_it(image, tmp_path):
+def test_an_archive_is_reproducible_and_leaves_no_temporary_file(image, tmp_path):
     folder = tmp_path / "archives"
     folder.mkdir()
 
@@ -67,15 +67,15 @@ def test_equal_contents_make_an_equal_file_and_nothing_is_left_beside_it(image, 
     assert ["one.tar", "two.tar"] == sorted(path.name for path in folder.iterdir())
 
 
-def test_an_archive_is_made_again_only_when_its_programs_change(image, tmp_path, monkeypatch, capsys):
+def test_an_archive_is_rebuilt_only_if_its_binaries_change(image, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(images, "described", lambda _programs, _versions: {"name": image})
     monkeypatch.setattr(images, "own_programs", lambda _cache: {})
-    told = []
+    reported = []
 
     for content in (b"\x7fELF", b"\x7fELF", b"\x7fELF2"):
         if image.files["usr/sbin/name"].read_bytes() != content:
             image.files["usr/sbin/name"].write_bytes(content)
         images.make({}, {}, tmp_path / "images", tmp_path)
-        told.append("writing the image" in capsys.readouterr().err)
+        reported.append("writing the image" in capsys.readouterr().err)
 
-    assert [True, False, True] == told
+    assert [True, False, True] == reported

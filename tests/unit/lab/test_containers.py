@@ -54,7 +54,7 @@ def test_without_controllers_containerd_and_kubelet_run_in_the_view_of_the_hosts
     assert containers.variables()["container_runtime_systemd_cgroup"] is False
 
 
-def test_fixed_limits_are_asked_for_by_no_unit_and_set_by_no_container(settings, able):
+def test_no_unit_or_container_raises_fixed_limits(settings, able):
     able(view=False, limits=True)
 
     script = containers.host_script(settings, settings.host("node-1"))
@@ -79,7 +79,7 @@ def test_variables_are_those_of_all_hosts_and_not_of_those_that_run(settings, ab
     assert containers.variables() == published["vars"] == access.variables("root")
 
 
-def test_groups_of_this_lab_alone_are_removed(settings, able, monkeypatch, tmp_path):
+def test_only_the_cgroups_of_this_lab_are_removed(settings, able, monkeypatch, tmp_path):
     able(view=True, limits=False)
     monkeypatch.setattr(containers, "CGROUPS", tmp_path / "cgroup")
     kept = ["memory/quorum-lab-one-node-9", "memory/quorum-lab-two-node-1", "memory/quorum-lab-one-node-1-else"]
@@ -92,7 +92,7 @@ def test_groups_of_this_lab_alone_are_removed(settings, able, monkeypatch, tmp_p
     assert {*kept, "memory", "memory/deep", "cpu"} == left
 
 
-def test_groups_that_stay_in_use_are_told(settings, able, monkeypatch, tmp_path, capsys):
+def test_cgroups_that_stay_in_use_are_reported(settings, able, monkeypatch, tmp_path, capsys):
     able(view=True, limits=False)
     monkeypatch.setattr(containers, "CGROUPS", tmp_path)
     monkeypatch.setattr(containers, "GROUP_SECONDS", 0)

@@ -67,7 +67,7 @@ def serve(content, sum_of=None):
     Files.files = {"/kubectl": content, "/kubectl.sha256": published}
 
 
-def test_an_official_build_with_the_published_sum_is_installed(fetch, tmp_path, capsys):
+def test_an_official_build_with_the_published_checksum_is_installed(fetch, tmp_path, capsys):
     serve(CONTENT)
 
     assert 0 == fetch.main(["kubectl"])
@@ -78,7 +78,7 @@ def test_an_official_build_with_the_published_sum_is_installed(fetch, tmp_path, 
     assert ["kubectl"] == [path.name for path in folder.iterdir()]
 
 
-def test_what_is_there_is_not_asked_for_again(fetch):
+def test_a_cached_binary_is_not_downloaded_again(fetch):
     serve(CONTENT)
     fetch.main(["kubectl"])
     Files.asked = []
@@ -88,7 +88,7 @@ def test_what_is_there_is_not_asked_for_again(fetch):
     assert [] == Files.asked
 
 
-def test_a_download_goes_on_where_it_stopped(fetch, tmp_path):
+def test_an_interrupted_download_resumes(fetch, tmp_path):
     serve(CONTENT)
     folder = tmp_path / "programs" / f"kubernetes-{fetch.KUBERNETES.version}"
     folder.mkdir(parents=True)
@@ -100,7 +100,7 @@ def test_a_download_goes_on_where_it_stopped(fetch, tmp_path):
     assert CONTENT == (folder / "kubectl").read_bytes()
 
 
-def test_a_wrong_rest_of_an_earlier_download_is_thrown_away(fetch, tmp_path):
+def test_a_corrupt_partial_download_is_discarded(fetch, tmp_path):
     serve(CONTENT)
     folder = tmp_path / "programs" / f"kubernetes-{fetch.KUBERNETES.version}"
     folder.mkdir(parents=True)
@@ -111,7 +111,7 @@ def test_a_wrong_rest_of_an_earlier_download_is_thrown_away(fetch, tmp_path):
     assert CONTENT == (folder / "kubectl").read_bytes()
 
 
-def test_a_program_with_another_sum_is_never_installed(fetch, tmp_path):
+def test_a_binary_with_a_wrong_checksum_is_never_installed(fetch, tmp_path):
     serve(CONTENT, sum_of=b"other")
 
     with pytest.raises(AssetError, match="could not be downloaded with the sum"):
@@ -120,7 +120,7 @@ def test_a_program_with_another_sum_is_never_installed(fetch, tmp_path):
     assert [] == list((tmp_path / "programs" / f"kubernetes-{fetch.KUBERNETES.version}").iterdir())
 
 
-def test_a_pinned_sum_must_be_the_published_one(fetch, monkeypatch, tmp_path):
+def test_a_pinned_checksum_must_be_the_published_one(fetch, monkeypatch, tmp_path):
     serve(CONTENT)
     pins = tmp_path / "pins"
     url = projects.KUBERNETES_URL.format(program="kubectl")
@@ -146,7 +146,7 @@ def test_a_pinned_sum_must_be_the_published_one(fetch, monkeypatch, tmp_path):
         ("k8s.io/kubernetes", projects.KUBERNETES),
     ],
 )
-def test_the_source_of_each_project_has_a_pinned_sum(module, project):
+def test_the_source_of_each_project_has_a_pinned_checksum(module, project):
     assert f"\n{module} {project.version} h1:" in f"\n{golang.PINNED_MODULES.read_text()}"
 
 
@@ -157,7 +157,7 @@ def test_a_version_that_is_not_published_is_an_error_and_no_build(fetch):
         fetch.main(["kubectl"])
 
 
-def test_a_server_out_of_reach_means_a_build(fetch, monkeypatch):
+def test_an_unreachable_server_causes_a_build(fetch, monkeypatch):
     built = []
     monkeypatch.setattr(projects, "KUBERNETES_URL", "http://127.0.0.1:9/{program}")
     monkeypatch.setattr(projects, "build", lambda programs, *_arguments: built.append(programs))
@@ -254,7 +254,7 @@ def test_kubernetes_assets_come_first_and_the_cache_fills_the_gaps(fetch, monkey
     assert expected == capsys.readouterr().out.splitlines()
 
 
-def test_etcd_of_a_wanted_version_has_a_folder_of_its_own(fetch, monkeypatch, tmp_path, capsys):
+def test_a_requested_etcd_version_has_its_own_directory(fetch, monkeypatch, tmp_path, capsys):
     given = tmp_path / "given"
     given.mkdir()
     (given / "etcd").write_text("#!/bin/sh\n")
@@ -276,14 +276,14 @@ def test_etcd_of_a_wanted_version_has_a_folder_of_its_own(fetch, monkeypatch, tm
 
 
 @pytest.mark.parametrize("word", ["etcd@3.5", "etcd@latest", "kubectl@1.37", "etcd@"])
-def test_a_version_that_is_none_is_refused(fetch, word, capsys):
+def test_a_malformed_version_is_rejected(fetch, word, capsys):
     with pytest.raises(SystemExit):
         fetch.main([word])
 
     assert f"no such program: {word}" in capsys.readouterr().err
 
 
-def test_kubernetes_assets_that_is_no_folder_is_an_error(fetch, monkeypatch):
+def test_kubernetes_assets_must_be_a_directory(fetch, monkeypatch):
     monkeypatch.setenv("KUBERNETES_ASSETS", "/nowhere")
 
     with pytest.raises(AssetError, match="KUBERNETES_ASSETS: no such directory: /nowhere"):
@@ -299,7 +299,7 @@ def test_the_programs_are_built_with_the_version_they_report(fetch):
     assert ["-ldflags", flags, "k8s.io/kubernetes/cmd/kubelet"] == projects.kubernetes_command("v1.37.2", "kubelet")
 
 
-def test_a_group_of_a_version_takes_its_kubernetes_and_the_dns_that_belongs_to_it(fetch, tmp_path):
+def test_the_version_of_a_group_selects_kubernetes_and_its_coredns(fetch, tmp_path):
     found = {word: fetch.asset_of(word, tmp_path) for word in fetch.members("cluster@1.36.3")}
     versions = {
         asset.program: asset.version for asset in (*found.values(), *fetch.programs_of_images("v1.36.3", tmp_path))
@@ -311,11 +311,11 @@ def test_a_group_of_a_version_takes_its_kubernetes_and_the_dns_that_belongs_to_i
     assert ("v1.14.2", fetch.OWNERS["etcd"].version) == (versions["coredns"], versions["etcd"])
 
 
-def test_an_older_kubernetes_has_the_pause_that_its_kubeadm_asks_for_besides():
+def test_an_older_kubernetes_also_gets_the_pause_image_of_its_kubeadm():
     assert {"pause": "3.10.2", "pause-3.10.1": "3.10.1"} == images.pauses("v1.34.4")
     assert {"pause": "3.10.2"} == images.pauses("v1.36.3")
 
 
-def test_a_kubernetes_whose_images_nobody_described_is_refused(fetch):
+def test_a_kubernetes_version_with_unknown_images_is_rejected(fetch):
     with pytest.raises(AssetError, match=r"the lab cannot run Kubernetes v1\.30\.1 \(expected one of v1\.33, "):
         fetch.main(["images@1.30.1"])

@@ -25,14 +25,14 @@ def settings(tmp_path):
 @pytest.fixture
 def machine(monkeypatch):
     """A machine with the clashes that a test sets. It records the interfaces that the lab reports as its own."""
-    told = {}
+    reported = {}
 
     def clashes(subnet, own_interfaces):
-        told[str(subnet)] = own_interfaces - {""}
-        return told.get("clashes", [])
+        reported[str(subnet)] = own_interfaces - {""}
+        return reported.get("clashes", [])
 
     monkeypatch.setattr(hosts.machine, "network_clashes", clashes)
-    return told
+    return reported
 
 
 def start(monkeypatch, settings, *networks):
@@ -41,7 +41,7 @@ def start(monkeypatch, settings, *networks):
     monkeypatch.setattr(hosts.machine, "require_ip6", lambda: None)
 
     def changed(*args, **_options):
-        raise AssertionError(f"changed before the clash was told: {args}")
+        raise AssertionError(f"changed before the clash was reported: {args}")
 
     for place, name in ((hosts, "ensure_image"), (hosts.machine, "raise_inotify_limit"), (hosts.Access, "prepare")):
         monkeypatch.setattr(place, name, changed)
@@ -50,7 +50,7 @@ def start(monkeypatch, settings, *networks):
     return str(caught.value)
 
 
-def test_a_network_of_the_engine_that_overlaps_is_told_before_anything_starts(monkeypatch, settings, machine):
+def test_an_overlapping_engine_network_is_reported_before_anything_starts(monkeypatch, settings, machine):
     expected = (
         "172.19.170.0/24 is in use on this machine: the network others has 172.19.0.0/16; "
         "choose another with QUORUM_LAB_SUBNET (for example 172.19.180.0/24)"
@@ -60,7 +60,7 @@ def test_a_network_of_the_engine_that_overlaps_is_told_before_anything_starts(mo
     assert {"172.19.170.0/24": {"other0"}} == machine
 
 
-def test_an_interface_of_the_machine_that_overlaps_is_told_before_anything_starts(monkeypatch, settings, machine):
+def test_an_overlapping_interface_is_reported_before_anything_starts(monkeypatch, settings, machine):
     machine["clashes"] = ["interface eth0 has the address 172.19.170.7/24"]
 
     assert start(monkeypatch, settings()).startswith(
@@ -68,7 +68,7 @@ def test_an_interface_of_the_machine_that_overlaps_is_told_before_anything_start
     )
 
 
-def test_a_network_of_ip6_that_overlaps_is_told_before_anything_starts(monkeypatch, settings, machine):
+def test_an_overlapping_ipv6_network_is_reported_before_anything_starts(monkeypatch, settings, machine):
     other = {**OTHER, "subnets": [{"subnet": "fd00:172:19::/48"}]}
 
     assert start(monkeypatch, settings(QUORUM_LAB_IPV6="yes"), other).startswith(

@@ -69,7 +69,7 @@ def test_hosts_on_another_machine_use_the_public_mirror():
     assert ("http://deb.debian.org/debian", "http://deb.debian.org/debian-security") == image._mirror(sources, "")
 
 
-def test_every_mark_of_the_recipe_is_replaced(monkeypatch):
+def test_every_placeholder_of_the_recipe_is_replaced(monkeypatch):
     monkeypatch.setattr(image, "_machine_sources", list)
     monkeypatch.setattr(image, "_apt_configuration", lambda: 'Acquire::Retries "3";')
 

@@ -35,7 +35,7 @@ ROUTES = [
         ),
     ],
 )
-def test_what_uses_the_network_is_told(monkeypatch, subnet, expected):
+def test_users_of_the_network_are_reported(monkeypatch, subnet, expected):
     answers = {"address": ADDRESSES, "route": ROUTES}
     monkeypatch.setattr(
         machine, "run", lambda command: SimpleNamespace(stdout=json.dumps(answers[command[3]])), raising=True
@@ -44,7 +44,7 @@ def test_what_uses_the_network_is_told(monkeypatch, subnet, expected):
     assert expected == machine.network_clashes(ip_network(subnet), {"own0"})
 
 
-def test_what_uses_the_network_of_ip6_is_told(monkeypatch):
+def test_users_of_the_ipv6_network_are_reported(monkeypatch):
     answers = {
         "address": [{"ifname": "eth0", "addr_info": [{"local": "fd00:10:9:0::5", "prefixlen": 48}]}],
         "route": [{"dst": "default", "dev": "eth0"}, {"dst": "fe80::/64", "dev": "eth0"}],

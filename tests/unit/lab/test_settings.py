@@ -32,7 +32,7 @@ def test_hosts_of_another_lab_have_its_name_and_addresses():
     assert Host("node-2", "10.9.8.187", "02:42:0a:09:08:bb", "second-node-2") == settings.host("node-2")
 
 
-def test_with_ip6_every_host_has_an_address_of_the_same_digits_and_the_endpoint_is_one():
+def test_with_ipv6_the_hosts_and_the_endpoint_keep_their_digits():
     settings = read_settings({"QUORUM_LAB_IPV6": "yes"})
 
     assert ["172.19.170.0/24", "fd00:172:19:170::/64"] == list(map(str, settings.networks))
@@ -75,6 +75,6 @@ def test_a_wrong_variable_is_named_with_what_is_expected(variables, expected):
     assert str(caught.value).startswith(expected)
 
 
-def test_an_unknown_host_is_refused_with_the_known_ones():
+def test_the_error_for_an_unknown_host_lists_the_known_ones():
     with pytest.raises(LabError, match=r"no such host: x \(expected one of master-1, "):
         read_settings({}).host("x")
