@@ -55,7 +55,7 @@
       # A change of containerd may be the repair that the node needs.
       when: inventory_hostname in __plan.resumed and not container_runtime_pending | default(false)
 
-    - name: Move the pods to other nodes
+    - name: Drain the node
       quorum.kube.node_drain:
         name: "{{ __node_name }}"
         timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
@@ -76,7 +76,7 @@
         - inventory_hostname in __plan.nodes
         - container_runtime_pending | default(false) or __topology.source == 'packages'
 
-    - name: Restart the host if that is due
+    - name: Restart the host if required
       when: >-
         __topology.maintenance_reboot == 'always'
         or __topology.maintenance_reboot == 'if_required' and __updates.reboot_required
@@ -109,7 +109,7 @@
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.critical
 
-    - name: Enable scheduling on the node
+    - name: Uncordon the node
       quorum.kube.node_drain:
         name: "{{ __node_name }}"
         state: schedulable

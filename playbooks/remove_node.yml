@@ -18,7 +18,7 @@
     - name: Check the API endpoint
       ansible.builtin.import_tasks: steps/same_endpoint.yml
 
-    - name: Save the part of each host
+    - name: Create the groups of the plan
       ansible.builtin.add_host:
         name: "{{ item.0 }}"
         groups: "{{ item.1 }}"
@@ -47,7 +47,7 @@
         state: out_of_service
       loop: "{{ __plan.dead_nodes }}"
 
-    - name: Move the pods of running nodes
+    - name: Drain the running nodes
       quorum.kube.node_drain:
         name: "{{ item }}"
         timeout_seconds: "{{ __plan.drain_timeout_seconds }}"

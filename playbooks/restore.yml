@@ -1,5 +1,5 @@
 ---
-# Brings a cluster back on blank hosts, from a file of quorum.kube.backup. See docs/backup.md.
+# Restores a cluster on blank hosts, from a file of quorum.kube.backup. See docs/backup.md.
 #   kube_restore_from     path of the file on the controller
 #   kube_restore_confirm  true; otherwise the run ends with its plan
 - name: Check the backup and the hosts
@@ -44,7 +44,8 @@
       run_once: true
       register: __restore
 
-    - name: Allow kubeadm init despite surviving workers, which the plan has checked
+    # The plan has checked these workers.
+    - name: Enable kubeadm init despite surviving workers
       ansible.builtin.set_fact:
         kubeadm_init_confirm: true
       run_once: true

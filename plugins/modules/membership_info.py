@@ -64,7 +64,7 @@ def work(host: Host, params: Params) -> Result:
         return Membership((), member_states(client.read_cluster()), errors)
 
     if params["wait"]:
-        wait_for(host, "control plane", "all of it healthy", lambda: "; ".join(read_control_plane().failures()))
+        wait_for(host, "control plane", "only healthy components", lambda: "; ".join(read_control_plane().failures()))
         return result
     if error := api_error(host, *local, "kubernetes", timeout=10):
         return {**result, "msg": f"kube-apiserver: {error}"}

@@ -17,7 +17,7 @@ from .._kube.api.selectors import label_selector, selects
 Object = Mapping[str, Any]
 
 CORDON_ANNOTATION = "quorum.kube/cordoned"
-"""Marks a cordon of the collection, which never lifts any other."""
+"""Marks a cordon that the collection has set. The collection never lifts any other."""
 
 
 class Blocker(NamedTuple):

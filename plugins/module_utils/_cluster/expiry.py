@@ -13,7 +13,7 @@ from .health import DAY, YEAR, Certificate
 from .x509 import client_certificate, validity
 
 HORIZON_DAYS = 90
-"""How early status reports what no playbook handles by itself."""
+"""How many days ahead status reports what no playbook fixes, such as the expiry of a CA."""
 
 API_SERVER = "/etc/kubernetes/pki/apiserver.crt"
 KUBELET_CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem"

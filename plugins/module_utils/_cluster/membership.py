@@ -18,7 +18,7 @@ _ETCD_SERVERS = re.compile(r"^( *- --etcd-servers=)(\S+)$", re.MULTILINE)
 
 
 class NodeState(NamedTuple):
-    """A Node and what its drain would meet."""
+    """A Node, and the problems that would block its drain."""
 
     name: str
     addresses: Sequence[str] = ()

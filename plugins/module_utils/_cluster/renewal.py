@@ -58,7 +58,7 @@ def parse_settings(options: Mapping[str, Any]) -> Settings:
 def timer_settings(settings: Settings) -> Settings:
     """Return the settings of the timer, which renews 10 to 45 % earlier than status reports a certificate.
 
-    The day depends only on the node's name, so it stays when other nodes come and go. Numbered names differ in it.
+    The day depends only on the node's name, so other nodes never change it. Consecutive names get different days.
     """
     slot = sum(settings.node_name.encode()) % _TIMER_SLOTS
     return settings._replace(before_days=min(settings.before_days * (110 + 5 * slot) / 100, _MAX_TIMER_DAYS))

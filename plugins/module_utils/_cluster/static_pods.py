@@ -28,7 +28,7 @@ def manifest_tag(manifest: str) -> str:
 
 
 def edited_flags(manifest: str, generated: str) -> list[str]:
-    """Return the names of the flags that `generated` lacks or sets differently. No order counts, not even in a list."""
+    """Return the names of the flags that `generated` lacks or sets differently. Ignore order, also within a list."""
     return sorted({flag[0] for flag in _flags(manifest) - _flags(generated)})
 
 

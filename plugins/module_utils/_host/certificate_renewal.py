@@ -43,7 +43,7 @@ _KUBECONFIGS = {
 _KUBELET_SETTINGS = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env", "/etc/default/kubelet")
 _KUBELET_PORT = 10250
 _PROBE_SECONDS = 10  # After a kubelet restarts, its pods can be unready until their next probe.
-# It connects to itself with a certificate in memory that lasts 3 years (serving_with_loopback.go, 1.33 to 1.37).
+# The API server's in-memory loopback certificate lasts 3 years (serving_with_loopback.go, 1.33 to 1.37).
 _MAX_API_SERVER_AGE = 2 * YEAR
 
 

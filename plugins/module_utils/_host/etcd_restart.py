@@ -24,7 +24,7 @@ NO_QUORUM_SECONDS = 10
 
 
 class RestartError(EtcdError):
-    """A member must not restart, or is unhealthy afterwards."""
+    """A member must not restart, or is unhealthy afterward."""
 
 
 def check_restart(cluster: EtcdCluster, peer_url: str, member_count: int) -> Optional[MemberStatus]:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Bring a backup back on a host. While RESTORE_DIR exists, etcd and kubeadm start from what is staged there."""
+"""Restore a backup on a host. While RESTORE_DIR exists, etcd and kubeadm start from what is staged there."""
 
 from __future__ import annotations
 

@@ -158,7 +158,7 @@ def _host_problems(
             yield Problem(name, "a node with the old API endpoint", f"a blank host, or the old kube_ha_*; {_RESET}")
     own = {host["address"] for host in topology["hosts"] if host["name"] in required}
     if running := sorted({address for state in states.values() for address in state.running} - own):
-        expected = "it stopped or in an isolated network, because both would have the same identity and volumes"
+        expected = "a stopped or isolated cluster, because both would have the same identity and volumes"
         yield Problem("the cluster of the backup", f"still runs on {', '.join(running)}", expected)
 
 

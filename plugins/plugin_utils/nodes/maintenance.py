@@ -38,7 +38,7 @@ class MaintenancePlan(NamedTuple):
 def plan_maintenance(
     topology: Topology, results: Iterable[Mapping[str, Any]], updates: Mapping[str, HostUpdates]
 ) -> MaintenancePlan:
-    """Return the plan for the hosts in `updates`, or raise InputError with all that makes it unsafe."""
+    """Return the plan for the hosts in `updates`, or raise InputError with all problems."""
     context = nodes_context(topology, results, ())
     nodes = {name: node for name in updates if (node := context.node(name))}
     resumed = [name for name, node in nodes.items() if node.has_managed_cordon]
@@ -79,7 +79,7 @@ def _redundancy_problems(
     """Disregard the API servers and load balancers of `resumed` hosts, which start before any other host stops."""
     api_errors = {name: error for name, error in context.cluster.api_errors.items() if name not in resumed}
     if critical and (failures := context.cluster._replace(api_errors=api_errors).failures()):
-        expected = "all of it healthy before a part stops; repair or remove that host, or use --limit kube_node"
+        expected = "only healthy components before one stops; repair or remove that host, or use --limit kube_node"
         yield Problem("control plane", "; ".join(failures), expected)
     load_balancers = context.topology.load_balancers
     if len(load_balancers) > 1 and set(resumed).isdisjoint(load_balancers):

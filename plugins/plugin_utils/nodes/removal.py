@@ -34,7 +34,7 @@ class RemovalPlan(NamedTuple):
 
 
 def plan_removal(before: Topology, after: Topology, results: Iterable[Mapping[str, Any]]) -> RemovalPlan:
-    """Return the plan, or raise InputError with all that makes it unsafe. `after` lacks the removed hosts."""
+    """Return the plan, or raise InputError with all problems. `after` lacks the removed hosts."""
     names = list(dict.fromkeys(filter(None, before.settings["kube_remove_node"])))
     if not names:
         raise InputError([Problem("kube_remove_node", "not set", "names of hosts: -e kube_remove_node=node-1,node-2")])

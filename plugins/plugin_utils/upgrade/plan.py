@@ -38,7 +38,7 @@ class Hop(NamedTuple):
     """The upgrade to one version of the path. The lists have the hosts that need it, in order."""
 
     version: Version
-    etcd: Version  # of a stacked etcd afterwards; otherwise UNKNOWN
+    etcd: Version  # of a stacked etcd afterward; otherwise UNKNOWN
     etcd_patch: str  # the version that all stacked members need before that, or ""
     static_pods: list[str]
     kubelets: list[str]  # of control plane nodes
@@ -69,7 +69,7 @@ class Hop(NamedTuple):
 
 
 def upgrade_path(context: UpgradeContext) -> list[Version]:
-    """Return a version for each minor version up to the target. One that an interrupted run has begun stays."""
+    """Return a version for each minor version up to the target. Prefer one that a host already runs."""
     tested = [bundle.kubernetes for bundle in BUNDLES.values()]
     candidates = [*map(version_of, tested + context.topology["upgrade_via"]), *sorted(context.versions())]
     by_minor = {version.minor: version for version in candidates}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The steps of an upgrade on one node.
 
-They run the phases of `kubeadm upgrade` separately (cmd/kubeadm/app/cmd/upgrade, 1.33 to 1.37). kubeadm takes a
+They run the phases of `kubeadm upgrade` separately (cmd/kubeadm/app/cmd/upgrade, 1.33 to 1.37). kubeadm mistakes a
 crashing component for a running one, and would store the new version in the cluster before that is known.
 """
 
