@@ -8,6 +8,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_restore]
   pre_tasks:
@@ -39,6 +40,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   tags: [always, etcd_restore]
   tasks:
     - name: Stop the API server and its controllers
@@ -51,6 +53,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars_files: [steps/etcd_values.yml]
   tags: [always, etcd_restore]
   tasks:

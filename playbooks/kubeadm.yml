@@ -40,7 +40,9 @@
     __peers: "{{ __topology.control_plane + __topology.nodes if inventory_hostname == __control_plane.0.name else [] }}"
     kubeadm_host_states: >-
       {{ dict(__peers | zip(__peers | map('extract', hostvars) | map(attribute='kubeadm_state.state', default=''))) }}
-    kubeadm_control_plane_host: "{{ kubeadm_state.api_servers | map(attribute='name') | select | first | default('') }}"
+    # A ready API server does not prove that SSH works, so hosts that are still in the run come first.
+    __ready: "{{ kubeadm_state.api_servers | map(attribute='name') | select }}"
+    kubeadm_control_plane_host: "{{ (__ready | select('in', ansible_play_hosts) + __ready) | first | default('') }}"
     kubeadm_rollout_hosts: "{{ ansible_play_batch }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
     kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"

@@ -56,6 +56,10 @@
       register: client
       failed_when: client.failed_count > 0 or client.connections < 50
 
+    - name: Show the measurement
+      ansible.builtin.debug:
+        msg: "ten reloads cut {{ client.failed_count }} of {{ client.connections }} connections"
+
     - name: Verify that all reloads succeeded
       ansible.builtin.command:
         cmd: rm /run/reloaded

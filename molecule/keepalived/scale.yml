@@ -32,6 +32,16 @@
       changed_when: false
       when: inventory_hostname == 'node-2'
 
+    - name: "F1: the last running keepalived is not removed"
+      ansible.builtin.command:
+        argv: "{{ ['ansible-playbook', 'quorum.kube.external_lb'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') }}"
+      delegate_to: localhost
+      become: false
+      run_once: true
+      register: partial
+      changed_when: false
+      failed_when: partial.rc == 0 or 'node-2 holds the VIP' not in partial.stdout or partial.stdout is search('changed=[1-9]')
+
     - name: Start keepalived on all others
       ansible.builtin.systemd_service:
         name: keepalived

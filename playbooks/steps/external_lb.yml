@@ -5,6 +5,33 @@
   when: __external and keepalived_virtual_address is defined
   tags: always
 
+- name: Verify that the VIP survives the removal of keepalived
+  when: not __external and 'keepalived' in __obsolete and not ansible_check_mode
+  tags: always
+  block:
+    - name: Check whether this host holds the VIP
+      quorum.kube.load_balancer_info: &keepalived
+        address: "{{ __topology.address }}"
+        units: [keepalived]
+      register: __former
+
+    - name: Get the state of the remaining load balancers
+      quorum.kube.load_balancer_info: *keepalived
+      loop: "{{ __topology.load_balancers if __former.holds_vip | default(false) else [] }}"
+      delegate_to: "{{ item }}"
+      ignore_unreachable: true
+      register: __successors
+
+    - name: Fail if no other host can take over the VIP
+      ansible.builtin.fail:
+        msg: >-
+          {{ inventory_hostname }} holds the VIP, and keepalived runs on none of
+          {{ __topology.load_balancers | join(', ') }} (expected a successor; run quorum.kube.site without --limit)
+      when:
+        - __former.holds_vip and __former.units | length > 0
+        - "'active' not in __successors.results | map(attribute='units.keepalived.active', default='')"
+      any_errors_fatal: true
+
 - name: Remove keepalived
   ansible.builtin.include_role:
     name: quorum.kube.keepalived

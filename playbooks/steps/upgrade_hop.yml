@@ -5,6 +5,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars: &hop
     __hop: "{{ hostvars[groups.kube_control_plane[0]].__upgrade_hops[__index] | default({}) }}"
   vars_files: [upgrade_values.yml]
@@ -38,11 +39,22 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars: *hop
   vars_files: [upgrade_values.yml]
   module_defaults:
     quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
+    # After a host has become unreachable, Ansible starts the next batch despite the two settings above.
+    - name: Fail if an earlier batch has lost a node
+      ansible.builtin.assert:
+        that: ansible_play_hosts == ansible_play_hosts_all
+        fail_msg: >-
+          {{ ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ') }} failed, so the upgrade stops
+          here; fix the error above and repeat the run
+        quiet: true
+      run_once: true
+
     - name: Upgrade the nodes of this batch
       ansible.builtin.import_tasks: upgrade_node.yml
       vars:

@@ -9,6 +9,7 @@ import os
 import re
 import subprocess
 import sys
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -166,12 +167,21 @@ def test_f5_a_dead_first_member_can_be_removed(tmp_path, member):
     assert (True, ["m1"]) == run_etcd_remove(tmp_path, {"m1"}, "-e", f"kube_etcd_remove={member}")
 
 
-@pytest.mark.parametrize("index", [0, 2, 3, 5])
-def test_m4_a_rotation_of_the_etcd_ca_ends_when_a_host_is_lost(tmp_path, index):
+@pytest.mark.parametrize(
+    ("playbook", "index"),
+    [
+        *product(["etcd_rotate_ca"], [0, 2, 3, 5]),
+        *product(["etcd_restore"], [0, 1, 2]),
+        *product(["steps/upgrade_hop"], [0, 1]),
+    ],
+)
+def test_m4_o13_a_run_ends_when_a_host_is_lost(tmp_path, playbook, index):
     """With any_errors_fatal alone, Ansible counts an unreachable host twice, and then starts the next batch or play."""
-    play = plays("etcd_rotate_ca")[index]
+    play = plays(playbook)[index]
     policy = {key: play[key] for key in ("any_errors_fatal", "max_fail_percentage", "serial") if key in play}
-    site = [{"hosts": "m1,m2", **policy, "tasks": [{"raw": "true"}]}, {"hosts": "m3", "tasks": [{"raw": "true"}]}]
+    guards = [task for task in play["tasks"] if "ansible.builtin.assert" in task] if "serial" in play else []
+    work = [{"raw": "true"}, {"debug": {"msg": "changed {{ inventory_hostname }}"}}]
+    site = [{"hosts": "m1,m2", **policy, "vars": {"__hop": {}}, "tasks": guards + work}, {"hosts": "m3", "tasks": work}]
     hosts = "m1 ansible_host=127.0.0.1 ansible_port=1\nm2 ansible_connection=local\nm3 ansible_connection=local\n"
     (tmp_path / "hosts").write_text(hosts)
     (tmp_path / "site.yml").write_text(yaml.safe_dump([{**entry, "gather_facts": False} for entry in site]))
@@ -180,4 +190,4 @@ def test_m4_a_rotation_of_the_etcd_ca_ends_when_a_host_is_lost(tmp_path, index):
 
     output = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
 
-    assert (True, False) == ("[m1]: UNREACHABLE" in output, "[m3]" in output), output
+    assert (True, []) == ("[m1]: UNREACHABLE" in output, re.findall(r'"changed (\w+)"', output)), output
