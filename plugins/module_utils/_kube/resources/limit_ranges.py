@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The defaults and constraints that LimitRanges apply to pods.
+"""The defaults and constraints that LimitRanges apply to pods and claims.
 
 Source: Kubernetes `plugin/pkg/admission/limitranger/admission.go` (1.28 - 1.37).
 """
@@ -20,7 +20,7 @@ from .resource_lists import LIMITS, REQUESTS, containers, init_containers, quant
 
 Amounts = Mapping[str, Quantity]
 
-CONTAINER, POD = "Container", "Pod"
+CLAIM, CONTAINER, POD = "PersistentVolumeClaim", "Container", "Pod"
 _MAX_MILLI = MAX_INT64 // 1000
 
 
@@ -94,6 +94,24 @@ def violations(spec: Object, ranges: Sequence[LimitRange], gates: FeatureGates) 
         for check in (_check_minimum, _check_maximum, _check_ratio)
         for message in check(item, requests, limits)
     ]
+
+
+def defaults_below_requests(spec: Object, ranges: Sequence[LimitRange]) -> Iterator[str]:
+    """Yield a message for each default limit that makes a pod invalid. `spec` does not have the defaults yet."""
+    for container in (*containers(spec), *init_containers(spec)):
+        limits = quantities(resources_of(with_defaults(container, ranges), LIMITS))
+        for name, request in quantities(resources_of(container, REQUESTS)).items():
+            if name in limits and name not in resources_of(container, LIMITS) and request > limits[name]:
+                yield f"the request {request} must be less than or equal to the default {name} limit of {limits[name]}"
+
+
+def claim_violations(requests: Amounts, ranges: Sequence[LimitRange]) -> Iterator[str]:
+    """Yield the messages with which the API server forbids a claim (PersistentVolumeClaimValidateLimitFunc)."""
+    for item in (each for limit_range in ranges for each in limit_range.constraints if each.type == CLAIM):
+        yield from _check_minimum(item, requests, {})
+        for name, enforced in item.maximum.items():
+            if name in requests and requests[name] > enforced:
+                yield f"maximum {name} usage per {CLAIM} is {enforced}, but request is {requests[name]}"
 
 
 def _constrained_resources(spec: Object, item_type: str, gates: FeatureGates) -> Iterator[list[Amounts]]:

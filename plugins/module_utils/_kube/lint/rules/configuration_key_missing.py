@@ -8,6 +8,7 @@ Source: Kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/vol
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterator
 
 from ...api.findings import FRAGILE, IMPOSSIBLE
@@ -45,6 +46,7 @@ def check(context: CheckContext) -> Diagnostics:
                     empty_secrets.setdefault(reference.name, diagnostic._replace(certainty=FRAGILE, message=message))
                 else:
                     yield diagnostic
+            yield from _check_sub_paths(workload, reference, values)
         yield from empty_secrets.values()
 
 
@@ -55,6 +57,28 @@ def _check_reference(workload: Workload, reference: Reference, values: list[Obje
             message = f"the pod never starts: {error}{did_you_mean(similar_name(key, sorted(keys)))}"
             fix = f"add the key to {reference.kind} {reference.name}, correct it, or set optional: true"
             yield Diagnostic(workload, IMPOSSIBLE, f"{path}.key", message, fix)
+
+
+def _check_sub_paths(workload: Workload, reference: Reference, values: list[Object]) -> Diagnostics:
+    """The kubelet creates a missing subPath as a directory (kubelet_pods.go makeMounts)."""
+    files = {name for value in values for name in _keys(value, with_binary=True)}
+    if not (files and reference.volume) or ".projected." in reference.path:  # Another source may have the file.
+        return
+    files = {_top(text(item.get("path"))) for item in mappings(reference.value.get("items"))} or files
+    mounts = (use for path, each in workload.containers for use in indexed(each, "volumeMounts", path))
+    for path, mount in mounts:
+        name = _top(text(mount.get("subPath")))
+        if mount.get("name") == reference.volume and name not in (*files, "", ".", "..data"):
+            message = (
+                f"volume {reference.volume} has no file {name}{did_you_mean(similar_name(name, sorted(files)))}, "
+                "so the container gets an empty directory, or does not start if its image has a file there"
+            )
+            fix = f"correct subPath, or add the key to {reference.kind} {reference.name}"
+            yield Diagnostic(workload, FRAGILE, f"{path}.subPath", message, fix)
+
+
+def _top(path: str) -> str:
+    return posixpath.normpath(path).partition("/")[0]
 
 
 def _required_keys(workload: Workload, reference: Reference) -> Iterator[tuple[str, str, str]]:

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 
 from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.quantity import ZERO, Quantity
+from ...scheduling.cluster.updates import runs_apart, runs_before_update
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quota_objects import ObjectUsage, object_usages
@@ -48,7 +49,20 @@ def _check_pods(
     for usage in usages:
         for resource in usage.per_pod:
             if resource not in (exceeded if usage.workload.is_job else crossings):
-                yield from _check_peak(context, quota, resource, usage, totals.get(resource, ZERO))
+                baseline = totals.get(resource, ZERO)
+                if usage.workload.is_job and runs_apart(usage.workload.owner.value):
+                    baseline = used.get(resource, ZERO) + _old_usage(context, quota, resource, usage, usages)
+                yield from _check_peak(context, quota, resource, usage, baseline)
+
+
+def _old_usage(
+    context: CheckContext, quota: Quota, resource: str, hook: WorkloadUsage, usages: list[WorkloadUsage]
+) -> Quantity:
+    """Return what the old pods of the release use while a hook runs."""
+    if not runs_before_update(hook.workload.owner.value):
+        return ZERO
+    pods = (pod for each in usages if not each.workload.is_job for pod in context.updates.old_pods(each.workload.ref))
+    return sum((each.get(resource, ZERO) for each in PodEvaluator(context).usage_of_pods(quota, pods)), ZERO)
 
 
 def _check_peak(

@@ -16,7 +16,10 @@ from .pod import is_terminal
 from .snapshot import Snapshot, in_namespace, namespaced_name
 
 AUTOSCALER = "HorizontalPodAutoscaler"
-_RECREATED = ("argocd.argoproj.io/hook", "helm.sh/hook", "kustomize.toolkit.fluxcd.io/force")
+_HOOKS = ("argocd.argoproj.io/hook", "helm.sh/hook")
+_RECREATED = (*_HOOKS, "kustomize.toolkit.fluxcd.io/force")
+_APART = frozenset(["post-delete", "postdelete", "pre-install", "pre-upgrade", "presync"])
+_WITH_RELEASE = frozenset(["post-install", "post-upgrade", "postsync", "sync"])
 
 
 class Updates:
@@ -102,6 +105,23 @@ def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
 def is_recreated(manifest: Object) -> bool:
     """Return whether an annotation lets Helm, Argo CD or Flux delete the object before they apply it."""
     return not mapping(field_at(manifest, "metadata.annotations")).keys().isdisjoint(_RECREATED)
+
+
+def hook_events(manifest: Object) -> set[str]:
+    """Return the events, in lowercase, at which Helm or Argo CD runs the object as a hook."""
+    annotations = mapping(field_at(manifest, "metadata.annotations"))
+    return {event for name in _HOOKS for event in text(annotations.get(name)).lower().replace(",", " ").split()}
+
+
+def runs_apart(manifest: Object) -> bool:
+    """Return whether a hook runs only before the release is applied, or after it is deleted."""
+    events = hook_events(manifest)
+    return bool(events & _APART) and not events & _WITH_RELEASE
+
+
+def runs_before_update(manifest: Object) -> bool:
+    """Return whether a hook runs while the old pods of the release still exist."""
+    return bool(hook_events(manifest) & {"pre-upgrade", "presync"})
 
 
 def _admitted_settings(spec: Object) -> dict[str, object]:

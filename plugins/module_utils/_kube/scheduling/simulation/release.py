@@ -14,7 +14,7 @@ from contextlib import nullcontext
 from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
 from ..cluster.node_set import node_set
 from ..cluster.pod import Pod
-from ..cluster.updates import Updates
+from ..cluster.updates import Updates, hook_events, runs_apart, runs_before_update
 from ..results.scheduler import Scheduler, SchedulingResult
 from .rollouts import Rollout, RolloutResult, rolls_out
 from .sequence import Simulation
@@ -34,7 +34,12 @@ class Release:
     def schedule(self, with_scores: bool) -> Iterator[tuple[int, SchedulingResult]]:
         """Yield the result of each pod with the index of its template. The order of the files decides only ties."""
         simulation = Simulation(self._scheduler, with_scores, preempts=True)
-        for index in self._order():
+        hooks = [index for index in range(len(self._templates)) if self._runs_first(index)]
+        for index in hooks:
+            with self._cluster.dry_run():
+                self._restore_before(self._templates[index])
+                yield from ((index, result) for result in simulation.schedule_workload(self._templates[index]))
+        for index in self._order(set(hooks)):
             template = self._templates[index]
             with self._cluster.dry_run() if _leaves_no_pods(template) else nullcontext():
                 for result in simulation.schedule_workload(template):
@@ -61,9 +66,22 @@ class Release:
             template
         )
 
-    def _order(self) -> Iterator[int]:
+    def _runs_first(self, index: int) -> bool:
+        """Return whether a hook runs without the new pods. Pod affinity may need pods that are unknown."""
+        template, first = self._templates[index], self._first_pods[index]
+        is_apart = template.kind in ("Job", "Pod") and runs_apart(template.owner)
+        return is_apart and first is not None and not first.pod.pod_info.affinity
+
+    def _restore_before(self, hook: PodTemplateRef) -> None:
+        """Place the old pods of all workloads again if the hook runs before an update."""
+        keys = dict.fromkeys(each.key for each in self._templates if not hook_events(each.owner))
+        for key in keys if runs_before_update(hook.owner) else ():
+            for pod, number in self._cluster.replaced.get(key, ()):
+                self._cluster.place(pod, number)
+
+    def _order(self, done: set[int]) -> Iterator[int]:
         """Postpone the workloads that wait for other pods, because the scheduler tries pending pods again."""
-        remaining = sorted(range(len(self._templates)), key=self._rank)
+        remaining = sorted((index for index in range(len(self._templates)) if index not in done), key=self._rank)
         while remaining:
             postponed = []
             for index in remaining:
@@ -103,5 +121,6 @@ class Release:
 
 
 def _leaves_no_pods(template: PodTemplateRef) -> bool:
-    """Jobs finish and take turns, and a workload without replicas gets a pod only for the prediction."""
-    return template.kind in JOB_KINDS or template.replicas == 0
+    """Jobs and hooks finish and take turns, and a workload without replicas gets a pod only for the prediction."""
+    is_hook = template.kind == "Pod" and bool(hook_events(template.owner))
+    return template.kind in JOB_KINDS or is_hook or template.replicas == 0
