@@ -1,4 +1,4 @@
 ---
 collections:
   - name: quorum.kube
-    version: ">=0.1.0"
+    version: ">=1.0.0"
