@@ -29,6 +29,7 @@ from .arguments import build_parser
 ACCEPTED, REJECTED, UNUSABLE = 0, 1, 2
 MAX_PROCESSES = 8
 _FLAGS = {**{name: "--" + name.replace("_", "-") for name in GATE_ARGUMENT_SPEC}, "src": "-f", "definition": "-f -"}
+_EXPECTED = {"snapshot, cluster_objects, or access to a live cluster": "--snapshot, --context, --kubeconfig or --live"}
 
 
 def run(argv: Sequence[str]) -> int:
@@ -47,14 +48,15 @@ def run(argv: Sequence[str]) -> int:
         _write(sys.stderr, "".join(f"warning: {one_line(each)}\n" for each in outcome.warnings))
         _write(sys.stdout, _render(outcome.result, flags))
     except InputError as error:
-        errors = [str(each._replace(place=_with_flag(each.place))) for each in error.problems]
+        errors = [str(_with_flags(each)) for each in error.problems]
     except OSError as error:
         errors = [str(error)]
     else:
         errors = outcome.report_failures
         if not (errors or outcome.result.unreadable):
             return ACCEPTED if outcome.passed else REJECTED
-    _write(sys.stderr, "".join(f"error: {one_line(each)}\n" for each in errors))
+    with suppress(OSError):
+        _write(sys.stderr, "".join(f"error: {one_line(each)}\n" for each in errors))
     return UNUSABLE
 
 
@@ -100,7 +102,7 @@ def _top_level(path: str, problems: list[Problem]) -> list[str]:
     """Replace a directory by its own files, as kubectl does without -R, but never skip the others silently."""
     files = list(files_at(path)) if os.path.isdir(path) else []
     own = [file for file in files if file == os.path.join(path, os.path.basename(file))]
-    if own == files:
+    if own == files or os.path.join(path, "Chart.yaml") in own:  # The gate rejects a chart, with or without -R.
         return [path]
     if own:
         skipped = plural(len(files) - len(own), "file")
@@ -119,9 +121,11 @@ def _kustomizations(directories: Sequence[str], problems: list[Problem]) -> Iter
             problems.append(Problem("-k", f"{directory} is not a kustomization", "a directory with kustomization.yaml"))
 
 
-def _with_flag(place: str) -> str:
-    """Replace an option such as `src[0]` at the start of a place by its flag. A file such as `policy.yml` stays."""
-    return re.sub(r"^(\w+)(\[\d+\])?(?=$|: )", lambda match: _FLAGS.get(match[1], match[0]), place)
+def _with_flags(problem: Problem) -> Problem:
+    """Replace options such as `src[0]` or `feature_gates.Name` by their flags. A file such as `policy.yml` stays."""
+    place = re.sub(r"^(feature_gates|pod_template_paths)\.", r"\1: ", problem.place)
+    place = re.sub(r"^(\w+)(\[\d+\])?(?=$|: )", lambda match: _FLAGS.get(match[1], match[0]), place)
+    return Problem(place, problem.found, _EXPECTED.get(problem.expected, problem.expected))
 
 
 def _detail(flags: Namespace) -> Detail:
@@ -134,12 +138,15 @@ def _render(result: GateResult, flags: Namespace) -> str:
     if flags.output not in (None, "text"):
         return FORMATS[flags.output].render(result)
     render = text.render_brief if _detail(flags) is Detail.BRIEF else text.render
-    color = sys.stdout.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+    terminal = sys.stdout is not None and sys.stdout.isatty()
+    color = terminal and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
     return render(result, color, shutil.get_terminal_size((100, 0)).columns)
 
 
-def _write(stream: TextIO, content: str) -> None:
-    """Write UTF-8 in any locale. A reader that stops early, such as `head`, does not change the exit code."""
+def _write(stream: TextIO | None, content: str) -> None:
+    """Write UTF-8 in any locale. A closed stream or a reader that stops early does not change the exit code."""
+    if stream is None:
+        return
     with suppress(BrokenPipeError):
         stream.buffer.write(content.encode(errors="backslashreplace"))
         stream.buffer.flush()

@@ -65,6 +65,8 @@ def test_exit_code_and_report(gate, code, text, arguments):
         (["-f"], "-f m/a"),
         (["-k", "--survive", "-f", "--report"], "-k m -f missing --survive 1 --report x.pdf"),
         (["--report"], "-f m/good.yml --report json=m/good.yml"),
+        (["--feature-gates"], "-f m/good.yml --feature-gates Nothing=true"),
+        (["--pod-template-paths"], "-f m/good.yml --pod-template-paths Kind=[["),
         (["--kubeconfig"], "-f m/good.yml --kubeconfig missing"),
         (["--context"], "-f m/good.yml --kubeconfig config --context prod"),
     ],
@@ -73,6 +75,27 @@ def test_wrong_use_names_the_flags(gate, places, arguments):
     code, output, errors = gate(arguments)
 
     assert (2, "", places) == (code, output, [line.split(": ")[1] for line in errors.splitlines()])
+
+
+def test_a_missing_cluster_names_the_flags_that_select_one(gate):
+    error = "error: --survive: requires a cluster (expected --snapshot, --context, --kubeconfig or --live)\n"
+
+    assert (2, "", error) == gate("-f m/good.yml --survive 1")
+
+
+@pytest.mark.parametrize("stream", ["stdout", "stderr"])
+@pytest.mark.parametrize(("code", "path"), [(0, "m/good.yml"), (1, "m/a/b"), (2, "missing")])
+def test_a_closed_stream_does_not_change_the_exit_code(gate, monkeypatch, stream, code, path):
+    with monkeypatch.context() as patch:
+        patch.setattr(sys, stream, None)
+
+        assert code == gate(f"-f {path}")[0]
+
+
+def test_a_chart_gets_no_advice_to_read_its_subdirectories(gate):
+    Path("m/Chart.yaml").write_text("{apiVersion: v2, name: m, version: 1.2.3}")
+
+    assert gate("-R -f m") == gate("-f m")
 
 
 def test_subdirectories_are_not_skipped_silently(gate):
