@@ -42,7 +42,7 @@ runs:
         reports=$(mktemp -d "$RUNNER_TEMP/gate.XXXXXX")
         words=$(xargs printf '%s\n' <<<"$ARGS")
         args=()
-        while IFS= read -r word; do args+=("$word"); done <<<"$words"
+        [ -z "$words" ] || while IFS= read -r word; do args+=("$word"); done <<<"$words"
         code=0
         "$RUNNER_TEMP/quorum-kube/bin/kubectl-gate" "${args[@]}" --verbose \
           --report="$reports"/gate.{html,json,sarif} --report="github=$reports/annotations" || code=$?

@@ -68,6 +68,7 @@ def test_the_scripts_of_the_action(sh, project, tmp_path):
     sh(install, **runner)
 
     assert "$(echo a b) matches no file" in sh(f"exec 2>&1; {check}", 2, ARGS='-f\n"$(echo a b)"', **runner)
+    assert "no manifests" in sh(f"exec 2>&1; {check}", 2, ARGS="", **runner)
     assert not output.exists()
     sh(check, ARGS=args, **runner)
     sh(f"{BREAK}; {check}", 1, ARGS=args, **runner)
