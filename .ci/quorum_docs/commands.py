@@ -17,16 +17,18 @@ import yaml
 from quorum_docs import ROOT
 from quorum_docs.blocks import Block, Command
 
+OTHER_REASON = "depends on your environment"
 # The first match decides why a program is not run. An empty reason means that it is.
 REASONS = (
     (r".*(kubeconfig|--context|--live|kube_gate_state)", "needs a cluster"),
     (r"ansible-playbook (quorum\.kube\.(gate|policy_test)\b|examples/gate/)", ""),
     (r"(kubectl[ -]gate|kubectl kustomize|helm template|ansible localhost|ansible-doc|jq) ", ""),
+    (r"tail -n \d+ *$", ""),  # only as a filter of standard input
     (r"ansible(-playbook)? ", "needs hosts"),
     (r"kubectl ", "needs a cluster"),
     (r"(pipx?|uv|ansible-galaxy|python3 -m venv|git clone) |\. \S*activate", "installs software"),
     (r"make |\. \.ci/", "starts a build or tests"),
-    (r"", "depends on your environment"),
+    (r"", OTHER_REASON),
 )
 INHERITED = ("ANSIBLE_COLLECTIONS_PATH", "HOME", "PATH", "PYTHONPATH")
 ENVIRONMENT = {

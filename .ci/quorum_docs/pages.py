@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from quorum_docs import GALAXY, ROOT
 from quorum_docs.blocks import Block, find_blocks, replace_blocks
-from quorum_docs.commands import Result, run_page
+from quorum_docs.commands import OTHER_REASON, Result, run_page
 
 DOCS = ROOT / "docs"
 HOME = DOCS / "README.md"
@@ -66,6 +66,8 @@ def _label(results: list[Result], words: dict[str, str]) -> str:
     numbers: dict[str, list[str]] = {}
     for number, result in enumerate(results, 1):
         numbers.setdefault(result.skip_reason, []).append(str(number))
+    if len(numbers) > 1 and "" not in numbers:
+        numbers.pop(OTHER_REASON, None)  # If nothing runs, the specific reasons explain the whole block.
     spans = []
     for reason, commands in numbers.items():
         parts = ["Not run", reason] if reason else ["Run when this page was built"]

@@ -11,6 +11,7 @@ import subprocess
 import pytest
 from quorum_docs import ROOT
 from quorum_docs.blocks import find_blocks
+from quorum_docs.commands import skip_reason
 from quorum_docs.pages import evaluate, navigation
 
 
@@ -22,9 +23,15 @@ def test_outdated_output_is_replaced():
     assert "```console\n$ jq -n 1+1\n2\n```\n" == evaluate("```console\n$ jq -n 1+1\n3\n```\n").recorded
 
 
-@pytest.mark.parametrize("line", ["ansible-playbook site.yml", "kubectl-gate --live", "jq -n 1 && false"])
+@pytest.mark.parametrize(
+    "line", ["ansible-playbook site.yml", "kubectl-gate --live", "jq -n 1 && false", "tail -n 1 a"]
+)
 def test_other_commands_are_marked_as_not_run(line):
     assert "Not run: " in evaluate(f"```sh\n{line}\n```\n").labeled
+
+
+def test_a_block_that_does_not_run_gets_its_specific_reason():
+    assert '"not-run">Not run: needs a cluster</span></div>' in evaluate("```sh\ncd a\nkubectl get pods\n```\n").labeled
 
 
 def test_an_unlisted_page_is_in_the_sidebar():
@@ -36,6 +43,14 @@ def test_a_translation_has_the_same_code(guide):
     translation = guide.parent / "zh" / guide.name
 
     assert find_blocks(guide.read_text(encoding="utf-8")) == find_blocks(translation.read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize("guide", sorted(ROOT.glob("docs/guides/*.md")), ids=lambda path: path.stem)
+def test_the_build_generates_all_output_in_a_guide(guide):
+    blocks = find_blocks(guide.read_text(encoding="utf-8"))
+    shown = [(block, command.line) for block in blocks for command in block.commands if command.output]
+
+    assert [] == [line for block, line in shown if block.skip_reason or skip_reason(line)]
 
 
 def test_pages_name_only_playbooks_and_targets_that_exist():
