@@ -96,7 +96,8 @@
 
         - name: Restart the host
           ansible.builtin.reboot:
-            msg: Reboot by quorum.kube.maintenance
+            # The default, `shutdown -r 0`, fails on hosts without systemd-logind.
+            reboot_command: systemctl reboot --message=quorum.kube.maintenance
             reboot_timeout: 1800
             # A system container keeps the boot ID of its machine, but its first process gets a new start time.
             boot_time_command: cut -d " " -f 22 /proc/sys/kernel/random/boot_id /proc/1/stat
