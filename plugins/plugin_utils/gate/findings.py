@@ -13,6 +13,7 @@ from ...module_utils._kube.api.workloads import JOB_KINDS
 from ...module_utils._kube.results.schedule import NO, UNKNOWN, YES, Placement
 from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.cluster.pod import Pod
+from ...module_utils._kube.scheduling.cluster.updates import defers_template
 from ...module_utils._kube.scheduling.simulation.rollouts import RolloutResult
 
 # What these plugins reject does not depend on the other pods in the cluster.
@@ -46,7 +47,9 @@ def scheduling_findings(workloads: Iterable[WorkloadReport], rollouts: Iterable[
         else:
             more = len(others) + sum(each.follows_pending for each in workload.placements)
             message = finding.message + (f" (and {more} more of its pods)" if more else "")
-        if first.is_running:
+        if first.is_running and defers_template(workload.template):
+            message = f"as soon as it needs a new pod: {message}"
+        elif first.is_running:
             message = f"if this or a later release changes the pods: {message}"
         yield finding._replace(message=message, field=workload.template.path)
 

@@ -102,6 +102,7 @@ from .rules import (
     update_held_back,
     webhook_blocks_own_pods,
 )
+from .support.rollouts import unless_held
 
 # Rules of the scope OBJECT come first, in the order of an object's warnings. The others are sorted by name.
 RULES: tuple[Rule, ...] = (
@@ -196,6 +197,7 @@ RULES: tuple[Rule, ...] = (
 )
 FINDING_RULES = frozenset(rule.id for rule in RULES if not rule.group)
 """The rule IDs that appear in findings, besides the group TRAP."""
+_ABOUT_RUNNING_PODS = (pod_under_two_budgets.RULE,)
 
 
 class LintResult(NamedTuple):
@@ -210,7 +212,8 @@ def run_rules(context: CheckContext, scopes: Container[str] = (OBJECT, RELEASE))
     findings = []
     warnings: dict[int, list[tuple[Rule, Diagnostic]]] = {}
     for rule in RULES:
-        for diagnostic in rule.check(context) if rule.scope in scopes else ():
+        for found in rule.check(context) if rule.scope in scopes else ():
+            diagnostic = found if rule in _ABOUT_RUNNING_PODS else unless_held(context, found)
             # A kustomize patch is incomplete, so it gets findings only from the rules of the group TRAP.
             if rule.group or PATCH not in diagnostic.target.document.value:
                 findings.append(to_finding(rule, diagnostic))

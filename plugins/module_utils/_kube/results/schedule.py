@@ -182,7 +182,7 @@ def release_report(request: ScheduleRequest) -> ScheduleReport:
         settled = _explain_sequence(scheduler, workloads, release.schedule(with_scores), with_scores)
         if sequence:
             placements = [each._replace(node=each.preemption.node) if each.preemption else each for each in settled]
-        staying = {template.key for template in templates if release.stays_on_cordoned_node(template)}
+        staying = {each.key for each in templates if release.stays_on_cordoned_node(each) or updates.holds_pods(each)}
         placements = [each._replace(is_running=True) if each.template.key in staying else each for each in placements]
         rollouts = list(release.rollouts(of_new_workloads=rollout))
     return ScheduleReport(placements, survival, rollouts, request.manifests.skipped, unreadable)

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Optional
 
@@ -196,6 +196,14 @@ class CheckContext:
             for (namespace, name), pod in self.existing("Pod").items()
             if (namespace, name) not in replaced and not is_terminal(pod)
         )
+
+    def kept_workloads(self, namespaces: Container[str]) -> Iterator[Workload]:
+        """Yield the pods and CronJobs in some namespaces of the cluster that the manifests do not replace."""
+        for kind, group in (("Pod", ""), ("CronJob", "batch")):
+            for (namespace, name), value in self.existing(kind).items():
+                is_kept = namespace in namespaces and (group, kind, namespace, name) not in self.by_identity
+                for ref in pod_templates(value) if is_kept and not is_terminal(value) else ():
+                    yield Workload(InputObject(Document(value, "", 1, None), namespace, self.catalog), ref, self.gates)
 
     def select(self, namespace: str, selector: Selector) -> list[Workload]:
         """Return the matching workloads, assuming that the labels which controllers add will match."""

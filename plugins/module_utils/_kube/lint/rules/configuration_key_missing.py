@@ -14,10 +14,10 @@ from collections.abc import Iterator
 from ...api.findings import FRAGILE, IMPOSSIBLE
 from ...api.objects import mapping, mappings, text
 from ..framework.context import CheckContext
-from ..framework.objects import Object, Workload, indexed
+from ..framework.objects import InputObject, Object, Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.configuration import Reference, required_references
-from ..support.messages import did_you_mean, similar_name
+from ..support.messages import did_you_mean, first_and_more, similar_name
 
 DATA_FIELDS = ("binaryData", "data", "stringData")
 TOKEN_KEYS = ("ca.crt", "namespace", "token")  # The token controller adds them.
@@ -41,13 +41,35 @@ def check(context: CheckContext) -> Diagnostics:
         for reference in required_references(workload):
             values = versions.get((reference.kind, workload.namespace, reference.name), [])
             for diagnostic in _check_reference(workload, reference, values) if values else ():
-                if reference.kind == "Secret" and not any(value.get(name) for value in values for name in DATA_FIELDS):
+                if _is_placeholder(reference, values):  # Like a missing Secret, it is only a note.
                     message = f"Secret {reference.name} is empty, so the pod starts only after another tool fills it"
-                    empty_secrets.setdefault(reference.name, diagnostic._replace(certainty=FRAGILE, message=message))
+                    note = diagnostic._replace(certainty=FRAGILE, message=message, note=True)
+                    empty_secrets.setdefault(reference.name, note)
                 else:
                     yield diagnostic
             yield from _check_sub_paths(workload, reference, values)
         yield from empty_secrets.values()
+    yield from _check_cluster(context, versions)
+
+
+def _is_placeholder(reference: Reference, values: list[Object]) -> bool:
+    return reference.kind == "Secret" and not any(value.get(name) for value in values for name in DATA_FIELDS)
+
+
+def _check_cluster(context: CheckContext, versions: dict[tuple[str, str, str], list[Object]]) -> Diagnostics:
+    """Report the keys that the manifests lack, and that workloads outside the release require."""
+    users: dict[tuple[InputObject, str], dict[str, None]] = {}
+    for workload in context.kept_workloads({obj.namespace for kind in ITEM_ERRORS for obj in context.of_kind(kind)}):
+        for reference in required_references(workload):
+            identity = reference.kind, workload.namespace, reference.name
+            if (obj := context.by_identity.get(("", *identity))) and not _is_placeholder(reference, versions[identity]):
+                keys = {name for value in versions[identity] for name in _keys(value, bool(reference.volume))}
+                for _path, key, _error in _required_keys(workload, reference):
+                    if key and key not in keys:
+                        users.setdefault((obj, key), {})[str(workload)] = None
+    for (obj, key), names in users.items():
+        message = f"without the key {key}, {first_and_more(sorted(names))} in the cluster cannot start again"
+        yield Diagnostic(obj, FRAGILE, "data", message, "keep the key until no workload requires it")
 
 
 def _check_reference(workload: Workload, reference: Reference, values: list[Object]) -> Diagnostics:

@@ -10,13 +10,15 @@ from collections.abc import Iterator
 from ...api.findings import BLOCKED, FRAGILE
 from ...api.objects import mapping, text
 from ..framework.context import CheckContext
-from ..framework.objects import Workload
+from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.configuration import required_references
 from ..support.messages import first_and_more, similar_name
 
 # A controller publishes these ConfigMaps in every namespace.
 PUBLISHED = ("kube-root-ca.crt", "openshift-service-ca.crt")
+# With these annotations, a controller copies the object to other namespaces.
+COPIERS = ("kubed.appscode.com/", "reflector.v1.k8s.emberstack.com/", "replicator.v1.mittwald.de/")
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -24,23 +26,34 @@ def check(context: CheckContext) -> Diagnostics:
     namespaces = {obj.name for obj in context.of_kind("Namespace")}
     namespaces.update(obj.namespace for kind in ("ConfigMap", "Secret") for obj in context.of_kind(kind))
     generated = set(_generated_names(context))
+    objects = (obj for kind in ("ConfigMap", "Secret") for obj in context.of_kind(kind, ""))
+    elsewhere = {(obj.kind, obj.name): obj.namespace for obj in objects if not _is_copied(obj)}
     users: dict[tuple[str, str, str], dict[str, tuple[Workload, str]]] = {}
     for workload in context.workloads:
         for kind, name, path, name_field, _value, _volume in required_references(workload):
             field = f"{path}.{name_field}"
             users.setdefault((kind, workload.namespace, name), {}).setdefault(str(workload), (workload, field))
     for (kind, namespace, name), workloads in users.items():
-        if name in PUBLISHED or (namespace, name) in generated:
+        if name in PUBLISHED or (namespace, name) in generated or context.exists(kind, namespace, name):
             continue
-        if (namespace in namespaces or context.is_complete(kind)) and not context.exists(kind, namespace, name):
+        other = elsewhere.get((kind, name))
+        if other or namespace in namespaces or context.is_complete(kind):
             (workload, field), *dummy = workloads.values()
-            message = f"{kind} {name} is not in the manifests; without it, {first_and_more([*workloads])} cannot start"
+            effect = f"without it, {first_and_more([*workloads])} cannot start"
+            message = f"{kind} {name} is not in the manifests; {effect}"
             fix = "add the object, correct the name, or set optional: true"
             similar = similar_name(name, context.names(kind, namespace), cutoff=0.75)
-            if similar and (kind, namespace, similar) not in users:
+            if other:
+                message = f"{kind} {name} is in namespace {other}, not in {namespace}; {effect}"
+                yield Diagnostic(workload, FRAGILE, field, message, f"add the object to namespace {namespace}")
+            elif similar and (kind, namespace, similar) not in users:
                 yield Diagnostic(workload, FRAGILE, field, f"{message}; no pod requires {kind} {similar}", fix)
             else:
                 yield Diagnostic(workload, BLOCKED, field, message, fix, note=True)
+
+
+def _is_copied(obj: InputObject) -> bool:
+    return any(text(name).startswith(COPIERS) for name in mapping(obj.metadata.get("annotations")))
 
 
 def _generated_names(context: CheckContext) -> Iterator[tuple[str, str]]:

@@ -7,15 +7,15 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
-from ...api.findings import FRAGILE, IMPOSSIBLE
-from ...api.objects import mapping, mappings, text
+from ...api.findings import BLOCKED, FRAGILE, IMPOSSIBLE
+from ...api.objects import items, mapping, mappings, text
 from ...kubelet.admission import Rejection
 from ...kubelet.containers import hostname_failures, is_image_reference, start_failures
 from ...validation.server_warnings.values import missing_plugins
 from ..framework.context import CheckContext
-from ..framework.objects import Workload, indexed
+from ..framework.objects import Object, Workload, indexed, name_of
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.claims import used_claims
 
@@ -27,6 +27,7 @@ TOKEN_PARENTS = ("/run", "/run/secrets", "/run/secrets/kubernetes.io")
 
 
 def check(context: CheckContext) -> Diagnostics:
+    drivers = {key[1]: value for key, value in context.after_apply("CSIDriver", "storage.k8s.io").items()}
     for workload in context.workloads:
         for failure in dict.fromkeys([*start_failures(workload.spec), *_hostname(workload)]):
             message = f"the pod never starts: {failure}"
@@ -36,12 +37,40 @@ def check(context: CheckContext) -> Diagnostics:
         for path, volume in workload.indexed("volumes"):
             for field, warning in missing_plugins(volume, path, context.gates):
                 yield from _missing_plugin(workload, field, text(volume.get("name")), warning)
-    yield from _claims(context)
+            driver = text(mapping(volume.get("csi")).get("driver"))
+            if driver and _is_used(workload, text(volume.get("name"))):
+                yield from _inline_driver(context, workload, f"{path}.csi.driver", driver, drivers)
+    yield from _claims(context, drivers)
+
+
+def _is_used(workload: Workload, volume: str) -> bool:
+    """The kubelet skips unused volumes."""
+    lists = (each.get(name) for _path, each in workload.containers for name in ("volumeDevices", "volumeMounts"))
+    return any(use.get("name") == volume for each in lists for use in mappings(each))
+
+
+def _inline_driver(
+    context: CheckContext, workload: Workload, field: str, driver: str, drivers: Mapping[str, Object]
+) -> Diagnostics:
+    if driver in drivers:
+        yield from _lifecycle_mode(workload, field, drivers[driver], "Ephemeral")
+    elif context.is_complete("CSIDriver"):
+        message = f'the pod never starts: FailedMount: volume mode "Ephemeral" not supported by driver {driver}'
+        fix, note = "install the driver, or correct its name", not context.knows_all("CSIDriver")
+        yield Diagnostic(workload, BLOCKED, field, f"{message} (no CSIDriver object)", fix, note)
+
+
+def _lifecycle_mode(workload: Workload, field: str, driver: Object, mode: str) -> Diagnostics:
+    """Kubernetes pkg/volume/csi/csi_mounter.go supportsVolumeLifecycleMode (1.28 - 1.37)."""
+    modes = [text(each) for each in items(mapping(driver.get("spec")).get("volumeLifecycleModes"))] or ["Persistent"]
+    if mode not in modes:
+        cause = f'volume mode "{mode}" not supported by driver {name_of(driver)} (only supports {", ".join(modes)})'
+        fix = "use a claim or an ephemeral.volumeClaimTemplate" if mode == "Ephemeral" else "use an inline csi volume"
+        yield Diagnostic(workload, IMPOSSIBLE, field, f"the pod never starts: FailedMount: {cause}", fix)
 
 
 def _missing_plugin(workload: Workload, field: str, volume: str, warning: str) -> Diagnostics:
-    lists = (each.get(name) for _path, each in workload.containers for name in ("volumeDevices", "volumeMounts"))
-    if any(use.get("name") == volume for each in lists for use in mappings(each)):  # The kubelet skips unused volumes.
+    if _is_used(workload, volume):
         message = f"the pod never starts: FailedMount: no plugin for volume {volume}: {warning}"
         fix = "clone it in an init container" if field.endswith(".gitRepo") else "use the CSI driver of this storage"
         yield Diagnostic(workload, IMPOSSIBLE, field, message, fix)
@@ -93,7 +122,7 @@ def _hostname(workload: Workload) -> Iterator[Rejection]:
     yield from hostname_failures(hostname, subdomain, workload.namespace)
 
 
-def _claims(context: CheckContext) -> Diagnostics:
+def _claims(context: CheckContext, drivers: Mapping[str, Object]) -> Diagnostics:
     """Kubernetes pkg/kubelet/volumemanager/populator createVolumeSpec (1.28 - 1.37)."""
     volumes = context.after_apply("PersistentVolume")
     for workload, reference, volume, claim in used_claims(context):
@@ -101,6 +130,9 @@ def _claims(context: CheckContext) -> Diagnostics:
         for source, warning in missing_plugins(spec, f"PersistentVolume {claim.volume}: spec", context.gates):
             yield from _missing_plugin(workload, reference, volume, f"{source}: {warning}")
         is_block = claim.volume_mode == "Block"
+        driver = drivers.get(text(mapping(spec.get("csi")).get("driver")))
+        if driver and not is_block and _is_used(workload, volume):
+            yield from _lifecycle_mode(workload, reference, driver, "Persistent")
         wrong, right = ("volumeMounts", "volumeDevices") if is_block else ("volumeDevices", "volumeMounts")
         uses = (use for path, container in workload.containers for use in indexed(container, wrong, path))
         if field := next((path for path, use in uses if use.get("name") == volume), ""):

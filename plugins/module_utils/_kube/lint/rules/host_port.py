@@ -22,8 +22,8 @@ def check(context: CheckContext) -> Diagnostics:
             path, number = used[0]
             message = "only one pod per node can use this port, so each replica and surge pod needs a node"
             fix = "remove hostPort and use a Service, or run the pods as a DaemonSet"
-            note = workload.kind != "Deployment"  # Without surge pods, one node per replica is often the intention.
-            yield Diagnostic(workload, FRAGILE, f"{path}.hostPort", message, fix, note, value=number)
+            # Whether this does harm depends on the nodes, which are unknown.
+            yield Diagnostic(workload, FRAGILE, f"{path}.hostPort", message, fix, note=True, value=number)
 
 
 def _needs_several_pods(workload: Workload) -> bool:

@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from ...api.findings import BLOCKED, FRAGILE, STYLE
 from ...api.quantity import ZERO, Quantity
 from ...scheduling.cluster.updates import runs_apart, runs_before_update
@@ -23,22 +21,21 @@ def check(context: CheckContext) -> Diagnostics:
     pods, all_quotas = PodEvaluator(context), list(quotas(context))
     objects = object_usages(context, pods, (quota.namespace for quota in all_quotas))
     for quota in all_quotas:
-        yield from _check_pods(context, quota, list(pods.usages(quota)), pods.used_by_others(quota))
+        yield from _check_pods(context, pods, quota)
         if not quota.scopes:
             yield from _check_objects(quota, objects[quota.namespace])
 
 
-def _check_pods(
-    context: CheckContext, quota: Quota, usages: list[WorkloadUsage], used: Mapping[str, Quantity]
-) -> Diagnostics:
+def _check_pods(context: CheckContext, pods: PodEvaluator, quota: Quota) -> Diagnostics:
+    usages, used = list(pods.usages(quota)), pods.used_by_others(quota)
     running = {each.workload for each in usages if context.updates.old_pods(each.workload.ref)}
     kept = {each for each in running if context.updates.keeps_pods(each.ref)}
     usages = sorted(usages, key=lambda each: (each.workload not in kept, each.workload not in running))
     totals, exceeded = dict(used), set()
     crossings: dict[str, Diagnostic] = {}  # The first workload that needs new pods replaces one that does not.
-    for workload, per_pod, min_pods, _max_pods, _autoscaler in usages:
-        for resource in per_pod if min_pods and not workload.is_job else ():
-            added = multiply(per_pod[resource], min_pods)
+    for usage in usages:
+        workload = usage.workload
+        for resource, added in pods.settled(quota, usage).items() if usage.min_pods and not workload.is_job else ():
             total = totals[resource] = totals.get(resource, ZERO) + added
             if total > quota.hard[resource] and resource not in exceeded:
                 message = _message(quota, resource, str(workload), added, total, used.get(resource, ZERO))
@@ -52,6 +49,14 @@ def _check_pods(
                 baseline = totals.get(resource, ZERO)
                 if usage.workload.is_job and runs_apart(usage.workload.owner.value):
                     baseline = used.get(resource, ZERO) + _old_usage(context, quota, resource, usage, usages)
+                elif context.updates.holds_pods(usage.workload.ref):
+                    added = multiply(usage.per_pod[resource], usage.min_pods)
+                    baseline += added - pods.settled(quota, usage).get(resource, ZERO)
+                    if baseline > quota.hard[resource]:
+                        message = _message(quota, resource, str(usage.workload), added, baseline, baseline - added)
+                        field = usage.workload.field("containers")
+                        yield rejected_pods(context, Diagnostic(usage.workload, BLOCKED, field, message, FIX))
+                        continue
                 yield from _check_peak(context, quota, resource, usage, baseline)
 
 

@@ -13,7 +13,7 @@ from ...scheduling.simulation.rollouts import rolls_out
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostics, Rule
 from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
-from ..support.rollouts import hanging_rollout
+from ..support.rollouts import hanging_rollout, rollout_without_room
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -21,8 +21,8 @@ def check(context: CheckContext) -> Diagnostics:
     for quota in quotas(context):
         usages, totals = list(pods.usages(quota)), dict(pods.used_by_others(quota))
         for usage in usages:
-            for resource, amount in () if usage.workload.is_job else usage.per_pod.items():
-                totals[resource] = totals.get(resource, ZERO) + multiply(amount, usage.min_pods)
+            for resource, amount in () if usage.workload.is_job else pods.settled(quota, usage).items():
+                totals[resource] = totals.get(resource, ZERO) + amount
         # quota-exceeded reports totals that are too high even without a rollout.
         for usage in usages:
             if all(totals.get(resource, ZERO) <= quota.hard[resource] for resource in usage.per_pod):
@@ -52,7 +52,8 @@ def _check_rollout(
         if (peak := totals[resource] - multiply(amount, desired) + own) > quota.hard[resource]:
             cause = f"{quota.describe(resource)}, but a surge pod brings the total to {peak}"
             message = f"a rollout with maxUnavailable {unavailable} hangs: {cause}"
-            yield hanging_rollout(context, workload, message, f"raise the quota by one pod, or set {setting}")
+            fix = f"raise the quota by one pod, or set {setting}"
+            yield rollout_without_room(context, hanging_rollout(context, workload, message, fix))
             return
 
 

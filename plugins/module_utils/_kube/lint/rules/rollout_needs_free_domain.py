@@ -12,6 +12,7 @@ from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.domains import one_per_domain
+from ..support.rollouts import rollout_without_room
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -35,7 +36,8 @@ def _check_deployment(context: CheckContext, workload: Workload) -> Diagnostics:
             pods, note = (workload.replicas or 0) + 1, constraint.domains is None
             message = f"a rollout with maxUnavailable 0 hangs unless {pods} pods fit at once: {constraint}"
             fix = "set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate"
-            yield Diagnostic(workload, FRAGILE if note else BLOCKED, constraint.field, message, fix, note)
+            diagnostic = Diagnostic(workload, FRAGILE if note else BLOCKED, constraint.field, message, fix, note)
+            yield rollout_without_room(context, diagnostic) if context.cluster and not note else diagnostic
 
 
 RULE = Rule("rollout-needs-free-domain", scope=RELEASE, check=check)

@@ -12,13 +12,19 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quotas import resource_list
 from ..support.rollouts import rejected_pods
 
+NO_CLASS_FIX = "remove this field, or set runtimeClassName to a class with this overhead"
+
 
 def check(context: CheckContext) -> Diagnostics:
     fix = "remove this field, because the RuntimeClass sets it"
     classes = context.after_apply("RuntimeClass", "node.k8s.io")
-    for workload in context.workloads_with("runtimeClassName"):
-        name = text(workload.spec["runtimeClassName"])
-        if runtime := classes.get(("", name)):
+    for workload in context.workloads_with("overhead", "runtimeClassName"):
+        name = text(workload.spec.get("runtimeClassName"))
+        if not name and workload.spec.get("overhead"):
+            message = "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead"
+            diagnostic = Diagnostic(workload, IMPOSSIBLE, workload.field("overhead"), message, NO_CLASS_FIX)
+            yield rejected_pods(context, diagnostic)
+        elif runtime := classes.get(("", name)):
             required = string_map(mapping(runtime.get("scheduling")).get("nodeSelector"))
             for key, value in workload.pod_info.node_selector.items():
                 if required.get(key, value) != value:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...api.findings import DEAD
 from ...api.workloads import WorkloadKey
 from ...scheduling.cluster.terms import pod_selector
-from ...scheduling.cluster.updates import scale_target
+from ...scheduling.cluster.updates import AUTOSCALER, scale_target
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.autoscalers import autoscalers
@@ -16,7 +16,7 @@ from ..support.autoscalers import autoscalers
 
 def check(context: CheckContext) -> Diagnostics:
     names: dict[WorkloadKey, set[str]] = {}
-    for (namespace, name), value in context.after_apply("HorizontalPodAutoscaler", "autoscaling").items():
+    for (namespace, name), value in context.after_apply(AUTOSCALER, "autoscaling").items():
         names.setdefault(scale_target(value, namespace), set()).add(name)
     reported = set()
     for obj, _minimum, _maximum, (kind, namespace, name) in autoscalers(context):
@@ -25,14 +25,24 @@ def check(context: CheckContext) -> Diagnostics:
                 continue
             reported.add((kind, namespace, name))
             message = f"{kind} {name} is also the target of {' and '.join(others)}, so no autoscaler scales it"
-            fix = "merge the metrics into one HorizontalPodAutoscaler"
-            yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, fix)
+            note = _are_alternatives(context, (kind, namespace, name), names[kind, namespace, name])
+            fix = "apply only one of the files" if note else "merge the metrics into one HorizontalPodAutoscaler"
+            yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, fix, note)
         elif workload := context.by_key.get((kind, namespace, name)):
             selected = context.select(namespace, pod_selector(workload.owner.spec.get("selector")) or None)
             if other := next((each for each in selected if each.key != workload.key and each.key in names), None):
                 cause = f"the selector of {workload} also matches the pods of {other}, which has its own autoscaler"
                 message = f"{cause}, so neither scales (AmbiguousSelector)"
                 yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, "give the workloads distinct selectors")
+
+
+def _are_alternatives(context: CheckContext, target: WorkloadKey, names: set[str]) -> bool:
+    """Return whether each autoscaler has its own file, and their target is unknown, so they are not one release."""
+    kind, namespace, name = target
+    if context.is_applied or target in context.by_key or (namespace, name) in context.existing(kind):
+        return False
+    objects = (context.by_identity.get(("autoscaling", AUTOSCALER, namespace, each)) for each in names)
+    return len({obj.subject.file for obj in objects if obj}) == len(names)
 
 
 RULE = Rule("target-under-two-autoscalers", scope=RELEASE, check=check)

@@ -76,6 +76,14 @@ class PodEvaluator:
                 per_pod = {name: amount for name, amount in amounts if amount and name in quota.hard}
                 yield WorkloadUsage(workload, per_pod, *self.pod_range(workload), self._autoscalers.get(workload.key))
 
+    def settled(self, quota: Quota, usage: WorkloadUsage) -> Mapping[str, Quantity]:
+        """Return what all pods of a workload use after the release. Held pods keep their old amounts."""
+        updates, ref = self._context.updates, usage.workload.ref
+        if updates.holds_pods(ref):
+            old = list(self.usage_of_pods(quota, updates.old_pods(ref)[: ref.replicas]))
+            return {name: amount for name in quota.hard if (amount := _sum(old, name))}
+        return {name: multiply(amount, usage.min_pods) for name, amount in usage.per_pod.items()}
+
     def pod_range(self, workload: Workload) -> tuple[int, int]:
         """Return how many pods must fit, and the maximum. An autoscaler keeps the pods that run."""
         running = len(self._context.updates.old_pods(workload.ref))

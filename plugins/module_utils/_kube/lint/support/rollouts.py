@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ...api.findings import BLOCKED, FRAGILE
+from ...api.findings import BLOCKED, FRAGILE, IMPOSSIBLE
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import Diagnostic
@@ -19,8 +19,28 @@ def hanging_rollout(context: CheckContext, workload: Workload, message: str, fix
     return Diagnostic(workload, BLOCKED, field, message, fix)
 
 
+def rollout_without_room(context: CheckContext, diagnostic: Diagnostic) -> Diagnostic:
+    """Return the finding for a surge pod that does not fit, as a warning if no old pod is known to run."""
+    workload = diagnostic.target
+    if isinstance(workload, Workload) and not context.updates.old_pods(workload.ref):
+        return diagnostic._replace(certainty=FRAGILE, message=f"once its pods run, {diagnostic.message}")
+    return diagnostic
+
+
 def rejected_pods(context: CheckContext, diagnostic: Diagnostic) -> Diagnostic:
     """Return the error for pods that admission rejects, or a warning if the workload needs no new pod now."""
     if isinstance(diagnostic.target, Workload) and context.updates.keeps_pods(diagnostic.target.ref):
-        return diagnostic._replace(certainty=FRAGILE, message=f"as soon as it needs a new pod: {diagnostic.message}")
+        return _postponed(diagnostic)
     return diagnostic
+
+
+def unless_held(context: CheckContext, diagnostic: Diagnostic) -> Diagnostic:
+    """Turn the error of a pod template into a warning if the controller creates no pod from it yet."""
+    workload, is_error = diagnostic.target, diagnostic.certainty in (BLOCKED, IMPOSSIBLE)
+    if is_error and isinstance(workload, Workload) and context.updates.holds_pods(workload.ref):
+        return _postponed(diagnostic)
+    return diagnostic
+
+
+def _postponed(diagnostic: Diagnostic) -> Diagnostic:
+    return diagnostic._replace(certainty=FRAGILE, message=f"as soon as it needs a new pod: {diagnostic.message}")

@@ -75,6 +75,17 @@ class Updates:
         """Return whether the workload runs, and nothing shows that applying it starts a rollout."""
         return bool(self.old_pods(template)) and not self.changes_pods(template)
 
+    def holds_pods(self, template: PodTemplateRef) -> bool:
+        """Return whether all pods run, and their controller uses the template only after one of them is deleted."""
+        if not defers_template(template):
+            return False
+        pods = [spec for pod in self.old_pods(template) if (spec := mapping(pod.get("spec"))).get("nodeName")]
+        if pods and template.kind == "DaemonSet":  # It creates pods at once on the nodes that it newly selects.
+            stored = mapping(field_at(self._stored(template), "spec.template.spec"))
+            names = ("affinity", "nodeSelector", "tolerations") if stored else ("nodeSelector",)  # Pods get more.
+            return all(((stored or pods[0]).get(name) or None) == (template.spec.get(name) or None) for name in names)
+        return 0 < (template.replicas or 0) <= len(pods)
+
     def keeps_pods(self, template: PodTemplateRef) -> bool:
         """Return whether a workload of the cluster needs no new pod, as far as the snapshot shows.
 
@@ -83,6 +94,8 @@ class Updates:
         stored, pods = self._stored(template), self.old_pods(template)
         if template.kind in ("Job", "Pod") and is_recreated(template.owner):
             return False
+        if self.holds_pods(template):
+            return True
         if template.is_pod or template.replicas == 0:
             return bool(stored)
         if template.kind == "CronJob" or len(pods) < (template.replicas or 0) or not self.looks_unchanged(template):
@@ -100,6 +113,17 @@ def scale_target(autoscaler: Object, namespace: str) -> WorkloadKey:
     """Return the workload that `spec.scaleTargetRef` refers to."""
     target = mapping(mapping(autoscaler.get("spec")).get("scaleTargetRef"))
     return text(target.get("kind")), namespace, text(target.get("name"))
+
+
+def defers_template(template: PodTemplateRef) -> bool:
+    """Return whether the controller leaves all running pods alone when the template changes."""
+    spec = mapping(template.owner.get("spec"))
+    if template.kind in ("DaemonSet", "StatefulSet"):
+        partition = int_or_default(field_at(spec, "updateStrategy.rollingUpdate.partition"))
+        return field_at(spec, "updateStrategy.type") == "OnDelete" or 0 < (template.replicas or 0) <= partition
+    if template.kind == "Deployment":
+        return spec.get("paused") is True
+    return template.kind in ("ReplicaSet", "ReplicationController")
 
 
 def is_recreated(manifest: Object) -> bool:

@@ -39,12 +39,20 @@ class Release:
             with self._cluster.dry_run():
                 self._restore_before(self._templates[index])
                 yield from ((index, result) for result in simulation.schedule_workload(self._templates[index]))
-        for index in self._order(set(hooks)):
+        held = [index for index, template in enumerate(self._templates) if self._updates.holds_pods(template)]
+        for template in {self._templates[index].key: self._templates[index] for index in held}.values():
+            self._keep_old_pods(template)
+        for index in self._order({*hooks, *held}):
             template = self._templates[index]
             with self._cluster.dry_run() if _leaves_no_pods(template) else nullcontext():
                 for result in simulation.schedule_workload(template):
                     self._new_pods.setdefault(template.key, []).append(result.replica.pod)
                     yield index, result
+        for index in held:  # Predict what happens when their pods are deleted.
+            with self._cluster.dry_run():
+                for pod in self._new_pods.get(self._templates[index].key, ()):
+                    self._cluster.discard(pod)
+                yield from ((index, result) for result in simulation.schedule_workload(self._templates[index]))
 
     def rollouts(self, of_new_workloads: bool) -> Iterator[RolloutResult]:
         """After `schedule`, yield the rollout of each running workload, and optionally the next one of the others."""
@@ -71,6 +79,13 @@ class Release:
         template, first = self._templates[index], self._first_pods[index]
         is_apart = template.kind in ("Job", "Pod") and runs_apart(template.owner)
         return is_apart and first is not None and not first.pod.pod_info.affinity
+
+    def _keep_old_pods(self, template: PodTemplateRef) -> None:
+        """Place the old pods again, except the highest ordinals of a workload that shrinks."""
+        pods = sorted(self._cluster.replaced.get(template.key, ()), key=lambda each: (len(each[0].name), each[0].name))
+        for pod, number in pods[: template.replicas]:
+            self._cluster.place(pod, number)
+            self._new_pods.setdefault(template.key, []).append(pod)
 
     def _restore_before(self, hook: PodTemplateRef) -> None:
         """Place the old pods of all workloads again if the hook runs before an update."""

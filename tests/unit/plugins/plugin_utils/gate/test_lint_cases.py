@@ -91,7 +91,7 @@ def test_gh2_29_two_host_ports_of_a_deployment_are_at_most_one_finding(spec, exp
     workload["spec"] |= spec
     workload["spec"]["template"]["spec"]["containers"][0]["ports"].append({"containerPort": 1, "hostPort": 1})
 
-    assert [("warning", "trap")] * expected == rules(run_default(definition=workload))
+    assert [("note", "trap")] * expected == rules(run_default(definition=workload))
 
 
 @pytest.mark.parametrize(

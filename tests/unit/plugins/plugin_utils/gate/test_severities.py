@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gate.test_m
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gate.test_running_pods import (
     MOUNT,
     NODES,
+    autoscaler,
     pods_of,
     problems,
 )
@@ -82,6 +83,32 @@ def test_alternative_files_differ_from_a_copy_that_was_not_renamed(tmp_path, fil
     files = {"web.yml": yaml.safe_dump(app()), file: yaml.safe_dump(content)}
 
     assert [f"{severity} duplicate-object"] == check_files(tmp_path, files, state=state)
+
+
+@pytest.mark.parametrize(
+    ("provisioner", "state", "severity"),
+    [
+        ("b.example.com", "gated", "note"),
+        ("b.example.com", "present", "warning"),
+        ("a.example.com", "gated", "warning"),
+    ],
+)
+def test_classes_with_different_implementations_are_alternatives(tmp_path, provisioner, state, severity):
+    classes = storage_class("slow", "a.example.com"), storage_class("slow", provisioner, parameters={"type": "hdd"})
+    files = {f"{name}.yml": yaml.safe_dump(each) for name, each in zip("ab", classes, strict=True)}
+
+    assert [f"{severity} duplicate-object"] == check_files(tmp_path, files, state=state)
+
+
+@pytest.mark.parametrize(
+    ("target", "state", "severity"),
+    [("db", "gated", "note"), ("db", "present", "warning"), ("web", "gated", "warning")],
+)
+def test_autoscalers_in_separate_files_without_their_target_are_alternatives(tmp_path, target, state, severity):
+    files = {f"{name}.yml": yaml.safe_dump(autoscaler() | {"metadata": {"name": name}}) for name in "ab"}
+    files["app.yml"] = yaml.safe_dump(app(None, name=target))
+
+    assert f"{severity} target-under-two-autoscalers" in check_files(tmp_path, files, state=state)
 
 
 @pytest.mark.parametrize(

@@ -90,7 +90,7 @@ def test_room_and_rollouts_are_estimated_as_they_are_simulated(
     found = {
         finding.rule
         for finding in run_rules(CheckContext(documents, Snapshot(cluster))).findings
-        if finding.severity == "error"
+        if finding.severity != "note"
     }
     request = ScheduleRequest(
         manifests=Documents(documents, [], {}),

@@ -32,7 +32,7 @@
         containers: [{name: c, volumeMounts: [{name: v}]}]
         volumes: [{name: v, projected: {sources: [{secret: {name: s, items: [{key: token}, {key: ca.crt}]}}]}}]
   expected:
-    - severity: warning
+    - severity: note
       certainty: fragile
       object: Pod default/web
       field: spec.volumes[0].projected.sources[0].secret.items[0].key

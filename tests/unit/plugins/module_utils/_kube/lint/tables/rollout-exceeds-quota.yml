@@ -15,17 +15,17 @@
           spec: {containers: [{name: c, resources: {requests: {cpu: "1"}}}]}
     - {kind: Pod, apiVersion: v1, metadata: {name: p}, spec: {containers: [{name: c, resources: {requests: {cpu: 500m}}}]}}
   expected:
-    - severity: error
-      certainty: blocked
+    - severity: warning
+      certainty: fragile
       object: Deployment default/web
       field: spec.strategy
-      message: "a rollout with maxUnavailable 0 hangs: ResourceQuota team limits pods to 4, but a surge pod brings the total to 5"
+      message: "once its pods run, a rollout with maxUnavailable 0 hangs: ResourceQuota team limits pods to 4, but a surge pod brings the total to 5"
       fix: raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1
-    - severity: error
-      certainty: blocked
+    - severity: warning
+      certainty: fragile
       object: Deployment default/web
       field: spec.strategy
-      message: "a rollout with maxUnavailable 0 hangs: ResourceQuota cpu limits requests.cpu to 4, but a surge pod brings the total to 4500m"
+      message: "once its pods run, a rollout with maxUnavailable 0 hangs: ResourceQuota cpu limits requests.cpu to 4, but a surge pod brings the total to 4500m"
       fix: raise the quota by one pod, or set spec.strategy.rollingUpdate.maxUnavailable to 1
 - case: room for a surge pod, maxUnavailable 1, Recreate, no replicas, and a quota that is already exceeded
   input:

@@ -23,13 +23,13 @@
       metadata: {name: node-3, labels: {kubernetes.io/hostname: node-3}}
       spec: {taints: [{key: dedicated, value: batch, effect: NoSchedule}]}
   expected:
-    - severity: error
-      certainty: blocked
+    - severity: warning
+      certainty: fragile
       object: Deployment default/web
       field: spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
       message: >-
-        a rollout with maxUnavailable 0 hangs unless 3 pods fit at once: required anti-affinity allows one pod per node,
-        and the pods can use 2 nodes
+        once its pods run, a rollout with maxUnavailable 0 hangs unless 3 pods fit at once:
+        required anti-affinity allows one pod per node, and the pods can use 2 nodes
       fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
 - case: the number of nodes is unknown
   input:

@@ -24,6 +24,16 @@
       field: spec.overhead
       message: the overhead of the pod differs from that of RuntimeClass kata
       fix: remove this field, because the RuntimeClass sets it
+- case: overhead without a class
+  input:
+    - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], overhead: {cpu: 500m}}}
+  expected:
+    - severity: error
+      certainty: impossible
+      object: Pod default/web
+      field: spec.overhead
+      message: "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead"
+      fix: remove this field, or set runtimeClassName to a class with this overhead
 - case: equal values in another notation, and no values
   input:
     - kind: RuntimeClass
