@@ -113,8 +113,8 @@
         - name: Start the host again as soon as it is off
           ansible.builtin.shell:
             cmd: >-
-              set -o pipefail; {{ operate_lab }} exec {{ maintained }} -- sleep 600;
-              until {{ operate_lab }} status | grep -E '{{ maintained }} .*(exited|stopped)'; do sleep 1; done;
+              {{ operate_lab }} exec {{ maintained }} -- sleep 600;
+              until grep -e '{{ maintained }} .*exited' -e '{{ maintained }} .*stopped' <({{ operate_lab }} status); do sleep 1; done;
               {{ operate_lab }} start {{ maintained }}
             executable: /bin/bash
           async: 600
