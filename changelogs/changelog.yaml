@@ -112,8 +112,6 @@ releases:
         - manifest - accept a required pod affinity to a later manifest, and Jobs
           that fit one after another.
         - manifest - accept an unchanged Job whose template a webhook has extended.
-        - manifest - accepts a nested YAML key that repeats with the same value, as
-          kubectl does.
         - manifest - do not count the running pods of an updated workload twice against
           a quota.
         - manifest - do not report ``namespace-missing`` for a cluster-scoped custom

@@ -733,6 +733,7 @@ class Generator:
             "x": (0, 80, -1, "http", "25%", "A", ""),
             "y": ("", "aGk="),
             "j": ({},),
+            "e": ({},),
         }
         return self.one(values[kind])
 

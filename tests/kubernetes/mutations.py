@@ -25,6 +25,7 @@ _STRINGS = ("", "", "", " ", "a b", "a\nb", "a" * 64, "a" * 254, *f"{_NAMES} {_W
 _NUMBERS = (0, 0, 1, 2, -1, 31, 80, 101, 600, 3601, 10250, 30053, 70000, 2**31 - 1)
 _SCALARS: dict[str, Sequence[Any]] = {
     "b": (True, False),
+    "e": ({}, {"a": 1}),
     "i": _NUMBERS,
     "j": ({}, {"a": 1}),
     "l": (*_NUMBERS, 2**40),

@@ -10,7 +10,7 @@ from typing import Any
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import KINDS
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 
-SPECIAL = {"Quantity": "q", "IntOrString": "x", "Time": "t", "MicroTime": "m", "FieldsV1": "j"}
+SPECIAL = {"Quantity": "q", "IntOrString": "x", "Time": "t", "MicroTime": "m", "FieldsV1": "j", "RawExtension": "j"}
 SCALARS = {"boolean": "b", "number": "f"}
 
 
@@ -20,7 +20,7 @@ def kind_of(schema: dict[str, Any], types: dict[str, Any]) -> str:
     if reference:
         name = reference.rsplit("/", 1)[1]
         short = name.rsplit(".", 1)[1]
-        return SPECIAL.get(short) or (short if "properties" in types[name] else "j")
+        return SPECIAL.get(short) or (short if "properties" in types[name] else "e")
     if schema.get("type") == "array":
         return "[" + kind_of(schema["items"], types)
     if schema.get("type") == "object":

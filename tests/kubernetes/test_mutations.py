@@ -40,6 +40,8 @@ NOT_IN_RELEASES = {
 _UNKNOWN_FIELD = re.compile(r'299 - "unknown field \\"(.*)\\""')
 _ALLOCATED_PORT = re.compile(r"nodePort: Duplicate value: (\d+)")
 
+_VOLUME_USER = re.compile(r"\.(defaultUser|user): Invalid value")
+
 
 class Outcome(NamedTuple):
     verdict: str
@@ -90,6 +92,8 @@ def comparable(response: Response, manifest: Manifest, gates: FeatureGates) -> l
         for line in lines
         if not (port := _ALLOCATED_PORT.search(line)) or f'"nodePort": {port[1]}' in json.dumps(manifest)
     ]
+    if any("may not specify more than 1 volume type" in line for line in lines):
+        lines = [line for line in lines if not _VOLUME_USER.search(line)]
     if gates.has("values in errors are JSON"):
         return lines
     predicted = errors_of(manifest, gates)

@@ -215,9 +215,12 @@ class CheckContext:
 
     def matches_any_pod(self, namespace: str, selector: Selector) -> bool:
         """Return whether a pod of the manifests, even a malformed one, or of the cluster matches."""
+        return bool(self.select(namespace, selector)) or self.matches_other_pods(namespace, selector)
+
+    def matches_other_pods(self, namespace: str, selector: Selector) -> bool:
+        """Return whether a pod matches that `select` omits: one of the cluster, or a malformed one."""
         return bool(
-            self.select(namespace, selector)
-            or self.existing_pods.select(namespace, selector)
+            self.existing_pods.select(namespace, selector)
             or self._malformed_pods.select(namespace, _without_controller_labels(selector))
         )
 

@@ -22,7 +22,7 @@ def check(context: CheckContext) -> Diagnostics:
     for service, selector in service_selectors(context):
         query = service.namespace, selector
         workloads = context.select(*query)
-        if workloads and not context.existing_pods.select(*query):
+        if workloads and not context.matches_other_pods(*query):
             if query not in known:
                 known[query] = {port for each in workloads for port in declared_ports(each.spec)}
             yield from _names(context, service, workloads, known[query])

@@ -89,6 +89,8 @@ def _validate(strategy: Strategy, context: ValidationContext, manifest: Object) 
     strategy.validate_meta(context, manifest)
     strategy.validate(context, manifest)
     if not context.errors and not context.deferred:  # the minimum for all kinds
+        if metadata.get("generateName") in (".", ".."):  # invalid as a name, but not as its prefix
+            manifest = {**manifest, "metadata": {**metadata, "name": object_name(manifest), "generateName": ""}}
         validate_generic_meta(context, manifest, path_segment_errors)
 
 

@@ -5,18 +5,28 @@
 
 from __future__ import annotations
 
+import re
+
 from ...api.objects import Object
 from ..context import ValidationContext
 from ..field import json_value
 from ..int_or_percent import int_or_percent_value, validate_int_or_percent, validate_max_100_percent
 from ..label_selectors import validate_label_selector
-from ..metadata import validate_object_meta
+from ..metadata import annotations_of, validate_object_meta
 from ..pod.spec import validate_pod_template_spec
 from . import workload
+
+_GENERATION = "deprecated.daemonset.template.generation"
 
 
 def validate_daemon_set(context: ValidationContext, daemon_set: Object) -> None:
     spec = daemon_set.get("spec") or {}
+    # The API server converts this annotation to an int64 while it decodes (`pkg/apis/apps/v1/conversion.go`).
+    generation = annotations_of(daemon_set).get(_GENERATION, "0")
+    if not re.fullmatch(r"[+-]?[0-9]{1,19}", generation) or not -(2**63) <= int(generation) < 2**63:
+        context.errors.invalid(f"metadata.annotations[{_GENERATION}]", generation, "must be an integer of 64 bits")
+        context.errors.readable = False
+        return
     validate_object_meta(context, daemon_set)
     validate_label_selector(context, spec.get("selector"), "spec.selector")
     workload.validate_selector_match(context, spec)

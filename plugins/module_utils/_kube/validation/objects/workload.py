@@ -68,7 +68,7 @@ def format_strategy(strategy: Object) -> FormattedValue:
 def format_labels(context: ValidationContext, labels: Optional[Object]) -> FormattedValue:
     """Format labels for an error: as JSON, or in Go syntax up to 1.33."""
     if context.gates.has("values in errors are JSON"):
-        return struct_value(labels, dict(sorted(labels.items())) if labels is not None else None)
+        return struct_value(labels, labels and {key: value or "" for key, value in sorted(labels.items())})
     if labels is None:
         return FormattedValue(labels, "map[string]string(nil)")
     entries = ", ".join(f"{go_quote(key)}:{go_quote(value or '')}" for key, value in sorted(labels.items()))

@@ -7,8 +7,8 @@ kube-apiserver rejects a wrong type while it decodes the request (apimachinery `
 any validation. Its messages are about Go structs, so the gate has its own.
 
 The tables use these type codes: `s` string, `b` boolean, `i` int32, `l` int64, `q` quantity, `x` integer or string,
-`t` time, `m` time with microseconds, `y` base64, `j` anything, `[T` list of T, `{T` map of strings to T, and the
-capitalized name of a struct.
+`t` time, `m` time with microseconds, `y` base64, `j` anything, `e` struct without fields, `[T` list of T, `{T` map of
+strings to T, and the capitalized name of a struct.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _STRUCTS: Mapping[str, str] = {
     name: fields
     for table in (access_fields, network_fields, object_fields, pod_fields, storage_fields, volume_fields)
     for name, fields in table.FIELDS.items()
-}
+} | {"e": ""}
 _MAX_VALUE_LENGTH = 80
 _MAX_DEPTH = 64
 _MAYBE_SECRET = re.compile(r"\.(env|httpHeaders)(\[\d+\](\.value)?)?$|^(data|stringData)\b")

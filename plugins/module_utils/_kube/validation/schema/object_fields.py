@@ -243,9 +243,9 @@ FIELDS = {
     "VolumeHealthStatus": "healthConditions:[VolumeHealthCondition lastTransitionTime:t",
     "VolumeMountStatus": "mountPath:s name:s readOnly:b recursiveReadOnly:s volumeStatus:VolumeStatus",
     "VolumeStatus": "image:ImageVolumeStatus",
-    "WorkloadPodGroupDisruptionMode": ("all:j single:j"),
+    "WorkloadPodGroupDisruptionMode": "all:e single:e",
     "WorkloadPodGroupGangSchedulingPolicy": "minCount:i",
     "WorkloadPodGroupResourceClaim": "name:s resourceClaimName:s resourceClaimTemplateName:s",
     "WorkloadPodGroupSchedulingConstraints": "topology:[TopologyConstraint",
-    "WorkloadPodGroupSchedulingPolicy": ("basic:j gang:WorkloadPodGroupGangSchedulingPolicy"),
+    "WorkloadPodGroupSchedulingPolicy": "basic:e gang:WorkloadPodGroupGangSchedulingPolicy",
 }

@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity import ValidityChecker
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.schema.check import unknown_fields
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.validator import Validator
 from ansible_collections.quorum.kube.tests.kubernetes.generators import Generator
 
@@ -88,3 +89,23 @@ def test_a_valid_pod_is_a_valid_template() -> None:
         template = {"apiVersion": "v1", "kind": "PodTemplate", "metadata": {"name": "t"}, "template": {"spec": spec}}
         if not texts(pod):
             assert [] == texts(template)
+
+
+@pytest.mark.parametrize(("generation", "readable"), [("7", True), ("", False), ("a", False), (str(2**63), False)])
+def test_the_template_generation_of_a_daemon_set_is_an_integer(generation: str, readable: bool) -> None:
+    metadata = {"name": "a", "annotations": {"deprecated.daemonset.template.generation": generation}}
+
+    assert readable == VALIDATOR.validate({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": metadata}).readable
+
+
+def test_a_struct_without_fields_has_only_unknown_fields() -> None:
+    job = {"apiVersion": "batch/v1", "kind": "Job", "spec": {"scheduling": {"disruptionMode": {"all": {"a": 1}}}}}
+
+    assert ["spec.scheduling.disruptionMode.all.a"] == unknown_fields(job, "Job")
+
+
+def test_a_label_without_a_value_is_shown_as_empty() -> None:
+    spec = {"selector": {"matchLabels": {"app": "a"}}, "template": {"metadata": {"labels": {"app": None}}}}
+    errors = texts({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "a"}, "spec": spec})
+
+    assert errors[0].startswith('spec.template.metadata.labels: Invalid value: {"app":""}')

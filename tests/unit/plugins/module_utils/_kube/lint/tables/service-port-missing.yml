@@ -82,3 +82,13 @@
       metadata: {name: web, labels: {app: web}}
       spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}], args: ['--listen=:8080']}]}
   expected: []
+
+- case: a pod with a type error may have the port
+  input:
+    - {kind: Service, apiVersion: v1, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80, targetPort: http}]}}
+    - {kind: Pod, apiVersion: v1, metadata: {name: test, labels: {app: web}}, spec: {containers: [{name: c}]}}
+    - kind: Pod
+      apiVersion: v1
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, ports: [{name: http, containerPort: 80}], resources: {limits: {memory: 1GB}}}]}
+  expected: []

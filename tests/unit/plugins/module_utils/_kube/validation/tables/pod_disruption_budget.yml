@@ -53,3 +53,10 @@
     - 'spec.maxUnavailable: Invalid value: "one": a valid percent string must be a numeric string followed by an ending
       ''%'' (e.g. ''1%'',  or ''93%'', regex used for validation is ''[0-9]+%'')'
     - 'spec.unhealthyPodEvictionPolicy: Unsupported value: "Never": supported values: "AlwaysAllow", "IfHealthyBudget"'
+
+- title: a prefix that would be invalid as a name
+  object:
+    apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata: {name: a, generateName: ..}
+  errors: []
