@@ -12,7 +12,13 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any, Optional
 
-from ..api.names import byte_length, dns1123_label_errors, dns1123_subdomain_errors, mask_trailing_dash
+from ..api.names import (
+    byte_length,
+    dns1123_label_errors,
+    dns1123_subdomain_errors,
+    mask_trailing_dash,
+    path_segment_errors,
+)
 from ..api.objects import Object
 from ..api.scopes import CLUSTER_SCOPED
 from .context import ValidationContext
@@ -55,7 +61,8 @@ def validate_generic_meta(
     errors, metadata = context.errors, manifest.get("metadata") or {}
     name, prefix = object_name(manifest), metadata.get("generateName")
     if prefix:
-        errors.invalid_each("metadata.generateName", prefix, check_name(mask_trailing_dash(prefix)))
+        masked = prefix if check_name is path_segment_errors else mask_trailing_dash(prefix)
+        errors.invalid_each("metadata.generateName", prefix, check_name(masked))
     if not name:
         errors.required("metadata.name", NAME_REQUIRED)
     errors.optional_format("metadata.name", name, check_name)

@@ -22,7 +22,7 @@ _USAGES = (
     "digital signature,email protection,encipher only,ipsec end system,ipsec tunnel,ipsec user,key agreement,"
     "key encipherment,microsoft sgc,netscape sgc,ocsp signing,s/mime,server auth,signing,timestamping"
 )
-_PEM_TYPE = re.compile(r"^-----BEGIN (.*)-----\s*$", re.MULTILINE)
+_PEM_TYPE = re.compile(r"^-----BEGIN (.*)-----\s*$(?=[^-]*^-----END \1-----)", re.MULTILINE)
 _NOT_PARSED = "the gate does not parse the content of PEM blocks"
 
 

@@ -84,7 +84,9 @@ def _syntax_errors(address: str, scheme: str, host: str, path: str) -> Iterator[
         yield "first path segment in URL cannot contain colon"
     if host.startswith("[") and "]" not in host:
         yield "missing ']' in host"
-    _name, colon, port = host.rpartition("]")[2].rpartition(":")
+    # Since Go 1.26, the port of an HTTP URL begins at the first colon (net/url parseHost).
+    split = str.partition if scheme in ("http", "https") else str.rpartition
+    _name, colon, port = split(host.rpartition("]")[2], ":")
     if colon and port.strip("0123456789"):
         yield f"invalid port {go_quote(colon + port)} after host"
     if match := re.search(r"[ \\^`{|}]", host):

@@ -296,3 +296,28 @@
   errors:
     - 'spec.request: Invalid value: "aGk=": PEM block type must be CERTIFICATE REQUEST'
     - 'spec.usages: Required value'
+
+- title: the prefix of a role keeps the character before its last dash
+  object: {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: a, generateName: a/-}}
+  errors:
+    - 'metadata.generateName: Invalid value: "a/-": may not contain ''/'''
+
+- title: the port of a webhook begins at the first colon
+  object:
+    apiVersion: admissionregistration.k8s.io/v1
+    kind: ValidatingWebhookConfiguration
+    metadata: {name: a}
+    webhooks:
+      - {name: a.example.com, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {url: "https://a:b:443"}}
+  errors:
+    - 'webhooks[0].clientConfig.url: Required value: url must be a valid URL: parse "https://a:b:443": invalid port ":b:443"
+      after host; desired format: https://host[/path]'
+
+- title: a PEM block whose end has another type does not count
+  object:
+    apiVersion: certificates.k8s.io/v1
+    kind: ClusterTrustBundle
+    metadata: {name: a}
+    spec: {trustBundle: "-----BEGIN A-----\naGk=\n-----END B-----\n"}
+  errors:
+    - 'spec.trustBundle: Invalid value: "<value omitted>": at least one trust anchor must be provided'
