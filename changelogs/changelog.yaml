@@ -41,6 +41,13 @@ releases:
           ``restrict,pty`` and ``from=``. The next run removes the keys of workers.
           If you use the role directly, set ``control_plane`` in ``ssh_trust_hosts``.
       bugfixes:
+        - etcd_remove - stop a member and delete its keys only after it has left the
+          cluster.
+        - etcd_restore, etcd_rotate_ca - end the run when a host becomes unreachable.
+        - load_balancer - do not remove the keepalived that holds the VIP while no
+          other one runs.
+        - manifest - only warn about a pod template that creates no pod yet, and about
+          a quota that only the next rollout would exceed.
         - container_runtime - do not show files that only root may read in a diff.
         - container_runtime - report a missing containerd instead of a template error.
         - container_runtime, haproxy, keepalived - repeating an interrupted ``uninstall``
@@ -175,6 +182,8 @@ releases:
         - upgrade - the new playbook upgrades Kubernetes by patch and minor versions,
           with a plan, checks and rollback.
       minor_changes:
+        - manifest - add the rule ``priority-class-conflict``, and report terminating
+          namespaces, claims outside a LimitRange and unusable inline CSI volumes.
         - collection - reword task names, messages and documentation. Rule IDs, the
           structure of reports and the messages of Kubernetes stay the same.
         - container_runtime - ``uninstall`` starts a previously installed containerd
