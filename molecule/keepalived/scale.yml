@@ -40,7 +40,7 @@
       run_once: true
       register: partial
       changed_when: false
-      failed_when: partial.rc == 0 or 'node-2 holds the VIP' not in partial.stdout or partial.stdout is search('changed=[1-9]')
+      failed_when: partial.rc == 0 or 'node-2 holds the VIP' not in partial.stdout ~ partial.stderr or partial.stdout is search('changed=[1-9]')
 
     - name: Start keepalived on all others
       ansible.builtin.systemd_service:
