@@ -12,7 +12,7 @@
     that:
       - figures.lost_writes == 0
       - figures.etcd.succeeded > 0 and figures.web.succeeded > 0
-      - figures.api.downtime <= max_api_downtime | default(limit) | float
+      - figures.api.downtime <= max_api_downtime | default(lookup('env', 'QUORUM_GAP_LIMIT') or 1) | float
       - figures.web.failed <= max_web_failures | default(0) | int
     fail_msg: "{{ step }}: {{ load_report.stdout }}"
     success_msg: >-
@@ -21,5 +21,3 @@
       {{ figures.web.failed }} of {{ figures.web.failed + figures.web.succeeded }} web requests failed
   vars:
     figures: "{{ load_report.stdout | from_json }}"
-    # One second for each control plane node. A request that reaches a starting API server takes 1 s to time out.
-    limit: "{{ lookup('env', 'QUORUM_GAP_LIMIT') or groups.kube_control_plane | length }}"
