@@ -29,7 +29,7 @@
         step: addons
       run_once: true
 
-    - name: Start the rollout of CoreDNS
+    - name: Configure kube-proxy and start the rollout of CoreDNS
       quorum.kube.kubeadm_objects:
       run_once: true
 

@@ -87,7 +87,7 @@ from typing import Any
 from ..module_utils._cluster.backup import restore_config
 from ..module_utils._cluster.kubeadm_config import external_etcd, with_secrets
 from ..module_utils._cluster.next_step import second_cluster_problems
-from ..module_utils._host import restore
+from ..module_utils._host import kube_proxy, restore
 from ..module_utils._host.cluster_state import (
     RECORD,
     host_lock,
@@ -206,6 +206,8 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
         return {"failed": True, "changed": True, "msg": msg, **failure._asdict()}
     if command == "init" and staged:
         restore.update_objects(kubeadm, staged, config[0]["nodeRegistration"]["name"])
+    elif command == "init":
+        kube_proxy.set_timeouts(host)  # With only one node, this needs no rollout.
     record_success(host, record)
     return {"changed": True, "repaired": resume}
 

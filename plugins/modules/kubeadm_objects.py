@@ -7,13 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: kubeadm_objects
-short_description: "Internal: configure CoreDNS and kubeadm-config to tolerate the loss of a node"
+short_description: "Internal: configure the add-ons and kubeadm-config for the loss of a node"
 description:
   - Requires a control plane node whose API server is ready.
   - Runs CoreDNS on every node. Scales the Deployment of kubeadm to 0 as soon as the DaemonSet answers queries.
+  - Shortens the time that kube-proxy waits on a dead connection to the API. C(kubeadm upgrade) reverts that.
   - Adds the default flags of kube-controller-manager to the ConfigMap C(kubeadm-config), which joins and upgrades read.
 options:
-  timeout: {type: int, default: 120, description: Seconds to wait for the DaemonSet.}
+  timeout: {type: int, default: 120, description: Seconds to wait for each DaemonSet.}
 attributes:
   diff_mode:
     support: none
@@ -38,6 +39,7 @@ from typing import Optional
 
 from ..module_utils._cluster.dns import POLICY_API, POLICY_NAME, Change, Dns, Object, admission_policy, find_dns
 from ..module_utils._cluster.node_defaults import with_controller_manager_flags
+from ..module_utils._host import kube_proxy
 from ..module_utils._host.control_plane import cluster_configuration, kubectl, patch_cluster_configuration
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
@@ -88,8 +90,20 @@ def scale_down(host: Host, timeout: int) -> bool:
     return True
 
 
+def wait_for_kube_proxy(host: Host, timeout: int) -> None:
+    """Wait for the rollout. It can stop at a node that is down, which must not fail the run."""
+    try:
+        kubectl(host, "rollout", "status", *kube_proxy.DAEMON_SET, timeout=timeout)
+    except OSError:
+        host.warn(f"the rollout of kube-proxy is incomplete after {timeout} s; it continues when all nodes are Ready")
+
+
 def work(host: Host, params: Params) -> Result:
     changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
+    if kube_proxy.set_timeouts(host):
+        changed.append("DaemonSet kube-proxy")
+        if not host.check_mode:
+            wait_for_kube_proxy(host, params["timeout"])
     dns = find_dns([*get(host, *DNS_OBJECTS), *get(host, "nodes")])
     changes = dns.changes() + policy_changes(host) if dns else []
     for change in [] if host.check_mode else changes:

@@ -80,7 +80,8 @@ def test_f3_x1_status_shows_what_the_kernel_has_lost_or_drops():
     [
         pytest.param("systemctl start nftables; systemctl reload nftables", id="M2 reload"),
         pytest.param(
-            "systemctl restart nftables; ip route flush proto 117; sysctl net.ipv4.ip_forward=0", id="F3 everything"
+            "systemctl restart nftables; ip route flush proto 117; ip address flush cni0; sysctl net.ipv4.ip_forward=0",
+            id="F3 everything",
         ),
     ],
 )
@@ -89,6 +90,34 @@ def test_x7_the_pod_network_and_host_ports_come_back_without_a_run(fault):
     start = time.monotonic()
     wait_for_pod_network("node-1")
     print(f"\n{fault}: repaired after {time.monotonic() - start:.0f} s")
+
+
+@pytest.fixture
+def managed_host():
+    """Yield the holder of the VIP, with firewalld, systemd-networkd and NetworkManager installed and stopped."""
+    host, script = active_host(), (HERE / "network_services.sh").read_text()
+    on(host, f"{script}\ninstall_services")
+    yield host
+    on(host, f"{script}\nremove_services")
+
+
+def test_f3_pods_and_the_vip_survive_firewalld_networkd_and_network_manager(managed_host):
+    faults = {
+        "firewalld": "firewall-cmd --complete-reload",
+        "systemd-networkd": "networkctl reconfigure eth0",
+        "NetworkManager": "nmcli connection up eth0; nmcli networking off; nmcli networking on",
+    }
+    ready = ("get", "--raw=/readyz", "--request-timeout=2s")
+    for service, fault in faults.items():
+        on(managed_host, f"systemctl start {service}; systemctl restart {service}; sleep 2; {fault}; sleep 1")
+        start = time.monotonic()
+        wait_for(f"the API endpoint after {fault}", lambda: kubectl(*ready, check=False) == "ok", 30)
+        wait_for_pod_network(managed_host)
+        print(f"\n{fault}: repaired after {time.monotonic() - start:.0f} s")
+
+        assert active_host()
+        assert "quorum_kube_vrrp" in on(managed_host, "nft list tables")
+        on(managed_host, f"systemctl stop '{service}.*'")
 
 
 def wait_for_pod_network(node):
@@ -133,13 +162,17 @@ def kill_under_load(victim, until_not_ready):
         assert client.stdout.readline() == "started\n"
         lab("kill", victim)
         time.sleep(8)
-        kubectl("annotate", "--overwrite", "service/web", f"written-without={victim}")
+        kubectl("create", "service", "clusterip", f"without-{victim}", "--tcp=80")
+        # With its defaults, kube-proxy stays on a dead connection for 30 to 45 s.
+        wait_for("kube-proxy", lambda: f"without-{victim}" in on(node, "nft list table ip kube-proxy"), 17)
         if until_not_ready:
             wait_for(f"{victim} to be NotReady", lambda: nodes()[victim]["status"] != "True")
             time.sleep(5)
         results = json.loads(client.communicate("", timeout=60)[0])
-    assert all(ok for requests in results.values() for start, end, ok in sorted(requests)[-10:]), "still down"
-    return {target: Outage.of(requests) for target, requests in results.items()}
+    outages = {target: Outage.of(requests) for target, requests in results.items()}
+    down = [target for target, requests in results.items() if not all(ok for start, end, ok in sorted(requests)[-10:])]
+    assert not down, outages
+    return outages
 
 
 @pytest.mark.parametrize("victim", [*CONTROL_PLANE, *WORKERS])
@@ -149,6 +182,7 @@ def test_f2_api_dns_and_services_survive_the_death_of_a_host(victim):
     figures = ", ".join(f"{target} {outage}" for target, outage in outages.items())
     print(f"\n{victim}{' (VIP)' if holds_vip else ''} dies; longest interruption: {figures}")
     boot(victim)
+    kubectl("delete", f"service/without-{victim}")
     flapped = {name for name, now in nodes().items() if now["lastTransitionTime"] != before[name]["lastTransitionTime"]}
 
     assert flapped <= {victim}
