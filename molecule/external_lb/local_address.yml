@@ -25,6 +25,20 @@
   gather_facts: false
   vars_files: steps/expected.yml
   tasks:
+    - name: "F3: the address and its sysctls come back without a run"
+      ansible.builtin.shell:
+        cmd: |
+          set -e
+          for fault in 'address flush dev' 'link delete'; do
+              ip $fault dummy-kube-lb
+              sysctl --write net.ipv4.conf.all.arp_ignore=0
+              timeout 10 sh -c 'until ip address show dev dummy-kube-lb up | grep -F "inet {{ kube_ha_address }}/" &&
+                  grep 1 /proc/sys/net/ipv4/conf/all/arp_ignore; do sleep 0.2; done'
+          done
+      become: true
+      changed_when: true
+      when: inventory_hostname == groups.kube_control_plane[1]
+
     - name: Verify the host and its connections
       ansible.builtin.include_tasks: steps/verify_host.yml
 

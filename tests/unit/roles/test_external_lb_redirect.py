@@ -1,5 +1,5 @@
 # Copyright: (c) 2026, The quorum.kube authors
-# GNU General Public License v3.0+ (update LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The watcher that the role external_lb installs on control plane nodes for the method redirect."""
 
