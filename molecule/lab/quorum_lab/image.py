@@ -33,6 +33,8 @@ DOWNLOADED = (
     *("cloud-init", "conntrack", "etcd-client", "etcd-server", "ethtool", "haproxy", "iptables", "keepalived"),
     *("runc", "socat"),
 )
+# The same for services that only tests install, without the packages that they recommend.
+FOR_TESTS = ("firewalld", "network-manager")
 
 BYTECODE = Path(__file__).resolve().parents[1] / "guest" / "bytecode.py"
 
@@ -98,6 +100,7 @@ apt-get -q update
 apt-get -q -y --no-install-recommends install @PACKAGES@
 apt-get clean
 apt-get -q -y --download-only install @DOWNLOADED@
+apt-get -q -y --download-only --no-install-recommends install @FOR_TESTS@
 
 # Every call of apt looks at all that its lists name, which takes a second with the 60,000 packages of Debian.
 # They name what is here: whatever else a scenario installs belongs to the packages above that are downloaded.
@@ -166,6 +169,7 @@ def _recipe(distro: str) -> str:
         "@APT@": _apt_configuration(),
         "@PACKAGES@": " ".join(PACKAGES),
         "@DOWNLOADED@": " ".join(DOWNLOADED),
+        "@FOR_TESTS@": " ".join(FOR_TESTS),
         "@BYTECODE@": BYTECODE.read_text().rstrip(),
         "@BOOT_SCRIPT@": BOOT_SCRIPT.rstrip(),
         "@BOOT_UNIT@": BOOT_UNIT.rstrip(),

@@ -10,6 +10,7 @@ links that go down, which is why this service compares the kernel instead of fol
 from __future__ import annotations
 
 import base64
+import ipaddress
 import json
 import re
 import shutil
@@ -65,6 +66,18 @@ def routed_network_losses() -> Iterator[Loss]:
         path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"
         if path.exists() and path.read_bytes().strip() == b"0":
             yield Loss(setting, ("sysctl", "--write", setting))
+
+
+def bridge_losses() -> Iterator[Loss]:
+    """Find a pod bridge that is down or lacks the gateway address. The CNI plugin creates it with the first pod."""
+    with suppress(OSError, ValueError, LookupError):
+        plugin = json.loads(CONFLIST.read_bytes())["plugins"][0]
+        bridge, subnet = plugin["bridge"], ipaddress.ip_network(plugin["ipam"]["ranges"][0][0]["subnet"])
+        gateway = f"{subnet[1]}/{subnet.prefixlen}"
+        has_pods = any(Path("/sys/class/net", bridge, "brif").iterdir())
+        if has_pods and f" {gateway} " not in output("ip", "address", "show", "dev", bridge, "up"):
+            commands = f"link set {bridge} up\naddress replace {gateway} dev {bridge}\n"
+            yield Loss(f"the address of the pod bridge {bridge}", ("ip", "-batch", "-"), commands)
 
 
 def host_port_losses() -> Iterator[Loss]:
@@ -132,7 +145,7 @@ def losses() -> list[Loss]:
     """Return all that is missing. A host that is being reset, or has not joined, needs nothing."""
     if not KUBECONFIG.exists():
         return []
-    routed = routed_network_losses() if CONFLIST.exists() and RULES.exists() else ()
+    routed = [*routed_network_losses(), *bridge_losses()] if CONFLIST.exists() and RULES.exists() else []
     return [*routed, *kube_proxy_losses(), *host_port_losses()]
 
 

@@ -9,6 +9,8 @@
         content: "{{ __kubeadm_network.rules }}"
         validate: >-
           {{ omit if ansible_check_mode and not kubeadm_state.nftables else '/usr/sbin/nft --check --file %s' }}
+      - path: "{{ __kubeadm_unmanaged_file }}"
+        content: "{{ lookup('ansible.builtin.template', 'NetworkManager.conf.j2') }}"
       - path: "{{ __kubeadm_routes_unit }}"
         content: "{{ lookup('ansible.builtin.template', 'quorum-kube-routes.service.j2') }}"
       - path: "{{ __kubeadm_bridge_file }}"
@@ -17,6 +19,7 @@
       - "{{ __kubeadm_routes_file }}"
       - "{{ __kubeadm_rules_file }}"
       - "{{ __kubeadm_bridge_file }}"
+      - "{{ __kubeadm_unmanaged_file }}"
       - "{{ __kubeadm_routes_unit }}"
     apply: reload
   vars:

@@ -43,6 +43,7 @@ __kubeadm_routes_unit: "/etc/systemd/system/{{ __kubeadm_routes_service }}.servi
 __kubeadm_routes_file: /etc/quorum.kube/pods.routes
 __kubeadm_rules_file: /etc/quorum.kube/pods.nft
 __kubeadm_bridge_file: /etc/quorum.kube/pods.conflist
+__kubeadm_unmanaged_file: /etc/NetworkManager/conf.d/quorum-kube.conf
 __kubeadm_conflist: /etc/cni/net.d/10-quorum-kube.conflist
 __kubeadm_route_protocol: 117
 __kubeadm_table: quorum_kube_pods
@@ -117,6 +118,7 @@ __kubeadm_managed_files:
   - "{{ __kubeadm_routes_file }}"
   - "{{ __kubeadm_rules_file }}"
   - "{{ __kubeadm_bridge_file }}"
+  - "{{ __kubeadm_unmanaged_file }}"
   - /var/lib/quorum.kube/endpoint.json
   - /var/lib/quorum.kube/kubelet.taken
   - "{{ __kubeadm_package_record }}"
@@ -132,6 +134,8 @@ __kubeadm_directories:
   - "{{ __kubeadm_kubelet_config | dirname }}"
   - "{{ __kubeadm_watch_script | dirname }}"
   - /etc/systemd/logind.conf.d
+  - "{{ __kubeadm_unmanaged_file | dirname }}"
+  - /etc/NetworkManager
   - "{{ __kubeadm_drop_in | dirname }}"
   - "{{ __kubeadm_rules_file | dirname }}"
   - /etc/kubernetes/manifests
