@@ -58,6 +58,7 @@ def kubeadm_calls(host: FakeHost) -> list[str]:
 @pytest.fixture(autouse=True)
 def binaries(host: FakeHost) -> None:
     host.add_script("kubeadm", *KUBEADM)
+    host.add_script("kubectl", "true")
     host.add_script("systemctl", "cat unit")
     host.add_script("journalctl", "cat journal")
     host.write("/unit", RUNNING)
