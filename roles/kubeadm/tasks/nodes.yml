@@ -15,7 +15,7 @@
   delay: 1
   tags: [kubeadm, kubeadm_network]
 
-- name: Run CoreDNS on every node and update kubeadm-config
+- name: Configure CoreDNS, kube-proxy and kubeadm-config
   quorum.kube.kubeadm_objects:
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
