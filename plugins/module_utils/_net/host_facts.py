@@ -10,7 +10,10 @@ import shlex
 from collections.abc import Iterable
 from typing import Any, Optional
 
-_FAMILIES = {"debian": "debian", "ubuntu": "debian", "rhel": "redhat", "fedora": "redhat", "centos": "redhat"}
+_FAMILIES = {
+    **dict.fromkeys(("debian", "ubuntu"), "debian"),
+    **dict.fromkeys(("rhel", "fedora", "centos", "openeuler"), "redhat"),  # openEuler has no ID_LIKE
+}
 
 
 def os_release(text: str) -> dict[str, str]:

@@ -40,6 +40,11 @@ PRETTY_NAME='Rocky Linux 9.4'
             ROCKY, {"id": "rocky", "version": "9.4", "name": "Rocky Linux 9.4", "family": "redhat"}, id="kin of Red Hat"
         ),
         pytest.param(
+            'ID="openEuler"\nVERSION_ID="24.03"\nPRETTY_NAME="openEuler 24.03 (LTS)"\n',
+            {"id": "openeuler", "version": "24.03", "name": "openEuler 24.03 (LTS)", "family": "redhat"},
+            id="openEuler",
+        ),
+        pytest.param(
             "ID=nixos\n", {"id": "nixos", "version": "", "name": "nixos", "family": ""}, id="another distribution"
         ),
         pytest.param("", {"id": "linux", "version": "", "name": "linux", "family": ""}, id="no file"),
