@@ -18,6 +18,8 @@ action_groups:
     - affinity_info
     - api_server_update
     - backup_file
+    - bundle_download
+    - bundle_source
     - certificate_plan
     - certificate_timer
     - cluster_backup_info
@@ -71,6 +73,7 @@ action_groups:
     - package_record
     - pod_qos_info
     - preflight
+    - registry_mirrors
     - release_binaries
     - remove_files
     - schedule_info

@@ -15,6 +15,9 @@
         __roles: [container_runtime]
 
   tasks:
+    - name: Copy and verify the images and packages
+      ansible.builtin.import_tasks: steps/offline_bundle.yml
+
     - name: Set up containerd
       ansible.builtin.include_role:
         name: quorum.kube.container_runtime

@@ -106,6 +106,14 @@
         etcd_cluster_name: "{{ __cluster_name }}"
       tags: etcd
 
+    - name: Remove the offline bundle
+      ansible.builtin.include_role:
+        name: quorum.kube.offline_bundle
+        tasks_from: uninstall
+        apply:
+          tags: offline_bundle
+      tags: offline_bundle
+
     - name: Remove the SSH trust
       ansible.builtin.include_role:
         name: quorum.kube.ssh_trust

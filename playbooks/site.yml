@@ -25,6 +25,9 @@
 - name: Set up SSH trust
   ansible.builtin.import_playbook: ssh_trust.yml
 
+- name: Set up the offline bundle
+  ansible.builtin.import_playbook: offline_bundle.yml
+
 - name: Set up etcd
   ansible.builtin.import_playbook: etcd.yml
 

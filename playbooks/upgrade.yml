@@ -89,6 +89,17 @@
       loop: "{{ __own_hops | map(attribute='version') }}"
       when: container_runtime_image_archives | default([]) | length > 0
 
+    - name: Copy and verify the images of an offline bundle
+      ansible.builtin.import_tasks: steps/offline_bundle.yml
+      vars:
+        __bundle_versions: "{{ __own_hops | map(attribute='version') }}"
+
+    - name: Import the images of the offline bundle
+      quorum.kube.container_images:
+        archives: "{{ offline_bundle_archives }}"
+        ctr: "{{ __bin_dir }}/ctr"
+      when: offline_bundle_archives | default([]) | length > 0
+
     - name: Download packages and images, and verify the binaries
       quorum.kube.kubeadm_upgrade:
         step: stage

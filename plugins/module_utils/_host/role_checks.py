@@ -9,9 +9,11 @@ need all hosts. Preflight has its own check of the ports.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from typing import Any
 
+from .._cluster.bundle import needed_files, parse_index, system_name
 from .._cluster.next_step import ENDPOINT, next_step
 from .._cluster.runtime import runtime_problems
 from .._cluster.versions import FIX, parse_version, skew_problems
@@ -76,6 +78,13 @@ def _container_runtime(host: Host, values: Values) -> Values:
     return {"problems": runtime_problems(state, values["version"], values["source"])}
 
 
+def _offline_bundle(host: Host, values: Values) -> Values:
+    if text := host.read(values["path"]) if values["remote"] else values["index"]:
+        system = system_name(host.read("/etc/os-release"))
+        needed_files(parse_index(text), values["versions"], os.uname().machine, system)
+    return {}
+
+
 def _kubeadm(host: Host, values: Values) -> Values:
     control_plane, state = dict(values["control_plane"]), peek_host_state(host)
     targets = [(name, address, values["api_port"]) for name, address in control_plane.items()]
@@ -107,6 +116,7 @@ _CHECKS = {
     "hosts": _hosts,
     "keepalived": _keepalived,
     "kubeadm": _kubeadm,
+    "offline_bundle": _offline_bundle,
     "ssh_trust": _ssh_trust,
 }
 

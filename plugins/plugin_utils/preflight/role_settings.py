@@ -12,6 +12,7 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from jinja2 import Template
 
+from ...module_utils._cluster.bundle import INDEX
 from ..inventory.hostvars import Unresolved
 from ..inventory.topology import API_PORT, ClusterHost, Topology
 from ..option_values import value_errors
@@ -55,6 +56,11 @@ def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, 
 
     add("hosts", "path")
     add("ssh_trust", "user", "key_file", "key_type", "key_bits", "authorized_options")
+    if settings["kube_source"] == "local" and settings["kube_source_dir"]:
+        path, remote = f"{settings['kube_source_dir']}/{INDEX}", settings["kube_source_remote"]
+        version = settings["kube_version"]
+        versions = [version] if version and host.name in topology.kubeadm_nodes else []
+        add("offline_bundle", path=path, remote=remote, index="" if remote else _read(Path(path)), versions=versions)
     if topology.etcd_mode == "external" and host.name in topology.etcd:
         names = ("version", "bin_dir", "data_dir", "wal_dir", "upgrade_allowed")
         add("etcd", *names, source=settings["kube_source"], ca_cert=_etcd_ca_cert(topology, host))
@@ -84,6 +90,10 @@ def _etcd_ca_cert(topology: Topology, host: ClusterHost) -> str | None:
     values = role_values(topology, host, "etcd", "ca_dir")
     if values is None:
         return None
+    return _read(Path(values["ca_dir"], "ca.crt"))
+
+
+def _read(path: Path) -> str:
     with suppress(OSError, UnicodeDecodeError):
-        return Path(values["ca_dir"], "ca.crt").expanduser().read_text(encoding="utf-8")
+        return path.expanduser().read_text(encoding="utf-8")
     return ""

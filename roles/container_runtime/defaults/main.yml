@@ -53,6 +53,10 @@ container_runtime_settings: {}
 # Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY. Only root can read them.
 container_runtime_environment: {}
 
+# Registry mirrors, in the order in which containerd tries them. The role removes those that you delete from the list.
+# Keys: registry, url, ca_cert, username, password.
+container_runtime_registry_mirrors: []
+
 # Whether to only set container_runtime_pending on a running node that needs a change. The playbook uses this to update
 # such nodes in batches.
 container_runtime_defer_changes: false
@@ -62,6 +66,9 @@ container_runtime_verify_seconds: 120
 
 # Image archives on the host to import into containerd. Paths can contain wildcards.
 container_runtime_image_archives: []
+
+# Image archives of an offline bundle, which the role imports too. The playbook sets them.
+container_runtime_bundle_archives: []
 
 # Kernel modules to load, now and at boot.
 container_runtime_kernel_modules: [overlay, br_netfilter]

@@ -76,6 +76,19 @@ argument_specs:
         type: dict
         default: {}
         no_log: true
+      container_runtime_registry_mirrors:
+        description: Registry mirrors, in the order in which containerd tries them. The role removes those that you
+          delete from the list.
+        type: list
+        default: []
+        elements: dict
+        no_log: true
+        options:
+          registry: {type: str, required: true, description: Registry as in image names. V(_default) means all others.}
+          url: {type: str, required: true, description: URL of the mirror. A path must include C(/v2).}
+          ca_cert: {type: str, description: PEM certificates of the mirror's CA.}
+          username: {type: str, description: User name of the login.}
+          password: {type: str, description: Password of the login. Only root can read it on the host.}
       container_runtime_defer_changes:
         description: Whether to only set C(container_runtime_pending) on a running node that needs a change. The
           playbook uses this to update such nodes in batches.
@@ -87,6 +100,11 @@ argument_specs:
         default: 120
       container_runtime_image_archives:
         description: Image archives on the host to import into containerd. Paths can contain wildcards.
+        type: list
+        default: []
+        elements: str
+      container_runtime_bundle_archives:
+        description: Image archives of an offline bundle, which the role imports too. The playbook sets them.
         type: list
         default: []
         elements: str
@@ -106,6 +124,9 @@ argument_specs:
         description: Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
         type: bool
         default: false
+  download:
+    short_description: Download the binaries for the source local
+    description: Runs on the controller. Sets C(container_runtime_requirements) to the needed images and packages.
   uninstall:
     short_description: Uninstall containerd
     description: Stops all containers, removes the managed files and packages, and restores the previous configuration.

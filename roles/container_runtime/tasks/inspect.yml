@@ -12,4 +12,5 @@
       - "{{ __container_runtime_drop_in }}"
       - "{{ __container_runtime_package_record }}/{{ container_runtime_package }}"
       - "{{ __container_runtime_unverified }}"
+      - "{{ __container_runtime_mirror_marker }}"
   register: __container_runtime_host

@@ -13,7 +13,7 @@
           done
         done
         systemctl disable --now containerd
-        systemctl kill --kill-whom=all --signal=KILL containerd
+        systemctl kill --signal=KILL containerd
         findmnt --raw --noheadings --output TARGET | grep '^/run/containerd/' | sort --reverse |
           xargs --no-run-if-empty umount --lazy
         true
@@ -45,6 +45,10 @@
   changed_when: true
   when: __container_runtime_backup in __container_runtime_host.paths
 
+- name: Remove the registry mirrors
+  quorum.kube.registry_mirrors:
+    marker: "{{ __container_runtime_mirror_marker }}"
+
 - name: Remove the kernel settings for the next boot
   quorum.kube.kernel_settings:
     name: "{{ __container_runtime_kernel_file }}"
@@ -64,6 +68,7 @@
          + ([] if __container_runtime_from_packages else __container_runtime_unpackaged_files)
          + __container_runtime_managed_files }}
     directories:
+      - /etc/containerd/certs.d
       - "{{ __container_runtime_config | dirname }}"
       - "{{ __container_runtime_drop_in | dirname }}"
       - "{{ __container_runtime_state_dir | dirname }}"

@@ -42,11 +42,20 @@
   when: container_runtime_pending | default(true) or __container_runtime_plan.steps | default(['start']) | length > 0
   tags: [container_runtime, container_runtime_configure, container_runtime_run]
 
+- name: Configure the registry mirrors
+  quorum.kube.registry_mirrors:
+    mirrors: "{{ container_runtime_registry_mirrors }}"
+    marker: "{{ __container_runtime_mirror_marker }}"
+  when: >-
+    container_runtime_registry_mirrors | length > 0
+    or __container_runtime_mirror_marker in __container_runtime_host.paths
+  tags: [container_runtime, container_runtime_configure]
+
 - name: Import the missing images
   quorum.kube.container_images:
-    archives: "{{ container_runtime_image_archives }}"
+    archives: "{{ container_runtime_image_archives + container_runtime_bundle_archives }}"
     ctr: "{{ __container_runtime_bin_dir }}/ctr"
-  when: container_runtime_image_archives | length > 0
+  when: (container_runtime_image_archives + container_runtime_bundle_archives) | length > 0
   tags: [container_runtime, container_runtime_images]
 
 - name: Verify that the node still starts pods

@@ -164,3 +164,6 @@ etcd_defrag_min_bytes: 16777216
 
 # Whether the entry point upgrade may go to the previous minor version.
 etcd_downgrade_allowed: false
+
+# Architecture of the download, as uname -m prints it.
+etcd_architecture: x86_64

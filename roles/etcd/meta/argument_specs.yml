@@ -308,3 +308,11 @@ argument_specs:
     short_description: Upgrade or downgrade etcd
     description: Checks the upgrade path, saves a snapshot, and updates one member at a time.
     options: *options
+  download:
+    short_description: Download the binaries for the source local
+    description: Runs on the controller, and saves them in C(etcd_source_dir).
+    options:
+      etcd_architecture:
+        description: Architecture of the download, as C(uname -m) prints it.
+        type: str
+        default: x86_64

@@ -137,3 +137,6 @@ kubeadm_update_excluded_hosts: true
 
 # Kubernetes versions to stage. The playbook upgrade lists those of its path.
 kubeadm_staged_versions: []
+
+# Architecture of the downloads, as uname -m prints it.
+kubeadm_architecture: x86_64

@@ -236,6 +236,15 @@ argument_specs:
         type: list
         elements: str
         default: []
+  download:
+    short_description: Download the binaries for the source local
+    description: Runs on the controller, and saves those of C(kubeadm_staged_versions) in C(kubeadm_source_dir).
+    author: [The quorum.kube authors]
+    options:
+      kubeadm_architecture:
+        description: Architecture of the downloads, as C(uname -m) prints it.
+        type: str
+        default: x86_64
   uninstall:
     short_description: Reset the node and uninstall Kubernetes
     description: Runs C(kubeadm reset) on a managed node, and removes the managed binaries, units, routes and rules.

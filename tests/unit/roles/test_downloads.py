@@ -43,3 +43,10 @@ def test_a_missing_containerd_is_no_template_error():
     variables = {"__container_runtime_host": {"binaries": {"containerd": ""}}}
 
     assert not Templar(loader=DataLoader(), variables=variables).evaluate_conditional(condition)
+
+
+@pytest.mark.parametrize("role", ["haproxy", "keepalived"])
+def test_the_bundle_has_the_default_package_of_a_role(role):
+    default = load(f"{role}/defaults/main.yml")[f"{role}_package"]
+
+    assert f"{role}_package | default('{default}')" in (ROLES.parent / "playbooks/bundle.yml").read_text()

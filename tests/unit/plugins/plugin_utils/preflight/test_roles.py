@@ -11,6 +11,7 @@ import os
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._host.role_checks import check_role
 from ansible_collections.quorum.kube.plugins.modules import (
+    bundle_source,
     container_runtime_info,
     etcd_host_info,
     haproxy_host_info,
@@ -55,6 +56,7 @@ HAPROXY = {
 }
 VRRP = {"hosts": [M1], "hostname": "m1", "vip": ENDPOINT, "vrid": "256", "cluster": "guide"}
 PATHS = {"binary": "/binary", "config": "/config"}
+EMPTY_BUNDLE = {"architecture": os.uname().machine, "system": "debian 12", "packages": [], "checksums": {}}
 SH = "#!/bin/sh\necho "
 
 # The role, a text of the problem, the files of the host, the inventory, and the role's module with its options.
@@ -121,6 +123,14 @@ CASES = [
         {},
         kubeadm_info,
         {**KUBEADM, "version": "1.37.2"},
+    ),
+    (
+        "offline_bundle",
+        "no images of Kubernetes",
+        {"/b/bundle.json": json.dumps(EMPTY_BUNDLE)},
+        {"kube_source": "local", "kube_source_dir": "/b", "kube_source_remote": True},
+        bundle_source,
+        {"directory": "/b", "versions": ["1.37.2"]},
     ),
     ("node_labels", "a b", {}, {"kube_node_labels": {"a b": "c"}}, node_labels, {"name": "m1", "labels": {"a b": "c"}}),
 ]

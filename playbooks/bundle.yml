@@ -1,0 +1,87 @@
+---
+# Downloads the binaries, images and packages of the cluster into kube_source_dir on the controller.
+# It reads the variables of the cluster's hosts, but never connects to them. See docs/offline_bundle.md.
+- name: Download the offline bundle
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: false
+  any_errors_fatal: true
+  vars:
+    # The variables of these two hosts select the versions.
+    __node: "{{ (__topology.control_plane + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
+    __member: "{{ (__topology.etcd + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
+    __versions: "{{ (__topology.upgrade_via + [__topology.version]) | unique }}"
+  pre_tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [container_runtime, etcd, kubeadm, offline_bundle]
+
+    - name: Fail if the bundle has no directory
+      ansible.builtin.assert:
+        that: __topology.source_dir | length > 0
+        fail_msg: "kube_source_dir: '' (expected the absolute path of the bundle)"
+        quiet: true
+      run_once: true
+
+  tasks:
+    - name: Get the architecture of the controller
+      ansible.builtin.command:
+        argv: [uname, -m]
+      delegate_to: localhost
+      run_once: true
+      changed_when: false
+      check_mode: false
+      register: __machine
+
+    - name: Download Kubernetes
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: download
+        apply: &controller
+          delegate_to: localhost
+      vars:
+        kubeadm_version: "{{ __topology.version }}"
+        kubeadm_staged_versions: "{{ __versions }}"
+        kubeadm_source_dir: "{{ __topology.source_dir }}"
+        kubeadm_architecture: "{{ __machine.stdout }}"
+      when: inventory_hostname == __node and not ansible_check_mode
+
+    - name: Download etcd
+      ansible.builtin.include_role:
+        name: quorum.kube.etcd
+        tasks_from: download
+        apply: *controller
+      vars:
+        etcd_source_dir: "{{ __topology.source_dir }}"
+        etcd_architecture: "{{ __machine.stdout }}"
+      when: inventory_hostname == __member and not ansible_check_mode
+
+    - name: Download containerd and the CNI plugins
+      ansible.builtin.include_role:
+        name: quorum.kube.container_runtime
+        tasks_from: download
+        apply: *controller
+      vars:
+        container_runtime_source_dir: "{{ __topology.source_dir }}"
+      when: inventory_hostname == __node
+
+    - name: Download the images and packages
+      ansible.builtin.include_role:
+        name: quorum.kube.offline_bundle
+        tasks_from: download
+        apply: *controller
+      vars:
+        offline_bundle_dir: "{{ __topology.source_dir }}"
+        offline_bundle_versions: "{{ __versions }}"
+        # kubeadm lists no etcd image for an external etcd.
+        offline_bundle_cluster_configuration: >-
+          {{ ({'etcd': {'external': {'endpoints': __topology.etcd_endpoints}}} if __topology.etcd_endpoints else {})
+             | combine(kubeadm_cluster_configuration | default({}), recursive=true) }}
+        # Ansible's apt module needs python3-apt, and the routed pod network needs nftables.
+        offline_bundle_required:
+          images: "{{ container_runtime_requirements.images }}"
+          packages: >-
+            {{ container_runtime_requirements.packages + ['nftables', 'python3-apt']
+               + [haproxy_package | default('haproxy'), keepalived_package | default('keepalived')] }}
+      when: inventory_hostname == __node

@@ -1,0 +1,15 @@
+---
+# Brings the images and packages that the playbook bundle has downloaded to the hosts. See docs/offline_bundle.md.
+- name: Set up the offline bundle
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+      vars:
+        __roles: [offline_bundle]
+
+    - name: Copy and verify the images and packages
+      ansible.builtin.import_tasks: steps/offline_bundle.yml

@@ -1,0 +1,28 @@
+---
+# Generated from meta/argument_specs.yml. Edit that file and run `make defaults`.
+
+# Directory of the bundle.
+offline_bundle_dir: ""
+
+# Whether the directory is on the host instead of the Ansible controller.
+offline_bundle_remote: false
+
+# Kubernetes versions whose images are needed.
+offline_bundle_versions: []
+
+# Fields of kubeadm's ClusterConfiguration that select images, such as imageRepository.
+offline_bundle_cluster_configuration: {}
+
+# The images and packages that other roles need. The playbook sets it.
+offline_bundle_required:
+  images: []
+  packages: []
+
+# More images, such as those of the pod network, each as REGISTRY/NAME:TAG.
+offline_bundle_extra_images: []
+
+# Whether the bundle contains packages. Set it to false if the hosts have a package mirror.
+offline_bundle_with_packages: true
+
+# More packages to download with their dependencies. No role installs them.
+offline_bundle_extra_packages: []

@@ -1,0 +1,52 @@
+---
+argument_specs:
+  main:
+    short_description: Set up an offline bundle on a host
+    description:
+      - Copies and verifies the images and packages of a bundle, and adds the packages as an apt source.
+      - Sets C(offline_bundle_archives) to the paths of the images. Does nothing without a bundle.
+    options:
+      offline_bundle_dir: &dir
+        description: Directory of the bundle.
+        type: str
+        default: ""
+      offline_bundle_remote:
+        description: Whether the directory is on the host instead of the Ansible controller.
+        type: bool
+        default: false
+      offline_bundle_versions: &versions
+        description: Kubernetes versions whose images are needed.
+        type: list
+        elements: str
+        default: []
+  download:
+    short_description: Download the images and packages of a bundle
+    description: Runs on the controller. The directory must contain the kubeadm of each version.
+    options:
+      offline_bundle_dir: *dir
+      offline_bundle_versions: *versions
+      offline_bundle_cluster_configuration:
+        description: Fields of kubeadm's ClusterConfiguration that select images, such as imageRepository.
+        type: dict
+        default: {}
+      offline_bundle_required:
+        description: The C(images) and C(packages) that other roles need. The playbook sets it.
+        type: dict
+        default: {images: [], packages: []}
+      offline_bundle_extra_images:
+        description: More images, such as those of the pod network, each as REGISTRY/NAME:TAG.
+        type: list
+        elements: str
+        default: []
+      offline_bundle_with_packages:
+        description: Whether the bundle contains packages. Set it to false if the hosts have a package mirror.
+        type: bool
+        default: true
+      offline_bundle_extra_packages:
+        description: More packages to download with their dependencies. No role installs them.
+        type: list
+        elements: str
+        default: []
+  uninstall:
+    short_description: Remove an offline bundle from a host
+    description: Removes the copied files and the apt source. Installed packages and imported images stay.

@@ -1,0 +1,11 @@
+---
+- name: Download the images and packages
+  quorum.kube.bundle_download:
+    directory: "{{ offline_bundle_dir }}"
+    version: "{{ item }}"
+    cluster_configuration: "{{ offline_bundle_cluster_configuration }}"
+    images: "{{ offline_bundle_required.images + offline_bundle_extra_images }}"
+    packages: >-
+      {{ offline_bundle_required.packages + offline_bundle_extra_packages
+         if offline_bundle_with_packages | bool else [] }}
+  loop: "{{ offline_bundle_versions }}"
