@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults test test-all lint unit integration sanity dist package reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults test test-all lint unit integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION or STEPS for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -45,6 +45,9 @@ dist: ## Build the tarball and the wheel into dist/, reproducibly
 
 package: ## Install the tarball and the wheel, and test them and the CI integrations
 	@$(WITH_PROGRESS) .ci/package
+
+offline: ## Test registry mirrors and the playbook bundle with a real registry (ARGS=… goes to pytest)
+	@$(WITH_PROGRESS) .ci/offline $(ARGS)
 
 reports: ## Test the HTML report in headless Chromium, and SARIF against its schema (ARGS=… goes to pytest)
 	@$(WITH_PROGRESS) .ci/reports $(ARGS)

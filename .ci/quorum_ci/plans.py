@@ -105,6 +105,7 @@ TEST_ALL = (
     check("sanity", ".ci/sanity"),
     check("integration", ".ci/integration"),
     check("package", ".ci/package"),
+    Step("offline", ".ci/offline", ["python", "programs"], CHECKS),
 )
 
 PLANS = {
