@@ -16,6 +16,7 @@ plugin_routing:
 action_groups:
   kube:
     - affinity_info
+    - api_security
     - api_server_update
     - backup_file
     - bundle_download

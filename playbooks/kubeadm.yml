@@ -34,6 +34,7 @@
     kubeadm_cluster_name: "{{ __topology.cluster_name }}"
     kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
     kubeadm_service_subnet: "{{ __topology.service_subnet }}"
+    kubeadm_security: "{{ __topology.security }}"
     kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"
 
     # Only the host that can run init needs the states, and reading those of all hosts is slow.
@@ -111,3 +112,11 @@
               tags: kubeadm
           when: kubeadm_network == 'routed' or kubeadm_network_manifests | length > 0
           tags: [kubeadm, kubeadm_network]
+
+        - name: Update encryption, audit log and Pod Security
+          ansible.builtin.include_role:
+            name: quorum.kube.kubeadm
+            tasks_from: security
+            apply:
+              tags: [kubeadm, kubeadm_security]
+          tags: [kubeadm, kubeadm_security]

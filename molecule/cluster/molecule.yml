@@ -26,5 +26,6 @@ scenario:
     - side_effect faults.yml
     - side_effect scale.yml
     - verify
+    - verify security.yml
     - side_effect safeguards.yml
     - destroy

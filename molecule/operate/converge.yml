@@ -12,3 +12,8 @@
         src: "{{ playbook_dir }}/steps/web.yml"
         wait: true
         wait_sleep: 1
+
+    - name: Create a Secret
+      kubernetes.core.k8s:
+        kubeconfig: "{{ kube_admin_kubeconfig }}"
+        definition: {apiVersion: v1, kind: Secret, metadata: {name: password, namespace: default}, stringData: {value: lab}}

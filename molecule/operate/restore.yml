@@ -19,13 +19,7 @@
     identity: >-
       {{ kubectl }} get nodes,pods,serviceaccounts,services --no-headers
       --output=custom-columns=:.metadata.uid,:.metadata.labels.rack,:.spec.podCIDR,:.spec.clusterIP
-    encryption_file: /etc/kubernetes/pki/encryption.yaml
-    encryption:
-      apiVersion: apiserver.config.k8s.io/v1
-      kind: EncryptionConfiguration
-      resources:
-        - resources: [secrets]
-          providers: [{secretbox: {keys: [{name: lab, secret: "{{ ('k' * 32) | b64encode }}"}]}}, {identity: {}}]
+    encryption_file: /etc/kubernetes/pki/quorum-kube/encryption.yaml
   tasks:
     - name: Back up and destroy the cluster
       ansible.builtin.include_tasks: steps/destroy.yml
@@ -69,14 +63,19 @@
             use_proxy: false
           loop: "{{ groups.kube_control_plane }}"
 
-    - name: Verify that each API server uses the encryption key, and that the staged backup is gone
+    # converge.yml has created the Secret, so it has also survived the upgrade and the replacement of nodes.
+    - name: Verify that each API server has the encryption key and reads the Secret, and that the staged backup is gone
       ansible.builtin.command:
         cmd: >-
           {{ operate_lab }} exec {{ item }} -- sh -ec 'test ! -e /var/lib/quorum.kube/restore;
-          grep -q {{ encryption_file }} /etc/kubernetes/manifests/kube-apiserver.yaml; cat {{ encryption_file }}'
+          grep -q {{ encryption_file }} /etc/kubernetes/manifests/kube-apiserver.yaml; sha256sum {{ encryption_file }};
+          grep -rqa k8s:enc:secretbox /var/lib/etcd; test -s /var/log/kube-audit/audit.log;
+          kubectl --kubeconfig=/etc/kubernetes/admin.conf --server=https://{{ hostvars[item].ansible_host }}:6443
+          get secret password --output=jsonpath={.data.value}'
       register: key
       changed_when: false
-      failed_when: key.rc != 0 or key.stdout | from_json != encryption
+      failed_when: >-
+        key.rc != 0 or key.stdout_lines != [(lookup('ansible.builtin.file', destroyed) | from_json).key, 'lab' | b64encode]
       loop: "{{ groups.kube_control_plane }}"
 
     - name: Run site

@@ -31,6 +31,11 @@ options:
       addresses: {type: list, elements: str, required: true, description: Addresses of the other API servers.}
       port: {type: int, required: true, description: Port of the API servers.}
       kubeconfig: {type: str, required: true, description: The admin kubeconfig on the controller if it exists.}
+  security:
+    description:
+      - Settings of a new cluster, as in C(kubeadm_security) of the role. With them, it also gets the CIS defaults.
+      - A restored cluster keeps the settings of its backup.
+    type: dict
   pod_network:
     description: The routed pod network. A reset removes it.
     type: dict
@@ -98,6 +103,7 @@ from ..module_utils._host.cluster_state import (
 )
 from ..module_utils._host.host import Host
 from ..module_utils._host.kubeadm import Kubeadm, reset_host
+from ..module_utils._host.security import secure_new_cluster
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
@@ -118,6 +124,7 @@ ARGUMENT_SPEC = {
             "kubeconfig": {"type": "str", "required": True},
         },
     },
+    "security": {"type": "dict"},
     "pod_network": {
         "type": "dict",
         "options": {
@@ -195,6 +202,8 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
     record = record_start(host, params["cluster_name"], command)
     if staged:
         restore.install_files(host, staged)
+    elif params["security"] is not None:
+        config = secure_new_cluster(host, config, params["security"])
     for file in params["shared_certs"]:
         host.write(file["path"], file["content"], int(file["mode"], 8))
     # Without a token, init would create one that is valid for a day.

@@ -62,6 +62,7 @@ cert_sans: {type: list, elements: str, returned: success, description: SANs of t
 used_etcd_servers: {type: list, elements: str, returned: success, description: etcd URLs of the local API server.}
 kubelet_drop_in: {type: dict, returned: success, description: KubeletConfiguration with the reservations of this host.}
 manifests: {type: list, elements: dict, returned: success, description: Static pod manifests that need an update.}
+readable_files: {type: list, elements: str, returned: success, description: Files that need the mode 0600.}
 python: {type: str, returned: success, description: Python interpreter for services., sample: /usr/bin/python3}
 kernel: {type: str, returned: success, description: Kernel version., sample: 6.1.0-18-amd64}
 architecture: {type: str, returned: success, description: CPU architecture., sample: x86_64}
@@ -87,6 +88,15 @@ from ..module_utils._net.host_facts import memory_bytes
 
 CONTROLLER_MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml"
 ETCD_UNIT = "/etc/systemd/system/etcd.service"
+# CIS Kubernetes Benchmark 1.12: 1.1.9, 4.1.1 and 4.1.9.
+PRIVATE_FILES = (
+    "/etc/cni/net.d/10-quorum-kube.conflist",
+    "/etc/systemd/system/kubelet.service",
+    "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf",
+    "/usr/lib/systemd/system/kubelet.service",
+    "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf",
+    "/var/lib/kubelet/config.yaml",
+)
 
 ARGUMENT_SPEC = {
     "hostname": {"type": "str", "required": True},
@@ -151,6 +161,11 @@ def node_files(host: Host, overrides: Params) -> Result:
     return {
         "kubelet_drop_in": kubelet_drop_in(memory, quota, overrides),
         "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
+        "readable_files": [
+            path
+            for path in PRIVATE_FILES
+            if os.path.isfile(host.path(path)) and os.stat(host.path(path)).st_mode & 0o077
+        ],
     }
 
 

@@ -59,6 +59,7 @@ shared_certs:
 import json
 import os
 
+from ..module_utils._cluster.security import FILES
 from ..module_utils._host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
 from ..module_utils._host.files import read_exact
 from ..module_utils._host.host import Host
@@ -116,11 +117,11 @@ def revoke_tokens(host: Host, bin_dir: str, description: str) -> bool:
 
 
 def shared_certs(host: Host) -> list[dict[str, str]]:
-    """Return the files that `kubeadm init --upload-certs` would store in the cluster."""
+    """Return the files that `kubeadm init --upload-certs` would store in the cluster, and the API server's own."""
     return [
-        {"path": f"{PKI}/{name}", "content": content, "mode": "0600" if name.endswith("key") else "0644"}
-        for name in SHARED_CERTS
-        if (content := read_exact(host, f"{PKI}/{name}")) is not None
+        {"path": path, "content": content, "mode": "0644" if path.endswith((".crt", ".pub")) else "0600"}
+        for path in (*(f"{PKI}/{name}" for name in SHARED_CERTS), *FILES.values())
+        if (content := read_exact(host, path)) is not None
     ]
 
 

@@ -48,6 +48,8 @@ _PLAIN_SETTINGS = (
     "version",
 )
 """Keys that hold the value of the variable `kube_<key>`."""
+# These have no default here: a new cluster gets the secure setting, and a running one keeps what it has.
+_SECURITY_SETTINGS = ("audit_log", "encryption_at_rest", "encryption_key_version", "pod_security")
 
 
 def topology(
@@ -91,6 +93,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "preflight_ignore": list(ignored_checks),
         "kubeconfig": topology.kubeconfig,
         "backup_dir": os.path.abspath(os.path.expanduser(backup_dir)),
+        "security": {key: value for key in _SECURITY_SETTINGS if (value := settings[f"kube_{key}"]) is not None},
         "pod_subnet": str(settings["kube_pod_subnet"]),
         "service_subnet": str(settings["kube_service_subnet"]),
         "network_manifests": [os.path.abspath(os.path.expanduser(path)) for path in settings["kube_network_manifests"]],

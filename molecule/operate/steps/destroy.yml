@@ -3,36 +3,16 @@
 - name: Start the load
   ansible.builtin.include_tasks: load.yml
 
-- name: Write an encryption key
-  ansible.builtin.command:
-    cmd: "{{ operate_lab }} exec {{ first }} -- tee {{ encryption_file }}"
-    stdin: "{{ encryption | to_json }}"
-  changed_when: true
-
-- name: Get the kubeadm configuration, a token and the CA, and label the nodes
+- name: Get the checksum of the encryption key, a token and the CA, and label the nodes
   ansible.builtin.command:
     cmd: "{{ item }}"
   register: state
   changed_when: true
   loop:
-    - "{{ kubectl }} get configmap kubeadm-config -n kube-system --output=jsonpath={.data.ClusterConfiguration}"
+    - "{{ operate_lab }} exec {{ first }} -- sha256sum {{ encryption_file }}"
     - "{{ kubectl }} create token default --duration=3h"
     - "{{ operate_lab }} exec {{ first }} -- cat /etc/kubernetes/pki/ca.crt"
     - "{{ kubectl }} label nodes --all rack=by-hand"
-
-# This restarts no API server. The restored ones start with the key.
-- name: Name the key in the kubeadm configuration
-  kubernetes.core.k8s:
-    state: patched
-    kind: ConfigMap
-    namespace: kube-system
-    name: kubeadm-config
-    definition:
-      data:
-        ClusterConfiguration: >-
-          {{ state.results[0].stdout | from_yaml | combine(flag, recursive=true, list_merge='append_rp') | to_yaml }}
-  vars:
-    flag: {apiServer: {extraArgs: [{name: encryption-provider-config, value: "{{ encryption_file }}"}]}}
 
 - name: Write the vault password and the CA certificate
   ansible.builtin.copy:
@@ -84,6 +64,6 @@
 
 - name: Save what the restore must bring back
   ansible.builtin.copy:
-    content: "{{ {'objects': objects.stdout, 'token': state.results[1].stdout} | to_json }}"
+    content: "{{ {'objects': objects.stdout, 'key': state.results[0].stdout, 'token': state.results[1].stdout} | to_json }}"
     dest: "{{ destroyed }}"
     mode: "0600"

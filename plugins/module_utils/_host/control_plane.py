@@ -75,17 +75,17 @@ def cluster_configuration(host: Host) -> dict[str, Any]:
 
 def parse_yaml(host: Host, text: str) -> dict[str, Any]:
     """Return a YAML document that has a `kind`."""
-    return dict(json.loads(_patch_yaml(host, text, {}, "json")))
+    return dict(json.loads(patch_yaml(host, text, {}, "json")))
 
 
 def patch_cluster_configuration(host: Host, patch: Mapping[str, Any]) -> None:
     """Apply a JSON merge patch (RFC 7386) to the ClusterConfiguration."""
     key = "ClusterConfiguration"
-    edit_config_map(host, "kube-system", "kubeadm-config", key, lambda text: _patch_yaml(host, text, patch, "yaml"))
+    edit_config_map(host, "kube-system", "kubeadm-config", key, lambda text: patch_yaml(host, text, patch, "yaml"))
 
 
-def _patch_yaml(host: Host, text: str, patch: Mapping[str, Any], output: str) -> str:
-    """Use kubectl, because hosts need not have a YAML library."""
+def patch_yaml(host: Host, text: str, patch: Mapping[str, Any], output: str) -> str:
+    """Return a YAML document with a JSON merge patch. Use kubectl, because hosts need not have a YAML library."""
     flags = ("--local", "--filename=-", "--type=merge", f"--patch={json.dumps(patch)}", f"--output={output}")
     return kubectl(host, "patch", *flags, stdin=text)
 

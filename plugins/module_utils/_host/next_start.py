@@ -24,7 +24,7 @@ from .services import Service
 Services = Mapping[str, Process]
 
 _PKI = "/etc/kubernetes/pki"
-_SHARED = ("ca.crt", "etcd/ca.crt", "front-proxy-ca.crt", "sa.key", "sa.pub")
+_SHARED = ("ca.crt", "etcd/ca.crt", "front-proxy-ca.crt", "quorum-kube/encryption.yaml", "sa.key", "sa.pub")
 _STATIC_PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
 _KEYS = ("/etc/etcd/pki/*.key", "/etc/kubernetes/etcd/*.key", f"{_PKI}/*.key", f"{_PKI}/etcd/*.key")
 _CONFIG_FILE = re.compile(r"/etc/(etcd|kubernetes)/[^,]+\.(conf|crt|key|pub|yaml)")

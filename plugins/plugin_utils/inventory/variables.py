@@ -188,6 +188,7 @@ class Variable(NamedTuple):
 
 VARIABLES: Mapping[str, Variable] = {
     "kube_admin_kubeconfig": Variable(_string, ""),
+    "kube_audit_log": Variable(_boolean),
     "kube_backup_dir": Variable(_string, ""),
     "kube_backup_vault_id": Variable(_string, ""),
     "kube_bootstrap": Variable(_one_of("kubeadm", "none"), "kubeadm"),
@@ -199,6 +200,8 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_domain": Variable(_domain, ""),
     "kube_drain_force": Variable(_boolean, False),
     "kube_drain_timeout_seconds": Variable(_integer(1, 86400), 600),
+    "kube_encryption_at_rest": Variable(_boolean),
+    "kube_encryption_key_version": Variable(_integer(1, 1000000)),
     "kube_etcd": Variable(_one_of("external", "stacked"), "external"),
     "kube_etcd_allow_even_members": Variable(_boolean, False),
     "kube_etcd_remove": Variable(_string_list, []),
@@ -245,6 +248,7 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_node_labels": Variable(_string_map, {}, per_host=True),
     "kube_node_name": Variable(_name, per_host=True),
     "kube_node_taints": Variable(_taints, [], per_host=True),
+    "kube_pod_security": Variable(_one_of("privileged", "baseline", "restricted")),
     "kube_pod_subnet": Variable(_subnet, ipaddress.ip_network("10.244.0.0/16")),
     "kube_preflight_clock_seconds": Variable(_seconds, 2.0),
     "kube_preflight_ignore": Variable(_string_list, []),

@@ -44,7 +44,7 @@ argument_specs:
         description: IP address of the node. Required.
         type: str
         default: ""
-      kubeadm_control_plane:
+      kubeadm_control_plane: &control_plane
         description: Control plane nodes. The first one initializes the cluster. Required.
         type: list
         elements: dict
@@ -117,6 +117,13 @@ argument_specs:
         default: {}
       kubeadm_kube_proxy_configuration:
         description: Fields of the KubeProxyConfiguration of a new cluster.
+        type: dict
+        default: {}
+      kubeadm_security: &security
+        description: >-
+          The variables C(kube_encryption_at_rest), C(kube_encryption_key_version), C(kube_audit_log) and
+          C(kube_pod_security), without the prefix. Without a key, a new cluster gets the secure default,
+          and a running one keeps its setting.
         type: dict
         default: {}
       kubeadm_ignore_preflight_errors:
@@ -226,6 +233,14 @@ argument_specs:
         description: Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
         type: bool
         default: true
+  security:
+    short_description: Change encryption at rest, the audit log and Pod Security on a running cluster
+    description: Restarts one API server at a time. Changes nothing unless all control plane nodes are in the play.
+    author: [The quorum.kube authors]
+    options:
+      kubeadm_security: *security
+      kubeadm_control_plane: *control_plane
+      kubeadm_node_name: *node_name
   stage:
     short_description: Stage the binaries of an upgrade
     description: Downloads or copies them to the host, and installs nothing.

@@ -8,6 +8,7 @@
   quorum.kube.kubeadm:
     command: init
     config: "{{ __kubeadm_settings | quorum.kube.kubeadm_config('init') }}"
+    security: "{{ kubeadm_security }}"
     cluster_name: "{{ kubeadm_cluster_name }}"
     endpoint: "{{ kubeadm_endpoint }}"
     endpoint_port: "{{ kubeadm_endpoint_port }}"

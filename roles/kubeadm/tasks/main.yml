@@ -2,7 +2,7 @@
 - name: Check the variables and the host
   ansible.builtin.import_tasks: preflight.yml
   tags: [kubeadm, kubeadm_preflight, kubeadm_install, kubeadm_configure, kubeadm_join, kubeadm_run, kubeadm_network,
-         kubeadm_kubeconfig]
+         kubeadm_kubeconfig, kubeadm_security]
 
 - name: Install Kubernetes
   ansible.builtin.include_tasks:

@@ -17,6 +17,18 @@
   delay: 2
   loop: "{{ kubeadm_network_manifests }}"
 
+# The pods of a network need access to their host.
+- name: Allow privileged pods in the namespaces of the pod network
+  kubernetes.core.k8s:
+    kubeconfig: "{{ kubeadm_kubeconfig }}"
+    state: patched
+    kind: Namespace
+    name: "{{ item }}"
+    definition: {metadata: {labels: {pod-security.kubernetes.io/enforce: privileged}}}
+  delegate_to: localhost
+  become: false
+  loop: "{{ query('ansible.builtin.file', *kubeadm_network_manifests) | quorum.kube.unlabeled_namespaces }}"
+
 - name: Show the changed objects
   ansible.builtin.debug:
     msg: "{{ dict(__kubeadm_names | zip(__kubeadm_changes | map(attribute='diff'))) }}"

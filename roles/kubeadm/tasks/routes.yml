@@ -15,6 +15,7 @@
         content: "{{ lookup('ansible.builtin.template', 'quorum-kube-routes.service.j2') }}"
       - path: "{{ __kubeadm_bridge_file }}"
         content: "{{ __kubeadm_network.conflist }}"
+        mode: "0600"
     files:
       - "{{ __kubeadm_routes_file }}"
       - "{{ __kubeadm_rules_file }}"

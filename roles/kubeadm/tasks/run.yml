@@ -62,6 +62,12 @@
   ansible.builtin.import_tasks: certificate_timer.yml
   when: __kubeadm_is_control_plane
 
+- name: Restrict the files of the kubelet to root
+  ansible.builtin.file:
+    path: "{{ item }}"
+    mode: "0600"
+  loop: "{{ kubeadm_state.readable_files }}"
+
 - name: Wait for an API server
   ansible.builtin.include_tasks:
     file: inspect.yml

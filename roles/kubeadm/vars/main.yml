@@ -22,8 +22,10 @@ __kubeadm_drop_in: /etc/systemd/system/kubelet.service.d/10-kubeadm.conf
 __kubeadm_unit_files:
   - path: "{{ __kubeadm_unit }}"
     content: "{{ lookup('ansible.builtin.template', 'kubelet.service.j2') }}"
+    mode: "0600"
   - path: "{{ __kubeadm_drop_in }}"
     content: "{{ lookup('ansible.builtin.template', '10-kubeadm.conf.j2') }}"
+    mode: "0600"
 
 __kubeadm_kubelet_config: /etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf
 __kubeadm_config_drop_in: /etc/systemd/system/kubelet.service.d/20-quorum-kube.conf
@@ -74,6 +76,13 @@ __kubeadm_api_is_down: "{{ kubeadm_state.state == 'joined' and kubeadm_state.api
 __kubeadm_node_role: "{{ 'control_plane' if __kubeadm_is_control_plane else 'worker' }}"
 __kubeadm_missing_binaries: >-
   {{ kubeadm_state.binaries | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key') }}
+
+# For the entry point security.
+__kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name') }}"
+__kubeadm_server_states: >-
+  {{ __kubeadm_control_plane_hosts | map('extract', hostvars) | map(attribute='__kubeadm_server.state', default={}) }}
+__kubeadm_security_plan: >-
+  {{ dict(__kubeadm_control_plane_hosts | zip(__kubeadm_server_states)) | quorum.kube.security_plan(kubeadm_security) }}
 
 __kubeadm_settings:
   name: "{{ kubeadm_node_name }}"
@@ -126,6 +135,7 @@ __kubeadm_managed_files:
   - "{{ __kubeadm_cache }}"
   - "/var/lib/quorum.kube/{{ __kubeadm_routes_service }}.taken"
   - /var/lib/cni/results
+  - /var/log/kube-audit
   - /var/log/pods
   - /var/log/containers
 __kubeadm_unpackaged_files: >-

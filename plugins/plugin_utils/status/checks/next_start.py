@@ -26,7 +26,7 @@ def files(context: StatusContext) -> Iterator[str]:
 
 
 def shared_files(context: StatusContext) -> Iterator[str]:
-    """Report CA certificates and service account keys that differ between nodes."""
+    """Report CA certificates, service account keys and encryption keys that differ between nodes."""
     copies: dict[str, list[tuple[str, str]]] = {}
     for host in context.inspected_hosts(context.kubeadm_nodes):
         for path, checksum in host.health.shared_files:

@@ -127,6 +127,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "upgrade_force_drain": False,
         "upgrade_via": [],
         "version": "1.37.2",
+        "security": {},
         "pod_subnet": "10.244.0.0/16",
         "service_subnet": "10.96.0.0/16",
         "leaving": [],

@@ -1,0 +1,28 @@
+---
+# Runs after master-1 and node-2 have joined again, so it also shows what a replaced node gets.
+- name: "M10: verify that attacks on the control plane fail"
+  hosts: kube_control_plane
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Run the attacks through each API server
+      ansible.builtin.script:
+        cmd: steps/attacks.sh {{ inventory_hostname }} {{ ansible_host }} {{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') | join(' ') }}
+      changed_when: false
+
+- name: Verify the CIS settings of the kubelets
+  hosts: all
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Verify the file modes, the PID limit and the ciphers
+      ansible.builtin.shell:
+        cmd: |
+          set -ex
+          test "$(stat -c %a /var/lib/kubelet/config.yaml /etc/cni/net.d/*.conflist /etc/systemd/system/kubelet.service \
+            /etc/systemd/system/kubelet.service.d/10-kubeadm.conf | sort -u)" = 600
+          grep -x 'podPidsLimit: 16384' /var/lib/kubelet/config.yaml
+          handshake() { openssl s_client -connect 127.0.0.1:10250 -tls1_2 -cipher "$1" </dev/null; }
+          handshake ECDHE+AESGCM
+          ! handshake ECDHE+SHA1
+      changed_when: false

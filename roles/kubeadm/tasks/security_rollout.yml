@@ -1,0 +1,25 @@
+---
+- name: Get the encryption keys
+  quorum.kube.api_security:
+    step: keys
+    new_version: "{{ __kubeadm_security_plan.new_key if item == __kubeadm_control_plane_hosts[0] else 0 }}"
+  loop: "{{ __kubeadm_control_plane_hosts }}"
+  delegate_to: "{{ item }}"
+  run_once: true
+  register: __kubeadm_keys
+  no_log: true
+
+# Unlike throttle, a loop stops at the first node that fails.
+- name: Update one API server at a time
+  quorum.kube.api_security:
+    step: "{{ item.step }}"
+    settings: "{{ item.settings }}"
+    encryption_keys: "{{ __kubeadm_keys.results | map(attribute='encryption_keys') | flatten }}"
+    api_servers: "{{ kubeadm_control_plane }}"
+  loop: "{{ __kubeadm_security_plan.steps }}"
+  loop_control:
+    label: "{{ item.description }}"
+    break_when: __kubeadm_update is failed or __kubeadm_update is unreachable
+  delegate_to: "{{ item.host }}"
+  run_once: true
+  register: __kubeadm_update
