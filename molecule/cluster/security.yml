@@ -17,8 +17,9 @@
   tasks:
     - name: Verify the file modes, the PID limit and the ciphers
       ansible.builtin.shell:
+        executable: /bin/bash
         cmd: |
-          set -ex
+          set -exo pipefail
           test "$(stat -c %a /var/lib/kubelet/config.yaml /etc/cni/net.d/*.conflist /etc/systemd/system/kubelet.service \
             /etc/systemd/system/kubelet.service.d/10-kubeadm.conf | sort -u)" = 600
           grep -x 'podPidsLimit: 16384' /var/lib/kubelet/config.yaml
