@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._kube.api.errors import InputError, Problem
-from .security import AUDIT_LOG, BASELINE, ENCRYPTION, FILES, NO_KEY, POD_SECURITY, PRIVILEGED, Settings
+from .security import AUDIT_LOG, BASELINE, ENCRYPTION, FILES, NO_KEY, POD_SECURITY, PRIVILEGED, RESTRICTED, Settings
 
 
 class ServerState(NamedTuple):
@@ -93,11 +93,14 @@ def _desired(requested: Mapping[str, Any], states: Sequence[ServerState], own: s
     write_key = max([*stored, requested.get("encryption_key_version", 1)]) if encrypts else NO_KEY
     has_flag = any(ENCRYPTION in [*state.enabled, *(state.configured or ())] for state in states)
     read_keys = sorted({*stored, write_key} - {NO_KEY}) if encrypts or has_flag else []
-    level = next((settings.pod_security for settings in current if settings.pod_security), BASELINE)
+    # If the nodes differ, the strictest wins: flags that one node has lost must not switch a feature off for all.
+    levels = {settings.pod_security for settings in current}
+    level = next((name for name in (RESTRICTED, BASELINE, PRIVILEGED) if name in levels), BASELINE)
+    logs = any(settings.audit_log for settings in current)
     return Settings(
         read_keys=None if ENCRYPTION in own else read_keys,
         write_key=write_key,
-        audit_log=None if AUDIT_LOG in own else requested.get(AUDIT_LOG, current[0].audit_log),
+        audit_log=None if AUDIT_LOG in own else requested.get(AUDIT_LOG, logs),
         pod_security=None if POD_SECURITY in own else requested.get(POD_SECURITY, level),
     )
 

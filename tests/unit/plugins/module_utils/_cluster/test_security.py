@@ -137,6 +137,12 @@ def test_without_variables_a_running_cluster_stays_as_it_is(state):
     assert Plan([], 0, []) == plan({}, cluster(state))
 
 
+def test_one_node_that_has_lost_its_flags_switches_nothing_off():
+    result = plan({}, cluster(NEW, a={"enabled": [ENCRYPTION]}))
+
+    assert [("a", Settings([1], 1, True, "baseline"))] == [(step.host, step.settings) for step in result.steps]
+
+
 def test_encryption_starts_after_all_can_read():
     result = plan({ENCRYPTION: True}, cluster(OLD))
     servers = ["server a", "server b", "server c"]
