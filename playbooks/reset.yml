@@ -15,8 +15,8 @@
       ansible.builtin.assert:
         that: kube_reset_confirm | default(false) | bool
         fail_msg: >-
-          reset removes the cluster, etcd, the endpoint, the SSH trust and the hosts entries from these hosts;
-          run it with -e kube_reset_confirm=true
+          reset removes the cluster with its encryption keys, etcd, the endpoint, the SSH trust and the hosts entries
+          from these hosts; to keep the Secrets, run quorum.kube.backup first; then run it with -e kube_reset_confirm=true
         quiet: true
       tags: always
 

@@ -18,7 +18,7 @@
   loop: "{{ kubeadm_network_manifests }}"
 
 # The pods of a network need access to their host.
-- name: Allow privileged pods in the namespaces of the pod network
+- name: Enable privileged pods for the pod network
   kubernetes.core.k8s:
     kubeconfig: "{{ kubeadm_kubeconfig }}"
     state: patched

@@ -62,7 +62,7 @@
   ansible.builtin.import_tasks: certificate_timer.yml
   when: __kubeadm_is_control_plane
 
-- name: Restrict the files of the kubelet to root
+- name: Update the modes of the kubelet's files
   ansible.builtin.file:
     path: "{{ item }}"
     mode: "0600"
