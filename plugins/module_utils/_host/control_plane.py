@@ -144,13 +144,13 @@ def end_back_off(host: Host, name: str, old: set[int]) -> None:
 
 def component_processes(host: Host, name: str) -> set[int]:
     """Return the IDs of the processes that listen on the port of a control plane component."""
-    port = _component_address(host, name)[1]
+    port = component_address(host, name)[1]
     return {socket["pid"] for socket in listening(host) if (socket["protocol"], socket["port"]) == ("tcp", port)}
 
 
 def wait_for_component(host: Host, name: str, old: set[int]) -> None:
     """Wait until a healthy process has replaced the `old` ones of a control plane component."""
-    address, port = _component_address(host, name)
+    address, port = component_address(host, name)
     request = ProbeRequest(name, "/healthz" if name in _PORTS else "/readyz", (200,), 3, tls_context())
 
     def error() -> str:
@@ -175,7 +175,8 @@ def wait_for_heartbeat(host: Host, node_name: str, restarted: float, expected: s
     wait_for(host, "kubelet", expected, error)
 
 
-def _component_address(host: Host, name: str) -> tuple[str, int]:
+def component_address(host: Host, name: str) -> tuple[str, int]:
+    """Return the address and port on which a control plane component listens."""
     return ("127.0.0.1", _PORTS[name]) if name in _PORTS else _required_api_server(host)
 
 

@@ -24,10 +24,19 @@ from ..._etcd.members import health_error
 from ..._etcd.urls import client_url
 from ..._kube.api.errors import InputError, Problem
 from ..cluster_state import PKI, connection_error
-from ..control_plane import WAIT_SECONDS, api_error, cluster_configuration, kubectl, local_api_server, wait_for
+from ..control_plane import (
+    WAIT_SECONDS,
+    api_error,
+    cluster_configuration,
+    component_address,
+    kubectl,
+    local_api_server,
+    wait_for,
+)
 from ..etcd_restart import check_restart, transfer_leadership
 from ..health import components
 from ..host import Host
+from ..info import listening
 from ..kubeadm import static_pod_log
 from ..services import Service
 from .release import STAGING, Release, config_flag, node_configuration
@@ -35,6 +44,10 @@ from .rollback import BACKUP, keep, roll_back, rollback_on_error
 
 _ETCD = manifest_path("etcd")
 _ETCD_TLS = tuple(f"{PKI}/etcd/{name}" for name in ("ca.crt", "healthcheck-client.crt", "healthcheck-client.key"))
+_ETCD_PORTS = {2379, 2380}
+_STATIC_PODS = (*map(manifest_path, COMPONENTS), _ETCD)
+# Until haproxy has marked an API server down, it would send requests to its successor, which listens before it serves.
+_LOAD_BALANCER_SECONDS = 2
 _KUBELET_FILES = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env")
 _KUBEADM_SECONDS = 1200  # kubeadm waits up to five minutes for each component
 _MAX_STARTS = 3
@@ -117,7 +130,7 @@ class NodeUpgrade(NamedTuple):
         host, is_control_plane = self.host, local_api_server(self.host) is not None
         if is_control_plane:
             self._wait_for_api_servers()
-        with rollback_on_error(host, [*_KUBELET_FILES, f"{self.release.bin_dir}/kubelet"]):
+        with rollback_on_error(host, [*_KUBELET_FILES, f"{self.release.bin_dir}/kubelet", *_STATIC_PODS]):
             self._kubeadm(
                 *(("apply", "--skip-phases=preflight,control-plane,addon") if is_control_plane else ("node",))
             )
@@ -188,9 +201,34 @@ class NodeUpgrade(NamedTuple):
 
         wait_for(self.host, "control plane", "healthy components", errors)
 
+    def _stop_static_pods(self) -> dict[str, str]:
+        """Stop the control plane of this node gracefully, and return its manifests by path.
+
+        A new kubelet can compute other UIDs for static pods. It would kill the old ones with a grace period of 1 s,
+        some time after the node is Ready (pkg/kubelet/kubelet_pods.go, HandlePodCleanups, 1.33 to 1.37).
+        """
+        host = self.host
+        if not local_api_server(host):
+            return {}
+        ports = {component_address(host, name)[1] for name in COMPONENTS}
+        ports.update(_ETCD_PORTS if host.exists(_ETCD) else ())
+        manifests = {path: host.read(path) for path in _STATIC_PODS if host.exists(path)}
+        for path in manifests:
+            host.remove(path)
+
+        def error() -> str:
+            return ", ".join(f"port {each['port']} is open" for each in listening(host) if each["port"] in ports)
+
+        wait_for(host, "control plane", "closed ports", error)
+        host.clock.sleep(_LOAD_BALANCER_SECONDS)
+        return manifests
+
     def _restart_kubelet(self) -> None:
         service, version = Service(self.host, "kubelet"), self.release.version
+        manifests = self._stop_static_pods()
         failure = service.systemctl(["reset-failed", "restart"])
+        for manifest, text in manifests.items():
+            self.host.write(manifest, text, 0o600)
         pid, path = service.show().pid, f"--raw=/api/v1/nodes/{self.node_name}"
 
         def error() -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._host.upgrade import rollback
 from ansible_collections.quorum.kube.plugins.module_utils._host.upgrade.release import STAGING
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_upgrade
 
@@ -36,6 +37,22 @@ def test_O10_binary_and_configuration_change_and_roll_back_together(worker):
         f"Rolled back: {', '.join(FILES)}. Fix the cause and repeat the run.",
     ] == run(worker, "kubelet")["msg"].splitlines()
     assert "new new old old " == worker.read("/started")
+
+
+def test_static_pods_stop_before_the_kubelet_restarts_and_return_after_a_rollback(worker, monkeypatch):
+    manifests = {
+        "/etc/kubernetes/manifests/kube-apiserver.yaml": "kube-apiserver.advertise-address.endpoint: 127.0.0.1:1",
+        "/etc/kubernetes/manifests/etcd.yaml": "etcd",
+    }
+    for path, text in manifests.items():
+        worker.write(path, text)
+    worker.add_script("systemctl", '[ "$1" != restart ] || ls etc/kubernetes/manifests | wc -l >>started')
+    worker.file("/proc").mkdir()
+    monkeypatch.setattr(rollback, "wait_for_component", lambda *args: None)
+
+    assert "Rolled back" in run(worker, "kubelet")["msg"]
+    assert ["0", "2"] == worker.read("/started").split()
+    assert manifests == {path: worker.read(path) for path in manifests}
 
 
 def test_O9_kubeadm_gets_only_an_upgrade_configuration(worker):
