@@ -27,8 +27,9 @@
   tasks:
     - name: "F3: the address and its sysctls come back without a run"
       ansible.builtin.shell:
+        executable: /bin/bash
         cmd: |
-          set -e
+          set -eo pipefail
           for fault in 'address flush dev' 'link delete'; do
               ip $fault dummy-kube-lb
               sysctl --write net.ipv4.conf.all.arp_ignore=0

@@ -182,6 +182,13 @@ def work(host: Host, params: Params) -> Result:
         return init_or_join(host, binary, params, resume=record is not None)
 
 
+def check_no_cluster(existing: Params) -> None:
+    """Raise InputError if `kubeadm init` would create a second cluster."""
+    listening = listening_addresses(existing["addresses"], existing["port"])
+    if problems := second_cluster_problems(existing["states"], listening, existing["kubeconfig"]):
+        raise InputError(problems)
+
+
 def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Result:
     command, config, ignored_checks = params["command"], params["config"], list(params["ignore_preflight_errors"])
     kubeadm = Kubeadm(host, binary, params["endpoint"], params["endpoint_port"])
@@ -193,9 +200,7 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
         resume = True  # As after an interrupted init, keys and data exist, and kubeadm creates the rest.
     if command == "init":
         if not resume and (existing := params["existing_cluster"]):
-            listening = listening_addresses(existing["addresses"], existing["port"])
-            if problems := second_cluster_problems(existing["states"], listening, existing["kubeconfig"]):
-                raise InputError(problems)
+            check_no_cluster(existing)
         kubeadm.check_init(config, endpoint_required=params["endpoint_required"], resume=resume)
         if resume:
             ignored_checks += kubeadm.leftover_checks(config, ignored_checks)

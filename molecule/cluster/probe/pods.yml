@@ -1,9 +1,4 @@
 ---
-# The probe needs host paths and a host port.
-apiVersion: v1
-kind: Namespace
-metadata: {name: default, labels: {pod-security.kubernetes.io/enforce: privileged}}
----
 # An unprivileged BestEffort pod on every node. It borrows Python from its host.
 apiVersion: apps/v1
 kind: DaemonSet

@@ -38,6 +38,8 @@ print(len({urlopen("http://web.default.svc.cluster.local.", timeout=2).read() fo
 
 @pytest.fixture(scope="module", autouse=True)
 def probe_pods():
+    # The probe needs host paths and a host port.
+    kubectl("label", "--overwrite", "namespace/default", "pod-security.kubernetes.io/enforce=privileged")
     kubectl("apply", f"--filename={HERE}/pods.yml")
     kubectl("rollout", "status", "daemonset/probe", "--timeout=120s")
     yield

@@ -50,7 +50,7 @@ argument_specs:
         elements: dict
         default: []
         options:
-          name: {type: str, required: true, description: Value of O(kubeadm_hostname) on that host.}
+          name: {type: str, required: true, description: Value of C(kubeadm_hostname) on that host.}
           address: {type: str, required: true, description: Address of its API server.}
       kubeadm_schedulable:
         description: Whether the node runs ordinary pods. If true, a control plane node gets no taint.
