@@ -49,15 +49,11 @@ def publish_releases(www, url):
         return sha256(www / path)
 
     kubernetes, etcd, runtime, cni = map(VERSIONS.get, BINARIES)
-    directory = www / f"v{kubernetes}/bin/linux/{ARCH}"
-    directory.mkdir(parents=True)
-    for name in BINARIES["kubernetes"]:
-        (directory / name).symlink_to(ASSETS["kubernetes"] / name)
-        (directory / f"{name}.sha256").write_text(sha256(directory / name).removeprefix("sha256:"))
+    node_archive = f"v{kubernetes}/kubernetes-node-linux-{ARCH}.tar.gz"
     return {
         "kube_version": kubernetes,
         "kubeadm_url": url,
-        "kubeadm_checksums": {"kubectl": sha256(directory / "kubectl")},
+        "kubeadm_checksums": {kubernetes: pack("kubernetes", node_archive, "kubernetes/node/bin/")},
         "etcd_version": etcd,
         "etcd_archive_url": f"{url}/etcd.tar.gz",
         "etcd_archive_checksum": pack("etcd", "etcd.tar.gz", f"etcd-v{etcd}-linux-{ARCH}/"),

@@ -14,9 +14,9 @@ kubeadm_source_dir: ""
 kubeadm_source_remote: false
 
 # Base URL of the downloads for the source urls.
-kubeadm_url: "https://dl.k8s.io/release"
+kubeadm_url: "https://dl.k8s.io"
 
-# Checksum of each download, by binary name. The default is the pinned or published checksum.
+# Checksum of the release archive, by Kubernetes version. The default is the pinned or published checksum.
 kubeadm_checksums: {}
 
 # Name of this host. It is a control plane node if kubeadm_control_plane lists this name.

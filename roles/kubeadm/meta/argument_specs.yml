@@ -27,9 +27,9 @@ argument_specs:
       kubeadm_url:
         description: Base URL of the downloads for the source V(urls).
         type: str
-        default: https://dl.k8s.io/release
+        default: https://dl.k8s.io
       kubeadm_checksums:
-        description: Checksum of each download, by binary name. The default is the pinned or published checksum.
+        description: Checksum of the release archive, by Kubernetes version. The default is the pinned or published checksum.
         type: dict
         default: {}
       kubeadm_hostname:

@@ -5,21 +5,35 @@
     state: directory
     mode: "0755"
 
+# The Kubernetes changelog lists the checksums of the archives, but not of single binaries.
 - name: Download the binaries
-  ansible.builtin.get_url:
-    url: "{{ __kubeadm_binary_url }}"
-    dest: "{{ __kubeadm_release_dir }}/"
-    checksum: >-
-      {{ (kubeadm_checksums if __kubeadm_release == kubeadm_version else {})[item]
-         | default(__kubeadm_pinned_checksums[__kubeadm_binary_path])
-         | default('sha256:' ~ __kubeadm_binary_url ~ '.sha256') }}
-    mode: "0755"
+  when: kubeadm_source == 'urls' and __kubeadm_missing_binaries | length > 0
   vars:
     __kubeadm_goarch: "{{ __kubeadm_architectures[kubeadm_state.architecture] }}"
-    __kubeadm_binary_path: v{{ __kubeadm_release }}/bin/linux/{{ __kubeadm_goarch }}/{{ item }}
-    __kubeadm_binary_url: "{{ kubeadm_url }}/{{ __kubeadm_binary_path }}"
-  loop: "{{ __kubeadm_missing_binaries }}"
-  when: kubeadm_source == 'urls'
+    __kubeadm_archive: v{{ __kubeadm_release }}/kubernetes-node-linux-{{ __kubeadm_goarch }}.tar.gz
+  block:
+    - name: Download the release archive
+      ansible.builtin.get_url:
+        url: "{{ kubeadm_url }}/{{ __kubeadm_archive }}"
+        dest: "{{ __kubeadm_release_dir }}.tar.gz"
+        checksum: >-
+          {{ kubeadm_checksums[__kubeadm_release]
+             | default(__kubeadm_pinned_checksums[__kubeadm_archive])
+             | default('sha512:' ~ kubeadm_url ~ '/' ~ __kubeadm_archive ~ '.sha512') }}
+        mode: "0644"
+
+    - name: Copy the binaries from the archive
+      quorum.kube.release_binaries:
+        releases:
+          - source: "{{ __kubeadm_release_dir }}.tar.gz"
+            binaries: "{{ ['kubernetes/node/bin'] | product(__kubeadm_missing_binaries) | map('path_join') }}"
+            dest: "{{ __kubeadm_release_dir }}"
+      when: not ansible_check_mode
+
+    - name: Delete the archive
+      ansible.builtin.file:
+        path: "{{ __kubeadm_release_dir }}.tar.gz"
+        state: absent
 
 - name: Copy the binaries from the controller
   ansible.builtin.copy:

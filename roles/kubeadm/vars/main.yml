@@ -2,9 +2,16 @@
 __kubeadm_bin_dir: "{{ '/usr/bin' if kubeadm_source == 'packages' else '/usr/local/bin' }}"
 __kubeadm_binaries: [kubeadm, kubelet, kubectl]
 __kubeadm_architectures: {x86_64: amd64, aarch64: arm64, ppc64le: ppc64le, s390x: s390x}
+# From CHANGELOG/CHANGELOG-1.37.md in the Kubernetes repository.
 __kubeadm_pinned_checksums:
-  v1.37.2/bin/linux/amd64/kubectl: sha256:c04487523e7aa7d1493f7808174c899db93d7a9cf57531420cd76b9bd415f8f4
-  v1.37.2/bin/linux/arm64/kubectl: sha256:fcc16f63186659d9722014b7e02d5fdd2d4e669cb8c0ab66365d7d3b8ba03509
+  v1.37.2/kubernetes-node-linux-amd64.tar.gz:
+    sha512:6e9f34d35a40f5b4e0026b98cfaa30b52530d2b3e0dc78a8600ce66ae0552e8966e5db78a360d62908d0fe35ef0f816d6da0e21d0f6bc7f26beba3a3a0b3ecdb
+  v1.37.2/kubernetes-node-linux-arm64.tar.gz:
+    sha512:841361fa8a16fa523d7cb4f936f09a9abe1eb240bcc25e07bc31b42964e7ba11c4c762b4f6f53c0efcaf1af466cabbc7b847e7b0e036582ab5ab25706559eb95
+  v1.37.2/kubernetes-node-linux-ppc64le.tar.gz:
+    sha512:ef6b00e8268c922a39173a494ac46ad51ba68285ff7796dc0344d620a791d0d8e0223b623d1515cd1c7e3b2defbaee48e344925d2ddef34df607879f70c08ffe
+  v1.37.2/kubernetes-node-linux-s390x.tar.gz:
+    sha512:0d4072a65161c04fab94ff40ac24a4e01e987c184e887f18d4efaf268a2aa713fdc4eac96a5432b3b97d4339d587f916ac84b19d62047cd0aaee03954501a729
 # Binaries that are not on the host yet are staged there during the installation.
 __kubeadm_source_on_host: "{{ kubeadm_source == 'local' and kubeadm_source_remote | bool }}"
 __kubeadm_staging_dir: /var/lib/quorum.kube/kubeadm-release

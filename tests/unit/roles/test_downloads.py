@@ -20,22 +20,23 @@ def load(path):
 
 
 def checksum(role, **values):
-    task = load(f"{role}/tasks/fetch.yml")[1]
-    variables = {**load(f"{role}/defaults/main.yml"), **load(f"{role}/vars/main.yml"), **task["vars"], **values}
+    step = load(f"{role}/tasks/fetch.yml")[1]
+    task = step.get("block", [step])[0]
+    variables = {**load(f"{role}/defaults/main.yml"), **load(f"{role}/vars/main.yml"), **step["vars"], **values}
     return Templar(loader=DataLoader(), variables=variables).template(task["ansible.builtin.get_url"]["checksum"])
 
 
 @pytest.mark.parametrize(("machine", "goarch"), [("x86_64", "amd64"), ("aarch64", "arm64")])
 @pytest.mark.parametrize(
     ("role", "item"),
-    [("container_runtime", "containerd"), ("container_runtime", "cni-plugins"), ("kubeadm", "kubectl")],
+    [("container_runtime", "containerd"), ("container_runtime", "cni-plugins"), ("kubeadm", None)],
 )
 def test_l4_only_the_default_versions_have_pinned_checksums(role, item, machine, goarch):
     host = {"kubeadm_state": {"architecture": machine}, "__container_runtime_host": {"architecture": goarch}}
     other = {f"{role}_version": "9.0.0", f"{role}_cni_version": "9.0.0"}
 
-    assert re.fullmatch("sha256:[0-9a-f]{64}", checksum(role, item=item, **host))
-    assert checksum(role, item=item, **host, **other).startswith("sha256:https://")
+    assert re.fullmatch("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}", checksum(role, item=item, **host))
+    assert re.match("sha(256|512):https://", checksum(role, item=item, **host, **other))
 
 
 def test_a_missing_containerd_is_no_template_error():
