@@ -132,8 +132,13 @@ def terminate_component(host: Host, name: str) -> set[int]:
     """Send SIGTERM to the processes of a control plane component, and return their IDs."""
     old = component_processes(host, name)
     for pid in old:
-        host.run(["sh", "-c", f"kill -TERM {pid}"])  # minimal hosts have only the shell's kill
+        send_signal(host, pid, "TERM")
     return old
+
+
+def send_signal(host: Host, pid: int, name: str) -> None:
+    """Send a signal, such as TERM, to a process if it exists."""
+    host.run(["sh", "-c", f"kill -{name} {pid}"])  # minimal hosts have only the shell's kill
 
 
 def end_back_off(host: Host, name: str, old: set[int]) -> None:

@@ -56,7 +56,7 @@ def roll_back(host: Host) -> list[str]:
     }
     for path, copy in saved.items():
         copy_file(host, copy, path)
-    if any(os.path.basename(path) == "kubelet" for path in saved):
+    if not replaced:
         Service(host, "kubelet").systemctl(["reset-failed", "restart"])
     _discard(host)  # A later run must not overwrite a repair by hand.
     for name, processes in replaced.items():

@@ -31,6 +31,7 @@ from ..control_plane import (
     component_address,
     kubectl,
     local_api_server,
+    send_signal,
     wait_for,
 )
 from ..etcd_restart import check_restart, transfer_leadership
@@ -45,7 +46,6 @@ from .rollback import BACKUP, keep, roll_back, rollback_on_error
 _ETCD = manifest_path("etcd")
 _ETCD_TLS = tuple(f"{PKI}/etcd/{name}" for name in ("ca.crt", "healthcheck-client.crt", "healthcheck-client.key"))
 _ETCD_PORTS = {2379, 2380}
-_STATIC_PODS = (*map(manifest_path, COMPONENTS), _ETCD)
 # Until haproxy has marked an API server down, it would send requests to its successor, which listens before it serves.
 _LOAD_BALANCER_SECONDS = 2
 _KUBELET_FILES = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env")
@@ -130,11 +130,13 @@ class NodeUpgrade(NamedTuple):
         host, is_control_plane = self.host, local_api_server(self.host) is not None
         if is_control_plane:
             self._wait_for_api_servers()
-        with rollback_on_error(host, [*_KUBELET_FILES, f"{self.release.bin_dir}/kubelet", *_STATIC_PODS]):
+        with rollback_on_error(host, [*_KUBELET_FILES, f"{self.release.bin_dir}/kubelet"]):
             self._kubeadm(
                 *(("apply", "--skip-phases=preflight,control-plane,addon") if is_control_plane else ("node",))
             )
             self.release.install("kubelet")
+            if is_control_plane:
+                self._stop_static_pods()
             self._restart_kubelet()
             self._wait_for_components(_CrashWatch(host))
         self.release.install_rest()
@@ -201,34 +203,27 @@ class NodeUpgrade(NamedTuple):
 
         wait_for(self.host, "control plane", "healthy components", errors)
 
-    def _stop_static_pods(self) -> dict[str, str]:
-        """Stop the control plane of this node gracefully, and return its manifests by path.
+    def _stop_static_pods(self) -> None:
+        """Stop the control plane of this node gracefully. The kubelet starts it again.
 
         A new kubelet can compute other UIDs for static pods. It would kill the old ones with a grace period of 1 s,
         some time after the node is Ready (pkg/kubelet/kubelet_pods.go, HandlePodCleanups, 1.33 to 1.37).
         """
         host = self.host
-        if not local_api_server(host):
-            return {}
-        ports = {component_address(host, name)[1] for name in COMPONENTS}
-        ports.update(_ETCD_PORTS if host.exists(_ETCD) else ())
-        manifests = {path: host.read(path) for path in _STATIC_PODS if host.exists(path)}
-        for path in manifests:
-            host.remove(path)
-
-        def error() -> str:
-            return ", ".join(f"port {each['port']} is open" for each in listening(host) if each["port"] in ports)
-
-        wait_for(host, "control plane", "closed ports", error)
+        host.run(["systemctl", "stop", "kubelet"], check=True)
+        stopping = _terminate(host, {component_address(host, name)[1] for name in COMPONENTS})
         host.clock.sleep(_LOAD_BALANCER_SECONDS)
-        return manifests
+        # Without its port, an API server waits up to a minute for watches, which their clients resume elsewhere.
+        for pid in stopping:
+            if host.read(f"/proc/{pid}/comm").strip() == API_SERVER:
+                send_signal(host, pid, "KILL")
+        # etcd is last, because the API server needs it to leave the Service kubernetes.
+        if host.exists(_ETCD):
+            _terminate(host, _ETCD_PORTS)
 
     def _restart_kubelet(self) -> None:
         service, version = Service(self.host, "kubelet"), self.release.version
-        manifests = self._stop_static_pods()
         failure = service.systemctl(["reset-failed", "restart"])
-        for manifest, text in manifests.items():
-            self.host.write(manifest, text, 0o600)
         pid, path = service.show().pid, f"--raw=/api/v1/nodes/{self.node_name}"
 
         def error() -> str:
@@ -289,6 +284,19 @@ class _CrashWatch:
 
     def _logs(self, name: str) -> set[str]:
         return set(self._host.glob(f"/var/log/pods/kube-system_{name}-*/{name}/*.log"))
+
+
+def _terminate(host: Host, ports: set[int]) -> set[int]:
+    """Send SIGTERM to the processes that listen on these TCP ports, wait until the ports close, and return the IDs."""
+
+    def listeners() -> set[int]:
+        return {each["pid"] for each in listening(host) if each["protocol"] == "tcp" and each["port"] in ports}
+
+    processes = listeners()
+    for pid in processes:
+        send_signal(host, pid, "TERM")
+    wait_for(host, "control plane", "closed ports", lambda: ", ".join(f"process {pid} listens" for pid in listeners()))
+    return processes
 
 
 def _kubeadm_problem(output: str) -> Problem:

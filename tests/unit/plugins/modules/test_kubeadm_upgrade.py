@@ -8,11 +8,11 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._host.upgrade import rollback
 from ansible_collections.quorum.kube.plugins.module_utils._host.upgrade.release import STAGING
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_upgrade
 
 STAGED = f"{STAGING}/kubernetes-v1.34.3"
+MANIFESTS = "/etc/kubernetes/manifests"
 FILES = ("/usr/local/bin/kubelet", "/var/lib/kubelet/config.yaml")
 
 
@@ -39,20 +39,30 @@ def test_O10_binary_and_configuration_change_and_roll_back_together(worker):
     assert "new new old old " == worker.read("/started")
 
 
-def test_static_pods_stop_before_the_kubelet_restarts_and_return_after_a_rollback(worker, monkeypatch):
-    manifests = {
-        "/etc/kubernetes/manifests/kube-apiserver.yaml": "kube-apiserver.advertise-address.endpoint: 127.0.0.1:1",
-        "/etc/kubernetes/manifests/etcd.yaml": "etcd",
-    }
-    for path, text in manifests.items():
-        worker.write(path, text)
-    worker.add_script("systemctl", '[ "$1" != restart ] || ls etc/kubernetes/manifests | wc -l >>started')
-    worker.file("/proc").mkdir()
-    monkeypatch.setattr(rollback, "wait_for_component", lambda *args: None)
+def test_the_control_plane_stops_before_etcd_and_before_the_kubelet_restarts(worker):
+    worker.write(f"{MANIFESTS}/kube-apiserver.yaml", "kube-apiserver.advertise-address.endpoint: 127.0.0.1:6443")
+    worker.write(f"{MANIFESTS}/etcd.yaml", "etcd")
+    processes = {1: ("etcd", 2379), 2: ("kube-apiserver", 6443), 3: ("kube-scheduler", 10259), 4: ("sshd", 22)}
+    sockets = [f"0: 00000000:{port:04X} 0 0A 0 0 0 0 0 {pid}\n" for pid, (_name, port) in processes.items()]
+    worker.write("/proc/net/tcp", "".join(["header\n", *sockets]))
+    for pid, (name, _port) in processes.items():
+        worker.write(f"/proc/{pid}/comm", name)
+        worker.file(f"/proc/{pid}/fd").mkdir()
+        worker.file(f"/proc/{pid}/fd/3").symlink_to(f"socket:[{pid}]")
+    worker.add_script("sh", 'sed -i "/ ${2##* }$/d" proc/net/tcp')
+    manifests = worker.files(MANIFESTS)
 
     assert "Rolled back" in run(worker, "kubelet")["msg"]
-    assert ["0", "2"] == worker.read("/started").split()
-    assert manifests == {path: worker.read(path) for path in manifests}
+    assert [
+        "systemctl stop kubelet",
+        "sh -c kill -TERM 2",
+        "sh -c kill -TERM 3",
+        "sh -c kill -KILL 2",
+        "sh -c kill -TERM 1",
+        "systemctl restart kubelet",
+        "systemctl restart kubelet",
+    ] == [call for call in worker.calls if call.startswith(("sh", "systemctl stop", "systemctl restart"))]
+    assert manifests == worker.files(MANIFESTS)
 
 
 def test_O9_kubeadm_gets_only_an_upgrade_configuration(worker):
