@@ -17,7 +17,7 @@
   vars:
     __container_runtime_url: "{{ __container_runtime_downloads[item].url }}/{{ __container_runtime_archives[item] }}"
   loop: "{{ __container_runtime_missing_releases }}"
-  when: container_runtime_source != 'local'
+  when: container_runtime_source != 'local' and not ansible_check_mode
 
 - name: Copy the binaries from the controller
   ansible.builtin.copy:

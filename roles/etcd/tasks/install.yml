@@ -14,7 +14,7 @@
         checksum: "{{ etcd_archive_checksum or __etcd_host.install.checksum }}"
         dest: "{{ __etcd_host.install.path }}"
         mode: "0644"
-      when: etcd_source == 'urls'
+      when: etcd_source == 'urls' and not ansible_check_mode
 
     - name: Copy the binaries from the controller
       ansible.builtin.copy:

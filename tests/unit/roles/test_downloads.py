@@ -21,7 +21,7 @@ def load(path):
 
 def checksum(role, **values):
     step = load(f"{role}/tasks/fetch.yml")[1]
-    task = step.get("block", [step])[0]
+    task = next(each for each in step.get("block", [step]) if "ansible.builtin.get_url" in each)
     variables = {**load(f"{role}/defaults/main.yml"), **load(f"{role}/vars/main.yml"), **step["vars"], **values}
     return Templar(loader=DataLoader(), variables=variables).template(task["ansible.builtin.get_url"]["checksum"])
 
@@ -37,6 +37,15 @@ def test_l4_only_the_default_versions_have_pinned_checksums(role, item, machine,
 
     assert re.fullmatch("sha256:[0-9a-f]{64}|sha512:[0-9a-f]{128}", checksum(role, item=item, **host))
     assert re.match("sha(256|512):https://", checksum(role, item=item, **host, **other))
+
+
+@pytest.mark.parametrize("check_mode", [True, False])
+@pytest.mark.parametrize("role", ["container_runtime", "etcd", "kubeadm"])
+def test_check_mode_downloads_nothing_because_it_creates_no_staging_directory(role, check_mode):
+    task = load("etcd/tasks/install.yml")[0]["block"][1] if role == "etcd" else load(f"{role}/tasks/fetch.yml")[1]
+    variables = {f"{role}_source": "urls", "__kubeadm_missing_binaries": ["kubelet"], "ansible_check_mode": check_mode}
+
+    assert check_mode != Templar(loader=DataLoader(), variables=variables).evaluate_conditional(task["when"])
 
 
 def test_a_missing_containerd_is_no_template_error():
