@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .._net.urls import host_port
-from .node_defaults import kubelet_defaults, with_controller_manager_flags
+from .node_defaults import kubelet_defaults, with_api_server_flags, with_controller_manager_flags
 
 Config = Sequence[Mapping[str, Any]]
 
@@ -52,7 +52,7 @@ def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
     proxy = {"mode": proxy_mode(settings["proxy_mode"], settings["kernel"]), **settings["kube_proxy_configuration"]}
     return [
         init,
-        with_controller_manager_flags(deep_merge(cluster, settings["cluster_configuration"])),
+        with_api_server_flags(with_controller_manager_flags(deep_merge(cluster, settings["cluster_configuration"]))),
         {**kubelet_defaults(settings["kubelet_configuration"]), **settings["kubelet_configuration"]},
         {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy},
     ]

@@ -19,6 +19,8 @@ KUBELET_TYPE = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletC
 # A kubelet renews its lease every 5 s, a quarter of the duration, and needs up to 10 s to replace a dead connection.
 _LEASE = {"nodeLeaseDurationSeconds": 20}
 _CONTROLLER_MANAGER_FLAGS = {"node-monitor-grace-period": "20s", "node-monitor-period": "2s"}
+# Without it, open watches keep a stopping API server alive until the kubelet kills it after 30 s.
+_API_SERVER_FLAGS = {"shutdown-watch-termination-grace-period": "5s"}
 # Debian's unattended-upgrades limits InhibitDelayMaxSec to 30 s. With a longer period, the kubelet would give up.
 _SHUTDOWN = {"shutdownGracePeriod": "30s", "shutdownGracePeriodCriticalPods": "10s"}
 # The kubelet drops its default thresholds as soon as one is set (pkg/kubelet/eviction/defaults_linux.go).
@@ -62,11 +64,20 @@ def etcd_quota(unit: str) -> int:
 
 def with_controller_manager_flags(cluster: Mapping[str, Any]) -> dict[str, Any]:
     """Return a ClusterConfiguration with the default flags of kube-controller-manager that it does not set."""
-    section = cluster.get("controllerManager") or {}
+    return _with_flags(cluster, "controllerManager", _CONTROLLER_MANAGER_FLAGS)
+
+
+def with_api_server_flags(cluster: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a ClusterConfiguration with the default flags of kube-apiserver that it does not set."""
+    return _with_flags(cluster, "apiServer", _API_SERVER_FLAGS)
+
+
+def _with_flags(cluster: Mapping[str, Any], component: str, flags: Mapping[str, str]) -> dict[str, Any]:
+    section = cluster.get(component) or {}
     args = list(section.get("extraArgs") or [])
     names = {arg.get("name") for arg in args if isinstance(arg, Mapping)}
-    args += [{"name": name, "value": value} for name, value in _CONTROLLER_MANAGER_FLAGS.items() if name not in names]
-    return {**cluster, "controllerManager": {**section, "extraArgs": args}}
+    args += [{"name": name, "value": value} for name, value in flags.items() if name not in names]
+    return {**cluster, component: {**section, "extraArgs": args}}
 
 
 def controller_manager_manifest(text: str) -> str:

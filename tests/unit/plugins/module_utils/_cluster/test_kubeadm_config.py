@@ -64,7 +64,10 @@ def test_init_configures_the_node_cluster_kubelet_and_proxy():
             "controlPlaneEndpoint": "api.k8s.example.com:8443",
             "apiServer": {
                 "certSANs": ["api.k8s.example.com", "172.19.170.100", "master-1"],
-                "extraArgs": [{"name": "profiling", "value": "false"}],
+                "extraArgs": [
+                    {"name": "profiling", "value": "false"},
+                    {"name": "shutdown-watch-termination-grace-period", "value": "5s"},
+                ],
             },
             "controllerManager": {
                 "extraArgs": [

@@ -1,0 +1,3 @@
+---
+minor_changes:
+  - kubeadm - the API servers of a new cluster end their watches when they stop, which shortens each restart by about 30 seconds.
