@@ -43,6 +43,9 @@ ExecStart=
 ExecStart={view} exec {command}
 """
 
+# In the view, containerd competes with the pods directly. Five hosts that import images would starve the API servers.
+LOW_PRIORITY = "Nice=10\n"
+
 SMALL_LIMITS = """\
 [Service]
 LimitNOFILE=20000
@@ -76,6 +79,7 @@ def host_script(settings: Settings, host: Host) -> str:
         parts.append(put("/etc/systemd/system/lab-cgroup-view.service", unit, 0o644))
         for name, (after, command) in units.items():
             text = IN_VIEW.format(view=VIEW, after=after, command=command)
+            text += LOW_PRIORITY if name == "containerd" else ""
             parts.append(put(f"/etc/systemd/system/{name}.service.d/90-lab-view.conf", text, 0o644))
     if machine.has_fixed_limits():
         drop_ins = [f"/etc/systemd/system/{name}.service.d/90-lab-limits.conf" for name in units]

@@ -12,7 +12,8 @@ from pathlib import Path
 
 from quorum_assets.downloads import arch
 
-SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+# The pods of all hosts share the machine's cores, so each gets one thread, like the services of the hosts.
+ENVIRONMENT = ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "GOMAXPROCS=1"]
 BASE_FILES = {
     "etc/passwd": "root:x:0:0:root:/:/\nnobody:x:65534:65534:nobody:/:/\n",
     "etc/group": "root:x:0:\nnobody:x:65534:\n",
@@ -43,7 +44,7 @@ def write_archive(image: Image, target: Path) -> None:
             {
                 "architecture": arch(),
                 "os": "linux",
-                "config": {"Env": [f"PATH={SEARCH_PATH}"], "Entrypoint": list(image.entrypoint), "WorkingDir": "/"},
+                "config": {"Env": ENVIRONMENT, "Entrypoint": list(image.entrypoint), "WorkingDir": "/"},
                 "rootfs": {"type": "layers", "diff_ids": [f"sha256:{layer_digest}"]},
             }
         )

@@ -11,7 +11,7 @@ import subprocess
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from quorum_assets.archives import Image, write_archive
+from quorum_assets.archives import ENVIRONMENT, Image, write_archive
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import install
 from quorum_assets.golang import UNOPTIMIZED, linker_flags, toolchain
@@ -148,4 +148,4 @@ def fingerprint(image: Image) -> str:
     files = {
         path: [str(source), source.stat().st_size, source.stat().st_mtime_ns] for path, source in image.files.items()
     }
-    return json.dumps([image.name, list(image.entrypoint), files, dict(image.links)], sort_keys=True)
+    return json.dumps([image.name, list(image.entrypoint), ENVIRONMENT, files, dict(image.links)], sort_keys=True)
