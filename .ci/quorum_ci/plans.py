@@ -40,6 +40,9 @@ SCENARIO_GROUPS = (
 )
 # These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
 EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
+# How long a group takes on two slow cores, by its first scenario. Under a time limit, it starts only if it can finish.
+MINUTES = {"operate": 30, "cluster": 22, "site": 14, "cluster_external": 10, "external_lb": 9}
+USUAL_MINUTES = 7
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
 HOST_IMAGE = Step("host-image", "molecule/lab/lab image")
@@ -58,7 +61,12 @@ def scenarios(number: int, *names: str, **env: str) -> Step:
         ["python", "host-image", "programs"],
         LABS,
         exclusive=not EXCLUSIVE.isdisjoint(names),
-        env={"QUORUM_LAB_NAME": f"{LAB_NAME}-{number}", "QUORUM_LAB_SUBNET": subnet, **env},
+        env={
+            "QUORUM_LAB_NAME": f"{LAB_NAME}-{number}",
+            "QUORUM_LAB_SUBNET": subnet,
+            "QUORUM_SCENARIO_MINUTES": str(MINUTES.get(names[0], USUAL_MINUTES)),
+            **env,
+        },
     )
 
 
