@@ -13,6 +13,7 @@ description:
   - Runs CoreDNS on every node. Scales the Deployment of kubeadm to 0 as soon as the DaemonSet answers queries.
   - Shortens the time that kube-proxy waits on a dead connection to the API. C(kubeadm upgrade) reverts that.
   - Adds the default flags of kube-controller-manager to the ConfigMap C(kubeadm-config), which joins and upgrades read.
+  - Records the default Pod Security level in a label of the namespace C(kube-system), where the gate reads it.
 options:
   timeout: {type: int, default: 120, description: Seconds to wait for each DaemonSet.}
 attributes:
@@ -42,6 +43,7 @@ from ..module_utils._cluster.node_defaults import with_controller_manager_flags
 from ..module_utils._host import kube_proxy
 from ..module_utils._host.control_plane import cluster_configuration, kubectl, patch_cluster_configuration
 from ..module_utils._host.host import Host
+from ..module_utils._host.security import record_default_level
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
@@ -100,6 +102,8 @@ def wait_for_kube_proxy(host: Host, timeout: int) -> None:
 
 def work(host: Host, params: Params) -> Result:
     changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
+    if record_default_level(host):
+        changed.append("Namespace kube-system")
     if kube_proxy.set_timeouts(host):
         changed.append("DaemonSet kube-proxy")
         if not host.check_mode:

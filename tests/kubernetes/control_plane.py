@@ -51,6 +51,7 @@ class ControlPlane:
         admission_off: str = ADMISSION_OFF,
         scheduler_verbosity: int = 0,
         client_ca: Path | None = None,
+        admission_config: Path | None = None,
     ) -> None:
         self.binaries = binaries
         self._gates = ",".join(f"{name}={str(state).lower()}" for name, state in sorted((feature_gates or {}).items()))
@@ -59,6 +60,7 @@ class ControlPlane:
         self._admission_off = admission_off
         self._scheduler_verbosity = scheduler_verbosity
         self._client_ca = [f"--client-ca-file={client_ca}"] if client_ca else []
+        self._admission = [f"--admission-control-config-file={admission_config}"] if admission_config else []
         self._processes: dict[str, subprocess.Popen[bytes]] = {}
         self._directory = Path()
         self._token = secrets.token_hex(16)
@@ -178,6 +180,7 @@ class ControlPlane:
                 f"--service-account-signing-key-file={key}",
                 f"--token-auth-file={tokens}",
                 *self._client_ca,
+                *self._admission,
                 "--authorization-mode=RBAC",
                 "--service-cluster-ip-range=10.0.0.0/24",
                 f"--disable-admission-plugins={self._admission_off}",

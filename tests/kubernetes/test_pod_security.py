@@ -5,13 +5,20 @@
 
 from __future__ import annotations
 
+from itertools import product
+from pathlib import Path
 from random import Random
 from typing import Any
 
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.security import admission_file
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, FeatureGates
-from ansible_collections.quorum.kube.tests.kubernetes.client import Client
-from ansible_collections.quorum.kube.tests.kubernetes.control_plane import must
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.pod_security.default_level import (
+    DEFAULT_LEVEL_LABEL,
+)
+from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
+from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.outcomes import (
     Manifest,
     assert_no_difference,
@@ -87,6 +94,13 @@ def namespace(name: str, labels: dict[str, str]) -> Manifest:
     return {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}}
 
 
+def differences(response: Response, pod: Manifest, gates: FeatureGates, *cluster: Manifest) -> list[str]:
+    actual = [("fragile", each) for each in server_warnings(response) if "PodSecurity" in each]
+    actual += [] if response.accepted else [("blocked", response.message.removeprefix('pods "p" is forbidden: '))]
+    predicted = [(each.certainty, each.message) for each in diagnostics(["pod-security"], pod, gates, *cluster)]
+    return [] if actual == predicted else [f"server: {actual}", f"gate: {predicted}"]
+
+
 def test_generated_pods(client: Client, gates: FeatureGates, seed: int, count: int) -> None:
     policies = [{"enforce": level, "enforce-version": version} for level in LEVELS[:2] for version in VERSIONS]
     policies += [{"enforce": enforce, "warn": warn} for enforce in LEVELS for warn in LEVELS]
@@ -101,15 +115,31 @@ def test_generated_pods(client: Client, gates: FeatureGates, seed: int, count: i
         pod["metadata"] |= {"name": "p", "namespace": target["metadata"]["name"]}
         response = client.create(pod, dry_run=True)
         if response.status != 422:
-            actual = [("fragile", each) for each in server_warnings(response) if "PodSecurity" in each]
-            actual += (
-                [] if response.accepted else [("blocked", response.message.removeprefix('pods "p" is forbidden: '))]
-            )
-            predicted = [(each.certainty, each.message) for each in diagnostics(["pod-security"], pod, gates, target)]
-            results[number] = [] if actual == predicted else [f"server: {actual}", f"gate: {predicted}"]
+            results[number] = differences(response, pod, gates, target)
 
     assert len(results) > count // 4
     assert_no_difference("pods for Pod Security", results)
+
+
+def test_the_default_level_of_the_role(binaries: Binaries, gates: FeatureGates, tmp_path: Path) -> None:
+    (config := tmp_path / "admission.yaml").write_text(admission_file("baseline"))
+    system = namespace("kube-system", {"enforce": "restricted"})
+    system["metadata"]["labels"][DEFAULT_LEVEL_LABEL] = "baseline"
+    policies = [{}, {"enforce-version": "v1.0"}, *({mode: level} for mode in ("enforce", "warn") for level in LEVELS)]
+    results, rejected = {}, set()
+    with ControlPlane(binaries, scheduler=False, admission_config=config) as plane:
+        client = plane.client
+        namespaces = [must(client.create(namespace(f"policy-{index}", each))) for index, each in enumerate(policies)]
+        system = prune_object(must(client.request("PUT", "/api/v1/namespaces/kube-system", system)))
+        for target, host_pid in product([*namespaces, system], (False, True)):
+            name, spec = target["metadata"]["name"], {"hostPID": host_pid, "containers": [{"name": "c", "image": "i"}]}
+            pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p", "namespace": name}, "spec": spec}
+            response = client.create(pod, dry_run=True)
+            results[f"{name}, {host_pid}"] = differences(response, pod, gates, *namespaces, system)
+            rejected |= set() if response.accepted else {name}
+
+    assert {"policy-0"} == rejected & {"policy-0", "kube-system"}
+    assert_no_difference("pods for the default level", results)
 
 
 def test_invalid_labels(client: Client, gates: FeatureGates) -> None:

@@ -26,6 +26,7 @@ pod=(run escape --image=quorum.invalid/web:1 --dry-run=server)
 retry api "${pod[@]}"
 rejected 'violates PodSecurity "baseline' api "${pod[@]}" --privileged
 api "${pod[@]}" --privileged --namespace=kube-system
+test "$(api get namespaces --selector=pod-security.quorum.kube/default=baseline --output=name)" = namespace/kube-system
 
 # The audit log names who has deleted the Secret, and contains neither its value nor heartbeats.
 api delete secret loot

@@ -14,6 +14,8 @@ import secrets
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from .._kube.validation.pod_security.default_level import EXEMPT_NAMESPACE
+
 Document = Mapping[str, Any]
 Keys = Mapping[int, str]  # by version, in base64
 
@@ -236,7 +238,7 @@ def admission_file(level: str) -> str:
         "kind": "PodSecurityConfiguration",
         # Without `warn`, the API accepts a Deployment silently, and rejects its pods later.
         "defaults": {"enforce": level, "warn": level},
-        "exemptions": {"namespaces": ["kube-system"]},
+        "exemptions": {"namespaces": [EXEMPT_NAMESPACE]},
     }
     plugins = [{"name": "PodSecurity", "configuration": configuration}]
     return _text("apiserver.config.k8s.io/v1", "AdmissionConfiguration", plugins=plugins)

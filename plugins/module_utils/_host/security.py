@@ -17,6 +17,7 @@ from .._cluster.security import AUDIT_LOG, DIRECTORY, ENCRYPTION, FILES, POD_SEC
 from .._cluster.security_plan import ServerState
 from .._cluster.static_pods import API_SERVER, manifest_path
 from .._kube.api.errors import InputError, Problem
+from .._kube.validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
 from . import control_plane
 from .control_plane import kubectl
 from .host import Host
@@ -105,7 +106,21 @@ def update_server(host: Host, settings: Settings, keys: Keys, api_servers: Seque
     _write_files(host, settings, keys)
     host.write(_MANIFEST, manifest, 0o600)
     control_plane.wait_for_component(host, API_SERVER, old)
+    record_default_level(host)
     host.remove(RESTART_MARKER)
+
+
+def record_default_level(host: Host) -> bool:
+    """Label kube-system with the managed Pod Security level of this API server. Return whether the label changes."""
+    path = FILES[POD_SECURITY]
+    level = _LEVELS.get(host.read(path), "") if f"={path}" in host.read(_MANIFEST) else ""
+    namespace = json.loads(kubectl(host, "get", f"--raw=/api/v1/namespaces/{EXEMPT_NAMESPACE}"))
+    if namespace["metadata"]["labels"].get(DEFAULT_LEVEL_LABEL, "") == level:
+        return False
+    if not host.check_mode:
+        change = f"{DEFAULT_LEVEL_LABEL}={level}" if level else f"{DEFAULT_LEVEL_LABEL}-"
+        kubectl(host, "label", "namespace", EXEMPT_NAMESPACE, "--overwrite", change)
+    return True
 
 
 def update_configuration(host: Host, settings: Settings) -> None:

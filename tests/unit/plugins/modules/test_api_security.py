@@ -5,11 +5,25 @@
 
 from __future__ import annotations
 
+import json
 import stat
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.security import ENCRYPTION, FILES, Settings
-from ansible_collections.quorum.kube.plugins.module_utils._host.security import secure_new_cluster, stored_keys
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.security import (
+    ENCRYPTION,
+    FILES,
+    POD_SECURITY,
+    Settings,
+    admission_file,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._host.security import (
+    record_default_level,
+    secure_new_cluster,
+    stored_keys,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.pod_security.default_level import (
+    DEFAULT_LEVEL_LABEL,
+)
 from ansible_collections.quorum.kube.plugins.modules import api_security
 
 CONFIG = [{"kind": "InitConfiguration"}, {"kind": "ClusterConfiguration"}]
@@ -50,3 +64,24 @@ def test_only_a_deleted_secret_may_miss_the_rewrite(host, reason, failed):
     host.add_script("kubectl", listing, f"echo 'Error from server ({reason}): password' >&2; exit 1")
 
     assert failed == host.run_module(api_security, step="secrets").get("failed", False)
+
+
+@pytest.mark.parametrize(
+    ("file", "is_enabled", "label", "change"),
+    [
+        pytest.param(admission_file("restricted"), True, "baseline", "=restricted", id="another level"),
+        pytest.param(admission_file("baseline"), True, "baseline", None, id="the same level"),
+        pytest.param(admission_file("baseline"), False, "baseline", "-", id="disabled"),
+        pytest.param("edited", True, "baseline", "-", id="the user's file"),
+        pytest.param("", False, None, None, id="never enabled"),
+    ],
+)
+def test_kube_system_records_the_default_level(host, file, is_enabled, label, change):
+    flag = f"- --admission-control-config-file={FILES[POD_SECURITY]}" if is_enabled else ""
+    host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", flag)
+    host.write(FILES[POD_SECURITY], file)
+    host.write("/namespace", json.dumps({"metadata": {"labels": {DEFAULT_LEVEL_LABEL: label} if label else {}}}))
+    host.add_script("kubectl", "cat namespace")
+
+    assert bool(change) == record_default_level(host)
+    assert ([DEFAULT_LEVEL_LABEL + change] if change else []) == [call.split()[-1] for call in host.calls[1:]]

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from ...api.findings import BLOCKED, FRAGILE
 from ...api.objects import field_at, mapping, string_map
-from ...validation.pod_security.policy import LABEL, LEVELS, NamespacePolicies, Policy, namespace_policies
+from ...validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
+from ...validation.pod_security.policy import LABEL, LEVELS, PRIVILEGED, NamespacePolicies, Policy, namespace_policies
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -18,18 +19,20 @@ from ..support.rollouts import rejected_pods
 def check(context: CheckContext) -> Diagnostics:
     stored = context.existing("Namespace").items()
     labels = {name: string_map(field_at(value, "metadata.labels")) for (_namespace, name), value in stored}
-    policies = {name: namespace_policies(each) for name, each in labels.items()}
+    recorded = labels.get(EXEMPT_NAMESPACE, {}).get(DEFAULT_LEVEL_LABEL, "")
+    default, exempt = (recorded, EXEMPT_NAMESPACE) if recorded in LEVELS else (PRIVILEGED, None)
+    policies = {name: namespace_policies(each, default) for name, each in labels.items()}
     for obj in context.of_kind("Namespace", ""):
         # Applying a Namespace keeps the labels that others have set.
-        new = namespace_policies({**labels.get(obj.name, {}), **string_map(obj.metadata.get("labels"))})
+        new = namespace_policies({**labels.get(obj.name, {}), **string_map(obj.metadata.get("labels"))}, default)
         for error in new.errors:
             message = error.text.removeprefix(f"{error.field}: ")
             yield Diagnostic(obj, BLOCKED, error.field, message, "correct the label")
-        if obj.name in labels:
+        if obj.name in labels and obj.name != exempt:
             yield from _check_existing_pods(context, obj, policies[obj.name].enforce, new.enforce)
         policies[obj.name] = new
     for workload in context.workloads:
-        if workload.namespace in policies:
+        if workload.namespace in policies and workload.namespace != exempt:
             yield from _check_workload(context, workload, policies[workload.namespace])
 
 

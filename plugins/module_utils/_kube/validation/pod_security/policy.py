@@ -57,20 +57,20 @@ class NamespacePolicies(NamedTuple):
     errors: ErrorList
 
 
-def namespace_policies(labels: Mapping[str, str]) -> NamespacePolicies:
-    """Parse the labels of a namespace, in a cluster whose default level is `privileged`."""
+def namespace_policies(labels: Mapping[str, str], default: str = PRIVILEGED) -> NamespacePolicies:
+    """Parse the labels of a namespace. `default` is the cluster's level for `enforce` and `warn`."""
     errors = ErrorList()
-    enforce, _audit, warn = (_parse(labels, LABEL + mode, errors) for mode in ("enforce", "audit", "warn"))
-    if f"{LABEL}warn" not in labels:
+    enforce, _audit, warn = (_parse(labels, LABEL + mode, default, errors) for mode in ("enforce", "audit", "warn"))
+    if f"{LABEL}warn" not in labels and LEVELS.index(enforce.level) > LEVELS.index(warn.level):
         warn = enforce._replace(version=warn.version) if f"{LABEL}warn-version" in labels else enforce
     return NamespacePolicies(enforce, warn, errors)
 
 
-def _parse(labels: Mapping[str, str], key: str, errors: ErrorList) -> Policy:
-    level, version = labels.get(key, PRIVILEGED), labels.get(f"{key}-version", LATEST)
+def _parse(labels: Mapping[str, str], key: str, default: str, errors: ErrorList) -> Policy:
+    level, version = labels.get(key, default), labels.get(f"{key}-version", LATEST)
     if level not in LEVELS:
         errors.invalid(f"metadata.labels[{key}]", level, f"must be one of {', '.join(LEVELS)}")
-        level = PRIVILEGED
+        level = default
     if not re.fullmatch(r"latest|v1\.(0|[1-9][0-9]{0,17})", version):
         errors.invalid(f"metadata.labels[{key}-version]", version, 'must be "latest" or "v1.x"')
         version = LATEST

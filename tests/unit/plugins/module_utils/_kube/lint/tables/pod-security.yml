@@ -36,3 +36,11 @@
     - *web
   cluster: *baseline
   expected: []
+- case: the default level of the cluster applies to a new namespace, but not to kube-system
+  input:
+    - {kind: Namespace, apiVersion: v1, metadata: {name: shop}}
+    - *web
+    - {<<: *web, metadata: {name: web, namespace: kube-system}}
+  cluster:
+    - {kind: Namespace, apiVersion: v1, metadata: {name: kube-system, labels: {pod-security.quorum.kube/default: baseline}}}
+  expected: [*finding]

@@ -1,0 +1,9 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No API shows the default level of a cluster. The role kubeadm records it for the gate, on the exempt namespace."""
+
+from __future__ import annotations
+
+EXEMPT_NAMESPACE = "kube-system"
+DEFAULT_LEVEL_LABEL = "pod-security.quorum.kube/default"
