@@ -29,6 +29,7 @@ _BACK_OFF_SECONDS = 30
 _ADVERTISED = re.compile(r"kube-apiserver\.advertise-address\.endpoint: \W*([\da-f.:]+)\]?:(\d+)")
 # Kubernetes documentation, "Ports and Protocols".
 _PORTS = {"kube-controller-manager": 10257, "kube-scheduler": 10259}
+_ETCD_PORT = 2379
 
 
 def local_api_server(host: Host) -> Optional[tuple[str, int]]:
@@ -148,9 +149,11 @@ def end_back_off(host: Host, name: str, old: set[int]) -> None:
 
 
 def component_processes(host: Host, name: str) -> set[int]:
-    """Return the IDs of the processes that listen on the port of a control plane component."""
-    port = component_address(host, name)[1]
-    return {socket["pid"] for socket in listening(host) if (socket["protocol"], socket["port"]) == ("tcp", port)}
+    """Return the IDs of the processes of a control plane component or a stacked etcd that listen on its port."""
+    port = _ETCD_PORT if name == "etcd" else component_address(host, name)[1]
+    # haproxy can have the same port on the VIP. The kernel truncates the name of a process.
+    wanted = ("tcp", port, name[:15])
+    return {each["pid"] for each in listening(host) if (each["protocol"], each["port"], each["process"]) == wanted}
 
 
 def wait_for_component(host: Host, name: str, old: set[int]) -> None:

@@ -58,10 +58,17 @@ def roll_back(host: Host) -> list[str]:
         copy_file(host, copy, path)
     if not replaced:
         Service(host, "kubelet").systemctl(["reset-failed", "restart"])
+        # The upgrade of a kubelet stops the static pods.
+        replaced = {name: set() for name in COMPONENTS if host.exists(manifest_path(name))}
     _discard(host)  # A later run must not overwrite a repair by hand.
     for name, processes in replaced.items():
         wait_for_component(host, name, processes)
     return list(saved)
+
+
+def is_saved(host: Host, path: str) -> bool:
+    """Return whether a rollback would restore this file."""
+    return host.exists(f"{BACKUP}/{quote(path, safe='')}")
 
 
 def keep(host: Host, path: str) -> None:

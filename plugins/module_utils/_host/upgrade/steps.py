@@ -28,24 +28,23 @@ from ..control_plane import (
     WAIT_SECONDS,
     api_error,
     cluster_configuration,
-    component_address,
+    component_processes,
     kubectl,
     local_api_server,
     send_signal,
+    terminate_component,
     wait_for,
 )
 from ..etcd_restart import check_restart, transfer_leadership
 from ..health import components
 from ..host import Host
-from ..info import listening
 from ..kubeadm import static_pod_log
 from ..services import Service
 from .release import STAGING, Release, config_flag, node_configuration
-from .rollback import BACKUP, keep, roll_back, rollback_on_error
+from .rollback import is_saved, keep, roll_back, rollback_on_error
 
 _ETCD = manifest_path("etcd")
 _ETCD_TLS = tuple(f"{PKI}/etcd/{name}" for name in ("ca.crt", "healthcheck-client.crt", "healthcheck-client.key"))
-_ETCD_PORTS = {2379, 2380}
 # Until haproxy has marked an API server down, it would send requests to its successor, which listens before it serves.
 _LOAD_BALANCER_SECONDS = 2
 _KUBELET_FILES = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env")
@@ -67,8 +66,7 @@ class NodeUpgrade(NamedTuple):
         """Roll back a step whose process was killed."""
         host = self.host
         # Once all members have started with a new minor version, the old one cannot read the data.
-        is_member = host.exists(BACKUP) and host.exists(_ETCD)
-        if is_member and host.poll(lambda: not self._etcd_error(), bool, WAIT_SECONDS, interval=1):
+        if is_saved(host, _ETCD) and host.poll(lambda: not self._etcd_error(), bool, WAIT_SECONDS, interval=1):
             keep(host, _ETCD)
         return bool(roll_back(host))
 
@@ -211,15 +209,15 @@ class NodeUpgrade(NamedTuple):
         """
         host = self.host
         host.run(["systemctl", "stop", "kubelet"], check=True)
-        stopping = _terminate(host, {component_address(host, name)[1] for name in COMPONENTS})
+        stopping = _terminate(host, COMPONENTS)
         host.clock.sleep(_LOAD_BALANCER_SECONDS)
-        # Without its port, an API server waits up to a minute for watches, which their clients resume elsewhere.
+        # After it closes its port, an API server can wait a minute for open watches. Their clients use another one.
         for pid in stopping:
             if host.read(f"/proc/{pid}/comm").strip() == API_SERVER:
                 send_signal(host, pid, "KILL")
-        # etcd is last, because the API server needs it to leave the Service kubernetes.
+        # Stop etcd last: the API server needs it to remove its address from the `kubernetes` Service.
         if host.exists(_ETCD):
-            _terminate(host, _ETCD_PORTS)
+            _terminate(host, ["etcd"])
 
     def _restart_kubelet(self) -> None:
         service, version = Service(self.host, "kubelet"), self.release.version
@@ -286,16 +284,14 @@ class _CrashWatch:
         return set(self._host.glob(f"/var/log/pods/kube-system_{name}-*/{name}/*.log"))
 
 
-def _terminate(host: Host, ports: set[int]) -> set[int]:
-    """Send SIGTERM to the processes that listen on these TCP ports, wait until the ports close, and return the IDs."""
+def _terminate(host: Host, names: Sequence[str]) -> set[int]:
+    """Send SIGTERM to these components, wait until they close their ports, and return the IDs of their processes."""
+    processes = {pid for name in names for pid in terminate_component(host, name)}
 
-    def listeners() -> set[int]:
-        return {each["pid"] for each in listening(host) if each["protocol"] == "tcp" and each["port"] in ports}
+    def error() -> str:
+        return ", ".join(f"{name} still listens" for name in names if component_processes(host, name))
 
-    processes = listeners()
-    for pid in processes:
-        send_signal(host, pid, "TERM")
-    wait_for(host, "control plane", "closed ports", lambda: ", ".join(f"process {pid} listens" for pid in listeners()))
+    wait_for(host, "control plane", "closed ports", error)
     return processes
 
 

@@ -40,9 +40,9 @@ def test_O10_binary_and_configuration_change_and_roll_back_together(worker):
 
 
 def test_the_control_plane_stops_before_etcd_and_before_the_kubelet_restarts(worker):
-    worker.write(f"{MANIFESTS}/kube-apiserver.yaml", "kube-apiserver.advertise-address.endpoint: 127.0.0.1:6443")
+    worker.write(f"{MANIFESTS}/kube-apiserver.yaml", "kube-apiserver.advertise-address.endpoint: 127.0.0.1:1")
     worker.write(f"{MANIFESTS}/etcd.yaml", "etcd")
-    processes = {1: ("etcd", 2379), 2: ("kube-apiserver", 6443), 3: ("kube-scheduler", 10259), 4: ("sshd", 22)}
+    processes = {1: ("etcd", 2379), 2: ("kube-apiserver", 1), 3: ("kube-scheduler", 10259), 4: ("haproxy", 1)}
     sockets = [f"0: 00000000:{port:04X} 0 0A 0 0 0 0 0 {pid}\n" for pid, (_name, port) in processes.items()]
     worker.write("/proc/net/tcp", "".join(["header\n", *sockets]))
     for pid, (name, _port) in processes.items():
@@ -52,7 +52,8 @@ def test_the_control_plane_stops_before_etcd_and_before_the_kubelet_restarts(wor
     worker.add_script("sh", 'sed -i "/ ${2##* }$/d" proc/net/tcp')
     manifests = worker.files(MANIFESTS)
 
-    assert "Rolled back" in run(worker, "kubelet")["msg"]
+    # Nothing starts the API server again.
+    assert "The rollback has failed, too: kube-apiserver" in run(worker, "kubelet")["msg"]
     assert [
         "systemctl stop kubelet",
         "sh -c kill -TERM 2",
