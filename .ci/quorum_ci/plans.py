@@ -40,7 +40,7 @@ SCENARIO_GROUPS = (
 )
 # These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
 EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
-# How long a group takes on two slow cores, by its first scenario. Under a time limit, it starts only if it can finish.
+# Minutes that a group takes on two slow cores. The key is its first scenario. A group starts only if it can finish.
 MINUTES = {"operate": 30, "cluster": 22, "site": 14, "cluster_external": 10, "external_lb": 9}
 USUAL_MINUTES = 7
 

@@ -1,3 +1,4 @@
 ---
 minor_changes:
-  - manifest - the rule ``pod-security`` applies the default level of a cluster, which the role kubeadm records in a label of ``kube-system``.
+  - kubeadm - record the default Pod Security level in a label of ``kube-system``.
+  - manifest - apply the default Pod Security level of a cluster. Releases that violate this level now fail the gate.

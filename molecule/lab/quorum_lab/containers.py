@@ -43,7 +43,7 @@ ExecStart=
 ExecStart={view} exec {command}
 """
 
-# In the view, containerd competes with the pods directly. Five hosts that import images would starve the API servers.
+# In the cgroup view, containerd competes with the pods for CPU time. Imports of images would starve the API servers.
 LOW_PRIORITY = "Nice=10\n"
 
 SMALL_LIMITS = """\

@@ -132,7 +132,7 @@ systemctl mask getty.target systemd-logind.service systemd-modules-load.service 
     sys-kernel-tracing.mount
 mkdir -p /etc/systemd/journald.conf.d
 printf '[Journal]\nReadKMsg=no\n' > /etc/systemd/journald.conf.d/lab.conf
-# Dozens of Go services share the machine's cores. With one thread each, they spend less time on looking for work.
+# Dozens of Go services share the machine's cores. With one thread each, they waste less CPU time in the Go scheduler.
 printf '[Manager]\\nDefaultEnvironment=GOMAXPROCS=1\\n' >> /etc/systemd/system.conf
 # Every task logs in, and every login would run the scripts of the message of the day.
 sed -i '/pam_motd/d' /etc/pam.d/sshd

@@ -19,7 +19,7 @@ KUBELET_TYPE = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletC
 # A kubelet renews its lease every 5 s, a quarter of the duration, and needs up to 10 s to replace a dead connection.
 _LEASE = {"nodeLeaseDurationSeconds": 20}
 _CONTROLLER_MANAGER_FLAGS = {"node-monitor-grace-period": "20s", "node-monitor-period": "2s"}
-# Without it, open watches keep a stopping API server alive until the kubelet kills it after 30 s.
+# Without this flag, open watches keep a stopping API server alive until the kubelet kills it after 30 s.
 _API_SERVER_FLAGS = {"shutdown-watch-termination-grace-period": "5s"}
 # Debian's unattended-upgrades limits InhibitDelayMaxSec to 30 s. With a longer period, the kubelet would give up.
 _SHUTDOWN = {"shutdownGracePeriod": "30s", "shutdownGracePeriodCriticalPods": "10s"}

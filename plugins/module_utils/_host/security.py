@@ -106,8 +106,8 @@ def update_server(host: Host, settings: Settings, keys: Keys, api_servers: Seque
     _write_files(host, settings, keys)
     host.write(_MANIFEST, manifest, 0o600)
     control_plane.wait_for_component(host, API_SERVER, old)
-    record_default_level(host)
     host.remove(RESTART_MARKER)
+    record_default_level(host)
 
 
 def record_default_level(host: Host) -> bool:
@@ -117,9 +117,13 @@ def record_default_level(host: Host) -> bool:
     namespace = json.loads(kubectl(host, "get", f"--raw=/api/v1/namespaces/{EXEMPT_NAMESPACE}"))
     if namespace["metadata"]["labels"].get(DEFAULT_LEVEL_LABEL, "") == level:
         return False
-    if not host.check_mode:
-        change = f"{DEFAULT_LEVEL_LABEL}={level}" if level else f"{DEFAULT_LEVEL_LABEL}-"
-        kubectl(host, "label", "namespace", EXEMPT_NAMESPACE, "--overwrite", change)
+    change = f"{DEFAULT_LEVEL_LABEL}={level}" if level else f"{DEFAULT_LEVEL_LABEL}-"
+    try:
+        if not host.check_mode:
+            kubectl(host, "label", "namespace", EXEMPT_NAMESPACE, "--overwrite", change)
+    except OSError as error:  # A webhook that is down must not stop the repair of the cluster.
+        host.warn(f"cannot record the default Pod Security level for the gate: {error.strerror}")
+        return False
     return True
 
 

@@ -12,7 +12,7 @@
     __kubeadm_goarch: "{{ __kubeadm_architectures[kubeadm_state.architecture] }}"
     __kubeadm_archive: v{{ __kubeadm_release }}/kubernetes-node-linux-{{ __kubeadm_goarch }}.tar.gz
   block:
-    - name: Check the versions of the checksums
+    - name: Check the keys of kubeadm_checksums
       ansible.builtin.assert:
         that: kubeadm_checksums | reject('match', '[0-9]+[.][0-9]+[.][0-9]+$') | length == 0
         fail_msg: "kubeadm_checksums: {{ kubeadm_checksums | join(', ') }} (expected versions as keys, such as 1.37.2)"
