@@ -24,6 +24,7 @@ import time
 from collections import deque
 from contextlib import closing
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple
 
@@ -205,11 +206,15 @@ def clock(seconds):
 def figures(own, began, end):
     """Summarize the requests of one client. `downtime` is the longest time in seconds between two responses."""
     failed = [request for request in own if request.error]
+    streaks = [
+        len(list(streak)) for has_failed, streak in groupby(bool(request.error) for request in own) if has_failed
+    ]
     times = [began, *(request.end for request in own if not request.error), end]
     downtime, since = max((after - before, before) for before, after in zip(times, times[1:]))
     return {
         "succeeded": len(own) - len(failed),
         "failed": len(failed),
+        "failed_in_a_row": max(streaks, default=0),
         "downtime": round(downtime, 2),
         "downtime_began": clock(since),
         "errors": [f"{clock(request.end)} {request.error}" for request in failed[:10]],

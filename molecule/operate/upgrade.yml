@@ -32,8 +32,6 @@
       ansible.builtin.include_tasks: steps/figures.yml
       vars:
         step: upgrade
-        # The goal is 1 s. The hosts share two cores and respond slowly while they import images, so allow 1 s per control plane node.
-        max_api_downtime: "{{ lookup('env', 'QUORUM_GAP_LIMIT') or groups.kube_control_plane | length }}"
 
     - name: Get the nodes, the system pods and their configuration
       ansible.builtin.command:
