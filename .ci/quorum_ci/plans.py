@@ -43,7 +43,7 @@ SCENARIO_GROUPS = (
 # These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
 EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
 # Minutes that a group takes on two slow cores. The key is its first scenario. A group starts only if it can finish.
-MINUTES = {"operate": 30, "cluster": 22, "site": 14, "cluster_external": 10, "external_lb": 9}
+MINUTES = {"operate": 35, "cluster": 24, "site": 14, "cluster_external": 10, "external_lb": 9}
 USUAL_MINUTES = 7
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
@@ -110,12 +110,14 @@ TEST_ALL = (
     Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
     check("reports", ".ci/reports"),
     check("docs", ".ci/docs --check"),
-    check("unit", ".ci/unit"),
+    check("unit", ".ci/unit --main"),
     check("lint", ".ci/lint"),
     check("sanity", ".ci/sanity"),
     check("integration", ".ci/integration"),
     check("package", ".ci/package"),
     Step("offline", ".ci/offline", ["python", "programs"], CHECKS),
+    # Last, because it is the only check that a time limit can skip.
+    check("unit-other", ".ci/unit --other"),
 )
 
 PLANS = {
