@@ -43,7 +43,7 @@ SCENARIO_GROUPS = (
 # These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
 EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
 # Minutes that a group takes on two slow cores. The key is its first scenario. A group starts only if it can finish.
-MINUTES = {"operate": 35, "cluster": 24, "site": 14, "cluster_external": 10, "external_lb": 9}
+MINUTES = {"operate": 38, "cluster": 24, "site": 16, "cluster_external": 13, "external_lb": 13}
 USUAL_MINUTES = 7
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
@@ -110,9 +110,10 @@ TEST_ALL = (
     Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
     check("reports", ".ci/reports"),
     check("docs", ".ci/docs --check"),
+    # The longest come next, so that none of them runs alone at the end.
+    check("sanity", ".ci/sanity"),
     check("unit", ".ci/unit --main"),
     check("lint", ".ci/lint"),
-    check("sanity", ".ci/sanity"),
     check("integration", ".ci/integration"),
     check("package", ".ci/package"),
     Step("offline", ".ci/offline", ["python", "programs"], CHECKS),
