@@ -17,8 +17,6 @@ FIRST_SUBNET = os.environ.get("QUORUM_LAB_SUBNET") or "172.19.200.0/24"
 PREBUILT = {"QUORUM_KUBE_PREBUILT": "yes"}
 # One repeatable round. `make scenario NAME=chaos` runs three, with a new seed.
 CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
-# The checks keep the cores busy, which delays responses. `make scenario NAME=operate` allows 1 s.
-BUSY = {"QUORUM_GAP_LIMIT": os.environ.get("QUORUM_GAP_LIMIT") or "5"}
 
 # The scenarios of a group share their hosts and API servers: each leaves them as the next one needs them.
 # Long groups come first, so that all labs finish at about the same time.
@@ -105,7 +103,7 @@ TEST_ALL = (
     HOST_IMAGE,
     # At the priority of the checks, so that these finish during a long build.
     Step("programs", ".ci/assets", pool=Pool("builds", 1, CHECKS.niceness)),
-    *(scenarios(number, *group, **CHAOS, **BUSY) for number, group in enumerate(SCENARIO_GROUPS, 1)),
+    *(scenarios(number, *group, **CHAOS) for number, group in enumerate(SCENARIO_GROUPS, 1)),
     # These three come first, because servers and the browser can time out once all labs run.
     Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
     check("reports", ".ci/reports"),
