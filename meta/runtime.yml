@@ -64,6 +64,7 @@ action_groups:
     - load_balancer_info
     - manifest
     - membership_info
+    - network_policy_service
     - node_certificates
     - node_drain
     - node_eviction_info

@@ -33,7 +33,9 @@
         report: "{{ kube_gate_report | default(omit) }}"
         namespace: "{{ kube_gate_namespace | default(omit) }}"
         kubernetes_version: "{{ kube_version | default(omit) }}"
-        pod_network: "{{ kube_network | default(omit) }}"
+        pod_network: >-
+          {{ 'routed-without-policy' if kube_network | default('') == 'routed'
+             and not kube_network_policy | default(true) | bool else kube_network | default(omit) }}
         rollout: "{{ kube_gate_rollout | default(omit) }}"
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"

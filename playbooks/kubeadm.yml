@@ -50,6 +50,7 @@
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
     kubeadm_api_url: "{{ __topology.url }}"
     kubeadm_network: "{{ __topology.network }}"
+    kubeadm_network_policy: "{{ __topology.network_policy }}"
     kubeadm_network_manifests: "{{ __topology.network_manifests }}"
     kubeadm_excluded_hosts: "{{ __topology.hosts | selectattr('name', 'in', __excluded_hosts) }}"
   pre_tasks:

@@ -57,7 +57,7 @@
     - name: Run status
       ansible.builtin.include_tasks: ../site/steps/run.yml
       vars:
-        arguments: "{{ ['quorum.kube.status'] + common }}"
+        arguments: "{{ ['quorum.kube.status', '-e', 'kube_network_policy=false'] + common }}"
 
     - name: "F7, F9, M1, M9: verify that status shows each fault"
       ansible.builtin.assert:
@@ -69,6 +69,7 @@
         expected:
           - the node node-1 is cordoned
           - does not enforce the NetworkPolicy default/deny
+          - quorum-kube-network-policy on master-1 is inactive
           - kubelet on master-1 is inactive
           - kubelet on master-1 is disabled
           - containerd on master-1 is suspended

@@ -27,3 +27,13 @@
           handshake ECDHE+AESGCM
           ! handshake ECDHE+SHA1
       changed_when: false
+
+- name: "F9, M9: verify that a NetworkPolicy is enforced"
+  hosts: localhost
+  connection: local
+  gather_facts: false
+  tasks:
+    - name: "F9, M9: connect on one node and across nodes, also after a flush"
+      ansible.builtin.command:
+        argv: ["{{ playbook_dir }}/steps/policy.sh", "{{ playbook_dir }}/../lab/lab"]
+      changed_when: false

@@ -189,6 +189,13 @@
         fail_msg: "{{ ran.stdout }}"
         quiet: true
 
+    - name: "F9, M9: a routed network without enforcement is a warning"
+      ansible.builtin.include_tasks: steps/case.yml
+      vars:
+        case: "F9, M9"
+        arguments: [--extra-vars=kube_network_policy=false, --limit=node-1]
+        rows: [warning inventory kube_network_policy]
+
     - name: "N9: kill a host"
       ansible.builtin.command: "{{ lab }} kill node-2"
       changed_when: true

@@ -31,15 +31,14 @@ written: {type: list, elements: str, returned: with O(enabled=true), description
 """
 
 import json
-import sys
-from pathlib import Path
 
 from ..module_utils._cluster.renewal import OPTIONS, Settings, parse_settings, timer_interval, timer_settings
-from ..module_utils._host.certificate_timer import SERVICE, archive
+from ..module_utils._host.certificate_timer import SERVICE
 from ..module_utils._host.config_files import write_config_files
 from ..module_utils._host.health import TIMER_SETTINGS
 from ..module_utils._host.host import Host
 from ..module_utils._host.services import Service
+from ..module_utils._host.zip_application import python, write_application
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {**OPTIONS, "enabled": {"type": "bool", "default": True}}
@@ -77,14 +76,10 @@ WantedBy=timers.target
 
 
 def install(host: Host, settings: Settings) -> Result:
-    program, path = archive(), Path(host.path(PROGRAM))
-    outdated = not path.exists() or path.read_bytes() != program
-    if outdated and not host.check_mode:
-        with host.open_atomic(PROGRAM) as file:
-            file.write(program)
-    python, interval = host.which("/usr/bin/python3") or sys.executable, timer_interval(settings)
+    outdated = write_application(host, PROGRAM, "certificate_timer")
+    values = {"python": python(host), "program": PROGRAM, "interval": timer_interval(settings)}
     texts = {TIMER_SETTINGS: json.dumps(timer_settings(settings)._asdict(), indent=2) + "\n"}
-    texts.update({name: text.format(python=python, program=PROGRAM, interval=interval) for name, text in UNITS.items()})
+    texts.update({name: text.format(**values) for name, text in UNITS.items()})
     files = [{"path": name, "content": text, "mode": "0644", "validate": ""} for name, text in texts.items()]
     result, timer = write_config_files(host, files), Service(host, TIMER)
     unit = timer.show()

@@ -15,6 +15,9 @@ description:
   - Adds the default flags of kube-controller-manager to the ConfigMap C(kubeadm-config), which joins and upgrades read.
   - Records the default Pod Security level in a label of the namespace C(kube-system), where the gate reads it.
 options:
+  network_policy:
+    description: Whether nodes may read what they need to enforce NetworkPolicy. If unset, that stays as it is.
+    type: bool
   timeout: {type: int, default: 120, description: Seconds to wait for each DaemonSet.}
 attributes:
   diff_mode:
@@ -43,10 +46,12 @@ from ..module_utils._cluster.node_defaults import with_controller_manager_flags
 from ..module_utils._host import kube_proxy
 from ..module_utils._host.control_plane import cluster_configuration, kubectl, patch_cluster_configuration
 from ..module_utils._host.host import Host
+from ..module_utils._host.policy_access import set_policy_access
 from ..module_utils._host.security import record_default_level
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
+    "network_policy": {"type": "bool"},
     "timeout": {"type": "int", "default": 120},
 }
 NAMESPACE = "--namespace=kube-system"
@@ -104,6 +109,8 @@ def work(host: Host, params: Params) -> Result:
     changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
     if record_default_level(host):
         changed.append("Namespace kube-system")
+    if params["network_policy"] is not None:
+        changed += set_policy_access(host, enabled=params["network_policy"])
     if kube_proxy.set_timeouts(host):
         changed.append("DaemonSet kube-proxy")
         if not host.check_mode:

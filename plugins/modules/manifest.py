@@ -54,9 +54,11 @@ options:
     type: bool
     default: false
   pod_network:
-    description: The cluster's C(kube_network). With V(routed), each NetworkPolicy gets a warning that it has no effect.
+    description:
+      - The cluster's C(kube_network), or V(routed-without-policy) if C(kube_network_policy) is false.
+      - With V(routed-without-policy), each NetworkPolicy gets a warning that it has no effect.
     type: str
-    choices: [none, routed]
+    choices: [none, routed, routed-without-policy]
   node_memory:
     description: Memory of a node, as a quantity. Required to compute C(oom_score_adj).
     type: str

@@ -97,6 +97,7 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "pod_subnet": str(settings["kube_pod_subnet"]),
         "service_subnet": str(settings["kube_service_subnet"]),
         "network_manifests": [os.path.abspath(os.path.expanduser(path)) for path in settings["kube_network_manifests"]],
+        "network_policy": settings["kube_network"] == "routed" and settings["kube_network_policy"],
         "control_plane": list(topology.control_plane),
         "load_balancers": list(topology.load_balancers),
         "etcd": list(topology.etcd),

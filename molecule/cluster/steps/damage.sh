@@ -7,6 +7,7 @@ kubectl apply --filename=- <<END
 END
 kubectl --namespace=kube-system get configmap kubeadm-config --output='jsonpath={.data.ClusterConfiguration}' >/run/config
 kubeadm kubeconfig user --config=/run/config --client-name=short --validity-period=1h >/etc/kubernetes/short.conf
+systemctl stop quorum-kube-network-policy
 systemctl disable --now kubelet
 kill -KILL "$(pidof kube-controller-manager)" || echo "it was restarting"
 kill -STOP "$(pidof containerd)"

@@ -22,8 +22,7 @@
     - name: "Verify the findings and the exit code of {{ case }}"
       ansible.builtin.assert:
         that:
-          - found | reject('equalto', network_policy) == rows
-          - network_policy in found
+          - found == rows
           - texts | reject('in', run.stdout) | length == 0
           - run.rc == (2 if rows | select('match', 'error') | list | length > 0 else 0)
           - run.stdout is search('changed=0')
@@ -31,7 +30,6 @@
         fail_msg: "{{ run.stdout_lines + ['exit code ' ~ run.rc] + found }}"
         quiet: true
       vars:
-        network_policy: warning inventory kube_network  # F9, M9: the example uses the routed pod network
         found: >-
           {{ run.stdout_lines | select('match', '(error|warning) ')
              | map('regex_replace', '^(\S+) +(\S+) +(\S+).*', '\1 \2 \3') }}

@@ -9,7 +9,7 @@ import re
 import socket
 import ssl
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from contextlib import contextmanager
 from typing import Any, NamedTuple, Optional
 
@@ -61,6 +61,27 @@ class HttpClient(NamedTuple):
             with self._send(path, json_body, lambda: timeout) as connection, HTTPResponse(connection) as response:
                 response.begin()
                 return response.status, response.read()
+        except HTTPException as error:
+            raise ConnectionError(str(error)) from error
+
+    def lines(self, path: str, timeout: float) -> Generator[bytes, None, None]:
+        """Yield b"" when a GET returns 200, then each line as it arrives. The server may be silent for `timeout` s.
+
+        A server whose host has died, or does not accept the connection, raises OSError within about 10 s.
+        """
+        from http.client import HTTPException, HTTPResponse
+
+        try:
+            with self._send(path, None, lambda: 5) as connection, HTTPResponse(connection) as response:
+                connection.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+                for option, value in ((socket.TCP_KEEPIDLE, 5), (socket.TCP_KEEPINTVL, 2), (socket.TCP_KEEPCNT, 3)):
+                    connection.setsockopt(socket.IPPROTO_TCP, option, value)
+                connection.settimeout(timeout)
+                response.begin()
+                if response.status != 200:
+                    raise ConnectionError(f"the server returns {response.status} {response.reason}")
+                yield b""
+                yield from response
         except HTTPException as error:
             raise ConnectionError(str(error)) from error
 

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from .._kube.api.errors import InputError, Problem
 from .._net import vrrp
 
+BRIDGE = "cni0"
 TABLE = "quorum_kube_pods"
 # Marks the managed routes (`ip route show proto 117`). The number is unassigned in rt_protos.
 PROTOCOL = 117
@@ -60,7 +61,7 @@ def routed_network(nodes: Sequence[Node], name: str, pod_subnet: str) -> dict[st
 def _conflist(pod_cidr: str) -> str:
     bridge = {
         "type": "bridge",
-        "bridge": "cni0",
+        "bridge": BRIDGE,
         "isDefaultGateway": True,
         "hairpinMode": True,
         "ipMasq": False,
@@ -81,7 +82,7 @@ def _rules(pod_subnet: str, addresses: Sequence[str]) -> str:
         f"table inet {TABLE} {{\n"
         "    chain prerouting {\n"
         "        type filter hook prerouting priority raw;\n"
-        f'        iifname "cni0" meta l4proto {vrrp.PROTOCOL} {family} daddr != {pod_subnet} drop\n'
+        f'        iifname "{BRIDGE}" meta l4proto {vrrp.PROTOCOL} {family} daddr != {pod_subnet} drop\n'
         "    }\n"
         "    chain postrouting {\n"
         "        type nat hook postrouting priority srcnat;\n"

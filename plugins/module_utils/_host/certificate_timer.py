@@ -5,13 +5,9 @@
 
 from __future__ import annotations
 
-import io
 import json
 import os
-import sys
-import zipfile
 from collections.abc import Callable
-from typing import Any
 
 from .._cluster.renewal import Settings
 from .._kube.api.errors import InputError
@@ -22,28 +18,6 @@ from .health import TIMER_SETTINGS
 from .host import Host
 
 SERVICE = "quorum-kube-certificates"
-
-_MAIN = """import sys
-from quorum_kube._host.certificate_timer import main
-sys.exit(main(print))
-"""
-
-
-def archive() -> bytes:
-    """Return the loaded files of module_utils as a Python zip application. The same sources give the same bytes."""
-    package = __name__.rsplit(".", 2)[0]
-    sources = {"__main__.py": _MAIN}
-    modules: dict[str, Any] = dict(sys.modules)
-    for name, module in modules.items():
-        if name.startswith(package):
-            path = name.replace(package, "quorum_kube").replace(".", "/")
-            path += "/__init__.py" if hasattr(module, "__path__") else ".py"
-            sources[path] = module.__spec__.loader.get_source(name) or ""
-    buffer = io.BytesIO()
-    with zipfile.ZipFile(buffer, "w") as file:
-        for path, text in sorted(sources.items()):
-            file.writestr(zipfile.ZipInfo(path), text)
-    return buffer.getvalue()
 
 
 def renew(host: Host) -> str:

@@ -37,7 +37,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "mode": {"type": "str", "choices": ["each", "sequence"], "default": "sequence"},
     "node_memory": {"type": "str"},
     "node_swap": {"type": "str"},
-    "pod_network": {"type": "str", "choices": ["none", "routed"]},
+    "pod_network": {"type": "str", "choices": ["none", "routed", "routed-without-policy"]},
     "policy": {"type": "raw"},
     "policy_test": {"type": "bool", "default": False},
     "report": {"type": "list", "elements": "raw", "default": []},

@@ -241,6 +241,7 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_maintenance_reboot": Variable(_one_of("if_required", "always", "never"), "if_required"),
     "kube_network": Variable(_one_of("none", "routed"), "none"),
     "kube_network_manifests": Variable(_string_list, []),
+    "kube_network_policy": Variable(_boolean, True),
     "kube_node_allocatable": Variable(_resource_list, per_host=True),
     "kube_node_annotations": Variable(_string_map, {}, per_host=True),
     "kube_node_capacity": Variable(_resource_list, per_host=True),

@@ -43,6 +43,7 @@ CHECKS = (
     kubernetes.system_pods,
     kubernetes.new_pods,
     kubernetes.routed_network,
+    resilience.network_policy,
     resilience.services,
     resilience.connections,
     resilience.dns,
@@ -133,7 +134,8 @@ def _header(context: StatusContext) -> Iterator[str]:
     yield from etcd.summary(context)
     yield from etcd.cluster_backup_summary(context)
     if context.kubeadm_nodes and topology["network"] == "routed":
-        yield "pod network: routed, which does not enforce NetworkPolicy"
+        verb = "enforces" if topology["network_policy"] else "does not enforce"
+        yield f"pod network: routed, which {verb} NetworkPolicy"
     for first, name in _certificates(context)[:1]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
 

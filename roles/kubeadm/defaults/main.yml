@@ -118,6 +118,12 @@ kubeadm_control_plane_host: ""
 # Names of the nodes to wait for.
 kubeadm_expected_nodes: []
 
+# Whether the routed pod network enforces NetworkPolicy. The playbook enables it with that network.
+kubeadm_network_policy: false
+
+# Hosts outside --limit, each with its inventory name and its node_name.
+kubeadm_excluded_hosts: []
+
 # Path of the admin kubeconfig on the controller.
 kubeadm_kubeconfig: ""
 
@@ -132,9 +138,6 @@ kubeadm_network_manifests: []
 
 # Nodes of the cluster, as a NodeList.
 kubeadm_nodes: {}
-
-# Hosts outside --limit, each with its inventory name and its node_name.
-kubeadm_excluded_hosts: []
 
 # Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
 kubeadm_update_excluded_hosts: true

@@ -27,6 +27,7 @@ KUBECONFIG = Path("/etc/kubernetes/kubelet.conf")
 CONFLIST = Path("/etc/cni/net.d/10-quorum-kube.conflist")
 ROUTES = Path("/etc/quorum.kube/pods.routes")
 RULES = Path("/etc/quorum.kube/pods.nft")
+POLICY_RULES = Path("/run/quorum-kube-network-policy/rules.nft")
 POD_LOGS = Path("/var/log/pods")
 CNI_CACHE = Path("/var/lib/cni/results")
 CONTAINERD_CONFIG = Path("/etc/containerd/config.toml")
@@ -66,6 +67,14 @@ def routed_network_losses() -> Iterator[Loss]:
         path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"
         if path.exists() and path.read_bytes().strip() == b"0":
             yield Loss(setting, ("sysctl", "--write", setting))
+
+
+def policy_losses() -> Iterator[Loss]:
+    """Find lost rules of NetworkPolicies. Their service locks the directory while it replaces or deletes them."""
+    table = ("nft", "--terse", "list", "table", "inet", "quorum_kube_policy")
+    if POLICY_RULES.exists() and "drop" not in output(*table):
+        load = ("flock", str(POLICY_RULES.parent), "nft", "--file", str(POLICY_RULES))
+        yield Loss("the nftables table quorum_kube_policy", load)
 
 
 def bridge_losses() -> Iterator[Loss]:
@@ -146,7 +155,7 @@ def losses() -> list[Loss]:
     if not KUBECONFIG.exists():
         return []
     routed = [*routed_network_losses(), *bridge_losses()] if CONFLIST.exists() and RULES.exists() else []
-    return [*routed, *kube_proxy_losses(), *host_port_losses()]
+    return [*policy_losses(), *routed, *kube_proxy_losses(), *host_port_losses()]
 
 
 def execute(argv: tuple[str, ...], stdin: str) -> None:

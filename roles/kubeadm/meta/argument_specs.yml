@@ -179,6 +179,15 @@ argument_specs:
         type: list
         elements: str
         default: []
+      kubeadm_network_policy: &network_policy
+        description: Whether the routed pod network enforces NetworkPolicy. The playbook enables it with that network.
+        type: bool
+        default: false
+      kubeadm_excluded_hosts: &excluded_hosts
+        description: Hosts outside C(--limit), each with its inventory C(name) and its C(node_name).
+        type: list
+        elements: dict
+        default: []
   certificate_timer:
     short_description: Install or remove the timer that renews certificates
     description: Runs on a control plane node. The entry point C(main) includes it.
@@ -210,6 +219,7 @@ argument_specs:
         type: str
         default: none
         choices: [none, routed]
+      kubeadm_network_policy: *network_policy
       kubeadm_network_manifests:
         description: Manifest files on the controller that install a pod network.
         type: list
@@ -224,11 +234,7 @@ argument_specs:
         default: {}
       kubeadm_node_name: *node_name
       kubeadm_pod_subnet: *pod_subnet
-      kubeadm_excluded_hosts:
-        description: Hosts outside C(--limit), each with its inventory C(name) and its C(node_name).
-        type: list
-        elements: dict
-        default: []
+      kubeadm_excluded_hosts: *excluded_hosts
       kubeadm_update_excluded_hosts:
         description: Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
         type: bool

@@ -1,4 +1,14 @@
 ---
+# This precedes the pod network, so that no pod starts without its rules.
+- name: Set up the enforcement of NetworkPolicy
+  quorum.kube.network_policy_service:
+    enabled: "{{ kubeadm_network == 'routed' and kubeadm_network_policy | bool }}"
+    node_name: "{{ kubeadm_node_name }}"
+    subnet: >-
+      {{ __kubeadm_node_items | selectattr('metadata.name', 'equalto', kubeadm_node_name)
+         | map(attribute='spec.podCIDR', default='') | join }}
+  tags: [kubeadm, kubeadm_network]
+
 - name: Set up the routed pod network
   ansible.builtin.import_tasks: routes.yml
   when: kubeadm_network == 'routed'

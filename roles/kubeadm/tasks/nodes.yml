@@ -17,6 +17,8 @@
 
 - name: Configure CoreDNS, kube-proxy and kubeadm-config
   quorum.kube.kubeadm_objects:
+    # Excluded hosts still run the service, and need their access.
+    network_policy: "{{ kubeadm_network_policy | bool or (omit if kubeadm_excluded_hosts else false) }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   tags: [kubeadm, kubeadm_network]

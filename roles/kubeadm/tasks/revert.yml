@@ -14,6 +14,10 @@
   # Members of a stacked etcd leave one at a time, because each removal needs a quorum.
   throttle: "{{ 1 if __kubeadm_etcd_manifest in __kubeadm_existing.stdout_lines else 0 }}"
 
+- name: Remove the enforcement of NetworkPolicy
+  quorum.kube.network_policy_service:
+    enabled: false
+
 - name: Stop the services
   ansible.builtin.systemd_service:
     name: "{{ item }}"

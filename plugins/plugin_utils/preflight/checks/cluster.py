@@ -47,11 +47,12 @@ def network_manifests(topology: Topology) -> Findings:
 
 def network_policy(topology: Topology) -> Findings:
     """Warn that the routed pod network isolates nothing."""
-    if topology.uses_kubeadm and topology.settings["kube_network"] == "routed":
-        found = "routed, which does not enforce NetworkPolicy"
-        expected = "another pod network, if you need to isolate pods"
-        fix = "use kube_network_manifests, or set kube_preflight_ignore: [network-policy]"
-        yield PreflightFinding("network-policy", INVENTORY, "kube_network", found, expected, fix, WARNING)
+    settings = topology.settings
+    if topology.uses_kubeadm and settings["kube_network"] == "routed" and settings["kube_network_policy"] is False:
+        found = "false, so the routed pod network does not enforce NetworkPolicy"
+        expected = "true, if you need to isolate pods"
+        fix = "remove kube_network_policy, or set kube_preflight_ignore: [network-policy]"
+        yield PreflightFinding("network-policy", INVENTORY, "kube_network_policy", found, expected, fix, WARNING)
 
 
 def certificates(context: PreflightContext) -> Findings:

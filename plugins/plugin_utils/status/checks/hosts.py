@@ -61,6 +61,8 @@ def _required_units(context: StatusContext, name: str) -> Iterator[str]:
         yield from ("containerd", "kubelet")
         if topology["network"] == "routed":
             yield "quorum-kube-routes"
+        if topology["network_policy"]:
+            yield "quorum-kube-network-policy"
 
 
 def resources(context: StatusContext) -> Iterator[str]:

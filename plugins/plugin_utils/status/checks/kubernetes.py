@@ -87,6 +87,8 @@ def routed_network(context: StatusContext) -> Iterator[str]:
     served = {pod.node for pod in cluster.pods if pod.app == "kube-proxy"}
     if names := [node.name for node in cluster.nodes if not node.not_ready_reason and node.name not in served]:
         yield f"no kube-proxy pod runs on {abbreviate(names)}; check the DaemonSet kube-system/kube-proxy"
-    if cluster.network_policies and "network-policy" not in context.topology["preflight_ignore"]:
+    accepted = context.topology["network_policy"] or "network-policy" in context.topology["preflight_ignore"]
+    if cluster.network_policies and not accepted:
         policies = abbreviate(cluster.network_policies)
-        yield f"kube_network: routed does not enforce the NetworkPolicy {policies}; see docs/security.md"
+        cause = "kube_network_policy is false"
+        yield f"kube_network: routed does not enforce the NetworkPolicy {policies}, because {cause}"

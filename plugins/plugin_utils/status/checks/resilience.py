@@ -11,6 +11,18 @@ from ...inventory.findings import abbreviate
 from ..context import StatusContext, group_by_error
 
 
+def network_policy(context: StatusContext) -> Iterator[str]:
+    """Report nodes whose service runs, but cannot update the rules, and those that still have it when it is off."""
+    units = [(host.name, unit) for host in context.hosts if (unit := host.unit("quorum-kube-network-policy"))]
+    if not context.topology["network_policy"]:
+        if remaining := [name for name, _unit in units]:
+            yield f"NetworkPolicy is still enforced on {abbreviate(remaining)}; run quorum.kube.site"
+        return
+    for error, names in group_by_error((unit.text.partition(": ")[2], name) for name, unit in units):
+        if error.startswith("failed"):
+            yield f"the rules of NetworkPolicies on {names} are not updated: {error}"
+
+
 def services(context: StatusContext) -> Iterator[str]:
     """Report what a kernel has lost, and nodes that reach no Service although the API works."""
     starting = {pod.node for pod in context.cluster.pods if pod.app == "kube-proxy" and pod.not_ready_reason}

@@ -134,6 +134,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "maintenance_packages": True,
         "maintenance_reboot": "if_required",
         "network": "none",
+        "network_policy": False,
         "network_manifests": [],
         "external_lb_method": "local_proxy",
         "external_lb_proxy_address": "127.0.64.43",

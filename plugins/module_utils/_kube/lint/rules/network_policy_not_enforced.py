@@ -7,13 +7,14 @@ from __future__ import annotations
 
 from ...api.findings import DEAD
 from ...api.objects import mapping, mappings, text
+from ...api.policy_role import POLICY_ROLE
 from ..framework.context import CheckContext
 from ..framework.objects import Object
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 # An agent that filters the traffic of pods mounts a host path that contains one of these.
 AGENT_PATHS = ("bpf", "cni", "modules", "netns", "nri", "openvswitch", "xtables")
-FIX = "use a pod network that enforces policies, such as Calico or Cilium"
+FIX = "set kube_network_policy: true, or use a pod network that enforces policies, such as Calico or Cilium"
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -24,12 +25,15 @@ def check(context: CheckContext) -> Diagnostics:
 
 
 def _cause(context: CheckContext) -> str:
-    if context.pod_network == "routed":
-        return "kube_network: routed allows all connections between pods"
+    if context.pod_network == "routed-without-policy":
+        return "kube_network_policy: false allows all connections between pods"
+    # The service of the routed pod network is no DaemonSet. Its permissions show that it runs.
+    if not context.is_complete("ClusterRoleBinding") or context.exists("ClusterRoleBinding", "", POLICY_ROLE):
+        return ""
     # Without kubeadm's kube-proxy, this may be a distribution with a built-in agent, such as k3s.
     agents = [key for key, value in context.after_apply("DaemonSet", "apps").items() if _is_network_agent(value)]
     if context.is_complete("DaemonSet") and agents == [("kube-system", "kube-proxy")]:
-        return "the cluster has no network DaemonSet besides kube-proxy, as with kube_network: routed"
+        return "the cluster has no network DaemonSet besides kube-proxy, as with kube_network_policy: false"
     return ""
 
 

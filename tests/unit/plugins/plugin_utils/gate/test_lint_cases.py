@@ -95,9 +95,10 @@ def test_gh2_29_two_host_ports_of_a_deployment_are_at_most_one_finding(spec, exp
 
 
 @pytest.mark.parametrize(
-    ("network", "expected"), [("routed", [("warning", "network-policy-not-enforced")]), ("none", [])]
+    ("network", "expected"),
+    [("routed-without-policy", [("warning", "network-policy-not-enforced")]), ("routed", []), ("none", [])],
 )
-def test_f9_m9_a_network_policy_has_no_effect_in_the_routed_network(network, expected):
+def test_f9_m9_a_network_policy_has_no_effect_without_enforcement(network, expected):
     policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}"
 
     assert expected == rules(run_default(definition=policy, pod_network=network))

@@ -250,6 +250,9 @@ def test_f10_all_invalid_labels_are_reported_although_a_value_is_no_string():
     assert [1, 1, 1] == [sum(part in text for text in found) for part in ("[a b]: 1", '"a b"', '"d e"')]
 
 
-def test_f9_m9_the_routed_network_has_a_warning_until_it_is_accepted():
-    assert ["routed, which does not enforce NetworkPolicy"] == [row[3] for row in reported({"kube_network": "routed"})]
-    assert [] == reported({"kube_network": "routed", "kube_preflight_ignore": ["network-policy"]})
+def test_f9_m9_a_routed_network_without_enforcement_has_a_warning_until_it_is_accepted():
+    off = {"kube_network": "routed", "kube_network_policy": False}
+    assert ["false, so the routed pod network does not enforce NetworkPolicy"] == [row[3] for row in reported(off)]
+    assert [] == reported({**off, "kube_preflight_ignore": ["network-policy"]})
+    assert [] == reported({"kube_network": "routed"})
+    assert [] == reported({"kube_network_policy": False})

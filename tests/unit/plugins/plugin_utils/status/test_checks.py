@@ -40,6 +40,7 @@ TOPOLOGY = topology({"m1": VARIABLES}, {"all": ["m1"], "kube_control_plane": ["m
 NODE = Node("m1", "", False, "v1.37.2", ("disk=ssd", "zone=a"), (), ())
 PROXY = Pod("kube-proxy-x", "kube-proxy", "m1", "", False)
 RENEW = "run quorum.kube.certificates"
+POLICY = "quorum-kube-network-policy"
 KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 
 
@@ -49,7 +50,7 @@ def context(health, **settings):
 
 
 def units(name, active="active", **state):
-    names = ("containerd", "etcd", "haproxy", "keepalived", "kubelet", "quorum-kube-routes")
+    names = ("containerd", "etcd", "haproxy", "keepalived", "kubelet", "quorum-kube-routes", POLICY)
     others = (UnitHealth(other, "active", "active") for other in names if other != name)
     return HostHealth(units=(*others, UnitHealth(name, active, active, **state)))
 
@@ -196,10 +197,21 @@ CASES = {
         cluster(pod=PROXY._replace(app="")),
         ["no kube-proxy pod runs on m1; check the DaemonSet kube-system/kube-proxy"],
     ),
-    "F9 M9 a NetworkPolicy": (
-        kubernetes.routed_network,
-        cluster(network_policies=("shop/deny",)),
-        ["kube_network: routed does not enforce the NetworkPolicy shop/deny; see docs/security.md"],
+    "F9 M9 an enforced NetworkPolicy": (kubernetes.routed_network, cluster(network_policies=("shop/deny",)), []),
+    "F9 M9 no service for policies": (
+        hosts.units,
+        HostHealth(units=units(POLICY).units[:-1]),
+        [f"{POLICY} is not installed on m1, or masked"],
+    ),
+    "F9 M9 outdated rules": (
+        resilience.network_policy,
+        HostHealth(units=(UnitHealth(POLICY, "active", "active (running): failed to watch pods: timed out"),)),
+        ["the rules of NetworkPolicies on m1 are not updated: failed to watch pods: timed out"],
+    ),
+    "F9 M9 current rules": (
+        resilience.network_policy,
+        HostHealth(units=(UnitHealth(POLICY, "active", "active (running): enforcing NetworkPolicies: 2"),)),
+        [],
     ),
 }
 
@@ -208,6 +220,15 @@ CASES = {
 def test_check(check, health, expected):
     assert check in CHECKS
     assert expected == list(check(context(health)))
+
+
+def test_f9_m9_without_enforcement_policies_and_remaining_services_are_reported():
+    off = context(cluster(network_policies=("shop/deny",))._replace(units=units(POLICY).units), network_policy=False)
+
+    assert [
+        "kube_network: routed does not enforce the NetworkPolicy shop/deny, because kube_network_policy is false",
+        "NetworkPolicy is still enforced on m1; run quorum.kube.site",
+    ] == [*kubernetes.routed_network(off), *resilience.network_policy(off)]
 
 
 def test_a_skewed_clock_is_reported():

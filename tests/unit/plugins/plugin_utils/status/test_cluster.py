@@ -31,6 +31,7 @@ def site(mode="keepalived"):
         "preflight_ignore": [],
         "preflight_clock_seconds": 5,
         "network": "routed",
+        "network_policy": True,
         "control_plane": CONTROL_PLANE_HOSTS,
         "nodes": ["node-1"],
         "hosts": [

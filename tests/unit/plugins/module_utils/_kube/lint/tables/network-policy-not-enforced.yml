@@ -3,6 +3,7 @@
   input:
     - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
   cluster:
+    - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: cluster-admin}}
     - apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: kube-proxy, namespace: kube-system}
@@ -20,12 +21,14 @@
       field: spec
       message: >-
         the NetworkPolicy has no effect: the cluster has no network DaemonSet besides kube-proxy, as with
-        kube_network: routed
-      fix: use a pod network that enforces policies, such as Calico or Cilium
+        kube_network_policy: false
+      fix: >-
+        set kube_network_policy: true, or use a pod network that enforces policies, such as Calico or Cilium
 - case: F9, an exporter enforces nothing
   input:
     - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
   cluster:
+    - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: cluster-admin}}
     - apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: kube-proxy, namespace: kube-system}
@@ -50,8 +53,9 @@
       field: spec
       message: >-
         the NetworkPolicy has no effect: the cluster has no network DaemonSet besides kube-proxy, as with
-        kube_network: routed
-      fix: use a pod network that enforces policies, such as Calico or Cilium
+        kube_network_policy: false
+      fix: >-
+        set kube_network_policy: true, or use a pod network that enforces policies, such as Calico or Cilium
 - case: the release brings an agent
   input:
     - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
@@ -66,6 +70,25 @@
             hostNetwork: true
             volumes: [{name: v, hostPath: {path: /opt/cni/bin}}]
   cluster:
+    - {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRoleBinding, metadata: {name: cluster-admin}}
+    - apiVersion: apps/v1
+      kind: DaemonSet
+      metadata: {name: kube-proxy, namespace: kube-system}
+      spec:
+        template:
+          metadata: {labels: {app: kube-proxy}}
+          spec:
+            containers: [{name: c, image: c}]
+            hostNetwork: true
+            volumes: [{name: v, hostPath: {path: /run/xtables.lock}}]
+  expected: []
+- case: F9, the routed pod network enforces policies
+  input:
+    - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
+  cluster:
+    - apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: "quorum-kube:network-policy"}
     - apiVersion: apps/v1
       kind: DaemonSet
       metadata: {name: kube-proxy, namespace: kube-system}

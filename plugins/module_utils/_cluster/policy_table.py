@@ -1,0 +1,181 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compile NetworkPolicies into the nftables table of one node of the routed pod network.
+
+Each direction has its own base chains, so `accept` in one does not skip the other. The hooks follow the DNAT of
+kube-proxy and precede its masquerading. What the node itself sends passes none of them.
+Except for the name of a policy in a comment, only numbers get from an object into the text.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple, Union
+
+from .._kube.api.selectors import selects
+from .network_policy import EGRESS, INGRESS, BlockPeer, Pod, PodPeer, Policy, Range, Rule, merged
+from .routed import BRIDGE
+
+TABLE = "quorum_kube_policy"
+NO_TABLE = f"table inet {TABLE}\ndelete table inet {TABLE}\n"
+"""Deletes the table if it exists."""
+
+
+class Node(NamedTuple):
+    """The node that enforces the policies, and the subnet of its pods."""
+
+    name: str
+    subnet: Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
+
+
+class _Direction(NamedTuple):
+    chain: str
+    hooks: tuple[str, ...]
+    interface: str
+    pod: str  # the field of a packet that has the address of the isolated pod
+    peer: str
+
+
+_DIRECTIONS = {
+    INGRESS: _Direction("to_pods", ("forward",), "oifname", "daddr", "saddr"),
+    EGRESS: _Direction("from_pods", ("forward", "input"), "iifname", "saddr", "daddr"),
+}
+
+
+def policy_table(
+    node: Node, policies: Iterable[Policy], pods: Iterable[Pod], namespaces: Mapping[str, Mapping[str, str]]
+) -> str:
+    """Return the input of `nft --file` that replaces the table. The order of the objects does not change it."""
+    compiler = _Compiler(node, pods, namespaces)
+    ordered = sorted(policies, key=lambda policy: (policy.namespace, policy.name))
+    for direction in _DIRECTIONS:
+        if isolating := [policy for policy in ordered if direction in policy.rules]:
+            compiler.add_direction(direction, isolating)
+    return NO_TABLE + compiler.text()
+
+
+class _Compiler:
+    def __init__(self, node: Node, pods: Iterable[Pod], namespaces: Mapping[str, Mapping[str, str]]) -> None:
+        self.subnet, self.namespaces = node.subnet, namespaces
+        self.ip, self.type = ("ip", "ipv4_addr") if node.subnet.version == 4 else ("ip6", "ipv6_addr")
+        # The API can still list the previous owner of an address. The newest pod that has a sandbox wins.
+        ranked = sorted(pods, key=lambda pod: (not pod.starting, pod.created))
+        self.owners = {pod.address: pod for pod in ranked if pod.address is not None}
+        self.local = {address: pod for address, pod in self.owners.items() if pod.node == node.name}
+        self.starting = [pod for pod in ranked if pod.starting and pod.node == node.name]
+        self.by_namespace: dict[str, dict[int, Pod]] = {}
+        for address, pod in self.owners.items():
+            self.by_namespace.setdefault(pod.namespace, {})[address] = pod
+        self.peers: dict[PodPeer, list[Range]] = {}
+        self.sets: dict[str, str] = {}  # names by content
+        self.chains: dict[str, list[str]] = {}
+
+    def text(self) -> str:
+        blocks = [f"    set {name} {{ {content} }}\n" for content, name in self.sets.items()]
+        for name, rules in self.chains.items():
+            blocks += [f"    chain {name} {{\n", *(f"        {rule}\n" for rule in rules), "    }\n"]
+        return f"table inet {TABLE} {{\n{''.join(blocks)}}}\n" if blocks else ""
+
+    def add_direction(self, direction: str, policies: Sequence[Policy]) -> None:
+        chain, hooks, interface, field, _peer = _DIRECTIONS[direction]
+        verdicts = self._verdicts(direction, policies)
+        rules = [
+            "ct state established,related accept",
+            "icmpv6 type { 135, 136 } ip6 hoplimit 255 accept",  # neighbor discovery (RFC 4861)
+        ]
+        if verdicts:
+            # A pod cannot block itself, even if it connects through a Service.
+            pairs = _braces(f"{address} . {address}" for address in verdicts)
+            rules.append(f'iifname "{BRIDGE}" {self.ip} saddr . {self.ip} daddr {pairs} accept')
+            rules.append(f"{self.ip} {field} vmap {_braces(map(' : '.join, verdicts.items()))}")
+        # A container runs before the API has its address. Such an address is open only if that is known to be right.
+        if self.starting and not any(_isolates(policy, pod) for pod in self.starting for policy in policies):
+            unknown = (int(self.subnet[0]) + 1, int(self.subnet[-1]) - 1)
+            rules.append(f"{self.ip} {field} {self._addresses([unknown])} accept")
+        # This also drops what would bypass a policy: broadcasts, link-local addresses and the other IP version.
+        self.chains[chain] = [*rules, "counter drop"]
+        for hook in hooks:
+            head = f"type filter hook {hook} priority filter;"
+            self.chains[f"{hook}_{chain}"] = [head, f'{interface} "{BRIDGE}" goto {chain}']
+
+    def _verdicts(self, direction: str, policies: Sequence[Policy]) -> dict[str, str]:
+        """Return the verdict for each local address. Pods with the same policies share a chain."""
+        verdicts, groups, chains = {}, dict[tuple[int, ...], str](), dict[int, str]()
+        for address, pod in sorted(self.local.items()):
+            group = tuple(index for index, policy in enumerate(policies) if _isolates(policy, pod))
+            for index in (index for index in group if index not in chains):
+                rules = (line for rule in policies[index].rules[direction] for line in self._rule(direction, rule))
+                chains[index] = self._chain(f"{direction}_policy", list(rules))
+            if group and group not in groups:
+                jumps = [f'jump {chains[index]} comment "{_comment(policies[index])}"' for index in group]
+                groups[group] = self._chain(f"{direction}_pods", [*jumps, "counter drop"])
+            verdicts[self._address(address)] = f"goto {groups[group]}" if group else "accept"
+        return verdicts
+
+    def _rule(self, direction: str, rule: Rule) -> Iterator[str]:
+        peers = ""
+        if rule.peers is not None:
+            if not (ranges := merged(entry for peer in rule.peers for entry in self._ranges(peer))):
+                return
+            name = self._set(f"type {self.type}; flags interval; elements = {self._addresses(ranges)}")
+            peers = f"{self.ip} {_DIRECTIONS[direction].peer} @{name} "
+        if rule.ports is None:
+            yield f"{peers}accept"
+            return
+        for protocol in sorted({port.protocol for port in rule.ports}):
+            values = [port.value for port in rule.ports if port.protocol == protocol]
+            if numbers := merged(value for value in values if not isinstance(value, str)):
+                ports = _braces(_range(str(first), str(last)) for first, last in numbers)
+                yield f"{peers}meta l4proto {protocol} th dport {ports} accept"
+            names = {(protocol, value) for value in values if isinstance(value, str)}
+            targets = (self.local if direction == INGRESS else self.owners).items() if names else ()
+            if found := {(address, pod.ports[key]) for address, pod in targets for key in names & pod.ports.keys()}:
+                elements = _braces(f"{self._address(address)} . {port}" for address, port in sorted(found))
+                name = self._set(f"type {self.type} . inet_service; elements = {elements}")
+                yield f"{peers}meta l4proto {protocol} {self.ip} daddr . th dport @{name} accept"
+
+    def _ranges(self, peer: Union[PodPeer, BlockPeer]) -> Sequence[Range]:
+        if isinstance(peer, BlockPeer):
+            return peer.ranges
+        if peer not in self.peers:
+            selected = (name for name, labels in self.namespaces.items() if selects(peer.namespaces, labels))
+            self.peers[peer] = [
+                (address, address)
+                for namespace in ([peer.namespace] if peer.namespace else selected)
+                for address, pod in self.by_namespace.get(namespace, {}).items()
+                if selects(peer.pods, pod.labels)
+            ]
+        return self.peers[peer]
+
+    def _chain(self, prefix: str, rules: list[str]) -> str:
+        name = f"{prefix}_{len(self.chains)}"
+        self.chains[name] = rules
+        return name
+
+    def _set(self, content: str) -> str:
+        return self.sets.setdefault(content, f"set_{len(self.sets)}")
+
+    def _address(self, number: int) -> str:
+        return str(type(self.subnet.network_address)(number))
+
+    def _addresses(self, ranges: Iterable[Range]) -> str:
+        return _braces(_range(self._address(first), self._address(last)) for first, last in ranges)
+
+
+def _isolates(policy: Policy, pod: Pod) -> bool:
+    return policy.namespace == pod.namespace and selects(policy.pods, pod.labels)
+
+
+def _comment(policy: Policy) -> str:
+    return re.sub(r"[^a-z0-9./-]", "_", f"{policy.namespace}/{policy.name}")[:127]  # the limit of nft
+
+
+def _range(first: str, last: str) -> str:
+    return first if first == last else f"{first}-{last}"
+
+
+def _braces(elements: Iterable[str]) -> str:
+    return f"{{ {', '.join(elements)} }}"

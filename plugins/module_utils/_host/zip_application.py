@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Pack module_utils into one file that systemd runs without Ansible."""
+
+from __future__ import annotations
+
+import io
+import sys
+import zipfile
+from pathlib import Path
+from typing import Any
+
+from .host import Host
+
+_MAIN = """import sys
+from quorum_kube._host.{module} import main
+sys.exit(main(print))
+"""
+
+
+def archive(main_module: str) -> bytes:
+    """Return the loaded files of module_utils as a Python zip application. The same sources give the same bytes."""
+    package = __name__.rsplit(".", 2)[0]
+    sources = {"__main__.py": _MAIN.format(module=main_module)}
+    modules: dict[str, Any] = dict(sys.modules)
+    for name, module in modules.items():
+        if name.startswith(package):
+            path = name.replace(package, "quorum_kube").replace(".", "/")
+            path += "/__init__.py" if hasattr(module, "__path__") else ".py"
+            sources[path] = module.__spec__.loader.get_source(name) or ""
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as file:
+        for path, text in sorted(sources.items()):
+            file.writestr(zipfile.ZipInfo(path), text)
+    return buffer.getvalue()
+
+
+def write_application(host: Host, path: str, main_module: str) -> bool:
+    """Write the program that calls `main` of a file in `_host`, except in check mode. Return whether it differs."""
+    program, current = archive(main_module), Path(host.path(path))
+    outdated = not current.exists() or current.read_bytes() != program
+    if outdated and not host.check_mode:
+        with host.open_atomic(path) as file:
+            file.write(program)
+    return outdated
+
+
+def python(host: Host) -> str:
+    """Return the interpreter for a unit. That of the system outlives a virtual environment."""
+    return host.which("/usr/bin/python3") or sys.executable
