@@ -72,6 +72,7 @@ action_groups:
     - node_services
     - nodes_plan
     - os_updates
+    - package_hold
     - package_record
     - pod_qos_info
     - preflight

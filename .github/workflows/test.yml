@@ -29,5 +29,7 @@ jobs:
             3.9
             3.11
             3.13
+      - name: Install dnf for its unit tests
+        run: sudo apt-get update && sudo apt-get install --yes createrepo-c dnf dnf-plugins-core rpm
       - name: Run the tests as root, which the lab needs
         run: sudo --preserve-env=QUORUM_KUBE_CACHE env "PATH=$PATH" make "$TARGET"

@@ -192,7 +192,8 @@
             container_runtime_cni_url: file://{{ releases }}
             container_runtime_version: 1.0.0
             container_runtime_cni_version: 1.0.0
-            __container_runtime_host: {binaries: {containerd: ""}, plugins: {bridge: ""}, oci_runtime: "", architecture: amd64}
+            __container_runtime_host:
+              {binaries: {containerd: ""}, plugins: {bridge: ""}, oci_name: runc, oci_runtime: "", system_packages: [], architecture: amd64}
 
         - name: Fail if the download was accepted
           ansible.builtin.fail:

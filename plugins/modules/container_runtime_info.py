@@ -33,18 +33,22 @@ EXAMPLES = r"""
 RETURN = r"""
 binaries: {type: dict, returned: always, description: Version of each containerd binary by name.}
 plugins: {type: dict, returned: always, description: Version of each CNI plugin by name.}
+oci_name: {type: str, returned: always, description: "O(oci_runtime), or crun where runc is not available."}
 oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
 oci_runtime_version: {type: str, returned: always, description: Version of the OCI runtime., sample: 1.1.15}
 paths: {type: list, elements: str, returned: always, description: The O(paths) that exist.}
 architecture: {type: str, returned: always, description: CPU architecture as Go names it., sample: amd64}
-package: {type: str, returned: always, description: The Debian package that owns containerd. Can be empty.}
+package: {type: str, returned: always, description: The package that owns containerd. Can be empty.}
+system_packages: {type: list, elements: str, returned: always, description: Missing SELinux and kernel packages.}
 is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
 """
 
 import os
 
 from ..module_utils._cluster.runtime import ARCHITECTURES, runtime_problems
+from ..module_utils._host.distribution import runtime_packages
 from ..module_utils._host.host import Host
+from ..module_utils._host.packages import package_of
 from ..module_utils._host.runtime import find_oci_runtime, read_runtime_state, read_version
 from ..module_utils._host.services import Service
 from ..module_utils._kube.api.errors import InputError
@@ -64,20 +68,21 @@ ARGUMENT_SPEC = {
 
 
 def work(host: Host, params: Params) -> Result:
-    state = read_runtime_state(host, params["oci_runtime"])
+    state = read_runtime_state(host, params["oci_runtime"], params["source"])
     if params["version"] is not None and (
         problems := list(runtime_problems(state, params["version"], params["source"]))
     ):
         raise InputError(problems)
-    owner = host.run(["dpkg-query", "--search", "/usr/bin/containerd"]).stdout if params["source"] == "packages" else ""
     return {
         "binaries": {name: read_version(host, f"{params['bin_dir']}/{name}", "-v") for name in BINARIES},
         "plugins": {name: read_version(host, f"{params['cni_bin_dir']}/{name}") for name in params["cni_plugins"]},
-        "oci_runtime": find_oci_runtime(host, params["oci_runtime"]),
+        "oci_name": state.oci_runtime,
+        "oci_runtime": find_oci_runtime(host, state.oci_runtime),
         "oci_runtime_version": state.oci_version,
         "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
         "architecture": ARCHITECTURES.get(state.architecture, state.architecture),
-        "package": owner.partition(":")[0],
+        "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
+        "system_packages": runtime_packages(host),
         # A kubelet that keeps crashing counts, because a broken containerd causes that.
         "is_node": host.exists("/etc/kubernetes/kubelet.conf") and Service(host, "kubelet").show().active != "inactive",
     }

@@ -37,8 +37,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 present: {type: dict, returned: always, description: "Whether C(member), C(unit), C(backup) and C(client) files exist."}
-held: {type: list, elements: str, returned: always, description: Packages of etcd that apt holds.}
-unheld: {type: list, elements: str, returned: always, description: Installed packages of etcd that apt may upgrade.}
+held: {type: list, elements: str, returned: always, description: Packages of etcd that are held.}
+unheld: {type: list, elements: str, returned: always, description: Installed packages of etcd that are not held.}
 problems: {type: list, elements: str, returned: with O(version), description: One message per problem.}
 binaries: {type: dict, returned: with O(version), description: Version of each binary in O(bin_dir).}
 installed: {type: bool, returned: with O(version), description: Whether all binaries have O(version).}
@@ -59,6 +59,7 @@ from ..module_utils._etcd.host_problems import DesiredMember, host_problems
 from ..module_utils._etcd.install import BINARIES, Source, package_names, plan_install, source_problems
 from ..module_utils._etcd.paths import BACKUP_SCRIPTS, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
 from ..module_utils._host.etcd_state import PACKAGED, read_state, read_version
+from ..module_utils._host.holds import read_holds
 from ..module_utils._host.host import Host
 from ..module_utils._module import Params, Result, run
 
@@ -78,16 +79,6 @@ ARGUMENT_SPEC = {
 }
 
 
-def read_holds(host: Host, source: Source) -> dict[str, list[str]]:
-    """Return the installed packages of etcd that apt holds, and the others."""
-    names = package_names(source, apt=True)
-    lines = host.run(["dpkg", "--get-selections", *names]).stdout.splitlines() if names else []
-    return {
-        key: [line.split()[0] for line in lines if line.split()[1] == selection]
-        for key, selection in (("held", "hold"), ("unheld", "install"))
-    }
-
-
 def work(host: Host, params: Params) -> Result:
     present = {
         "member": any(map(host.exists, (PKI_DIR, PACKAGE_RECORD, UNIT, INITIAL_ENV))),
@@ -96,7 +87,8 @@ def work(host: Host, params: Params) -> Result:
         "client": host.exists(f"{params['client_dir']}/client.crt"),
     }
     version, name, source = params["version"], params["member_name"], Source(**params["source"])
-    installation = {"present": present, **read_holds(host, source)}
+    apt = host.exists("/usr/bin/apt-get")
+    installation = {"present": present, **read_holds(host, package_names(source, apt))}
     if version is None:
         return installation
 
@@ -114,7 +106,7 @@ def work(host: Host, params: Params) -> Result:
         "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
         "binaries": binaries,
         "installed": binaries == dict.fromkeys(BINARIES, version),
-        "install": plan_install(source, version, os.uname().machine, apt=host.exists("/usr/bin/apt-get")),
+        "install": plan_install(source, version, os.uname().machine, apt),
         "flags": [] if problems else build_flags(members[name], settings, version),
         "managed": state.managed,
         "has_data": "member" in state.data,

@@ -41,6 +41,7 @@ import os
 import sys
 
 from ..module_utils._host.config_files import checksums
+from ..module_utils._host.distribution import has_selinux, has_selinux_boolean
 from ..module_utils._host.host import Host
 from ..module_utils._host.info import listening
 from ..module_utils._host.packages import removable_packages, uses_apt
@@ -56,6 +57,7 @@ ARGUMENT_SPEC = {
     "ca_cert": {"type": "str", "default": ""},
     "settings": {"type": "dict"},
 }
+ANY_PORT = "haproxy_connect_any"
 CHROOT = "/var/lib/haproxy"
 SYSCTL_FILE = "/etc/sysctl.d/90-quorum-kube-haproxy.conf"
 
@@ -84,7 +86,7 @@ def work(host: Host, params: Params) -> Result:
         "ca_copy": [{"path": ca_copy, "content": params["ca_cert"]}] if copies else [],
         "state_script": state_script,
         "python": host.which("/usr/bin/python3") or sys.executable,
-        "selinux_denies": host.exists("/sys/fs/selinux/enforce") and settings.selinux_denies(),
+        "selinux_denies": has_selinux(host) and settings.selinux_denies() and not has_selinux_boolean(host, ANY_PORT),
         "ip_families": ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"],
         "sysctl_file": SYSCTL_FILE,
     }

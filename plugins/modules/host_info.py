@@ -111,6 +111,16 @@ nftables_flush:
   returned: success
   type: bool
   sample: false
+nftables_lacks_fib:
+  description: Whether C(nft) is installed and the kernel rejects its C(fib) expression.
+  returned: success
+  type: bool
+  sample: false
+firewalld:
+  description: The sources of the zone C(trusted). Null unless firewalld runs with another default zone.
+  returned: success
+  type: dict
+  sample: {trusted: [10.244.0.0/16]}
 cgroup:
   description: Mounted cgroup version, V(v1), V(v2), V(hybrid) or empty.
   returned: success

@@ -80,6 +80,7 @@ from ..module_utils._cluster.node_defaults import controller_manager_manifest, e
 from ..module_utils._cluster.versions import FIX, parse_version, skew_problems
 from ..module_utils._cluster.x509 import alternative_names
 from ..module_utils._host.cluster_state import PKI, read_host_state, ready_api_servers
+from ..module_utils._host.distribution import kubelet_resolver
 from ..module_utils._host.host import Host
 from ..module_utils._host.runtime import kubernetes_versions
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -158,8 +159,9 @@ def node_files(host: Host, overrides: Params) -> Result:
     memory, quota = memory_bytes(host.read("/proc/meminfo")), etcd_quota(host.read(ETCD_UNIT))
     current = host.read(CONTROLLER_MANAGER)
     desired = controller_manager_manifest(current)
+    resolver = {name: overrides.get(name, value) for name, value in kubelet_resolver(host).items()}
     return {
-        "kubelet_drop_in": kubelet_drop_in(memory, quota, overrides),
+        "kubelet_drop_in": {**kubelet_drop_in(memory, quota, overrides), **resolver},
         "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
         "readable_files": [
             path

@@ -10,7 +10,7 @@ module: os_updates
 short_description: "Internal: list or install the package updates of the operating system"
 description:
   - Uses apt or dnf. Keeps changed configuration files. With apt, it removes no package.
-  - Never updates Kubernetes or etcd, which have their own playbooks. The roles hold these packages in apt.
+  - Never updates Kubernetes or etcd, which have their own playbooks. The roles hold these packages.
   - Does not refresh the package index of apt in check mode.
 options:
   state:
@@ -18,7 +18,7 @@ options:
     type: str
     choices: [ignored, installed, listed]
     required: true
-  held: {type: list, elements: str, default: [], description: Packages to update although apt holds them.}
+  held: {type: list, elements: str, default: [], description: Packages to update although they are held.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -56,14 +56,15 @@ ARGUMENT_SPEC = {
 ENVIRONMENT = {"LC_ALL": "C", "DEBIAN_FRONTEND": "noninteractive"}
 KEEP_FILES = "--force-confold"
 APT = ("apt-get", "--yes", "--option=DPkg::Lock::Timeout=300", f"--option=DPkg::Options::={KEEP_FILES}")
-DNF = ("dnf", "--assumeyes", "--quiet", "--exclude=etcd,kubeadm,kubectl,kubelet")
+DNF = ("dnf", "--assumeyes", "--quiet")
+DNF_UPDATES = ("--refresh", "repoquery", "--upgrades", "--queryformat=%{name} ")
 
 
 def work(host: Host, params: Params) -> Result:
     state, packages = params["state"], []
     install = state == "installed" and not host.check_mode
     if state != "ignored":
-        packages = apt(host, params["held"], install) if uses_apt(host) else dnf(host, install)
+        packages = (apt if uses_apt(host) else dnf)(host, params["held"], install)
     changed = state == "installed" and bool(packages)
     return {"changed": changed, "packages": sorted(set(packages)), "reboot_required": reboot_required(host)}
 
@@ -90,10 +91,14 @@ def apt(host: Host, held: list[str], install: bool) -> list[str]:
     return re.findall(r"^(?:Inst|Conf) (\S+)", plan, re.MULTILINE)
 
 
-def dnf(host: Host, install: bool) -> list[str]:
-    names = output(host, *DNF, "--refresh", "repoquery", "--upgrades", "--queryformat=%{name} ").split()
-    if names and install:
-        output(host, *DNF, "upgrade")
+def dnf(host: Host, held: list[str], install: bool) -> list[str]:
+    selections = [["--exclude=etcd,kubeadm,kubectl,kubelet"], *(["--disableexcludes=main", name] for name in held)]
+    names = []
+    for selection in selections:
+        due = output(host, *DNF, *DNF_UPDATES, *selection).split()
+        if due and install:
+            output(host, *DNF, "upgrade", *selection)
+        names += due
     return names
 
 

@@ -52,7 +52,8 @@ ARGUMENT_SPEC = {
 
 
 def record(host: Host, directory: str, packages: list[str]) -> Result:
-    requested = [re.split("[=:]", package)[0] for package in packages]
+    version = "[=:]" if uses_apt(host) else r"[=:]|-\d+\.\d"  # kubelet=1.37.2-* or kubelet-1.37.2
+    requested = [re.split(version, package)[0] for package in packages]
     added = simulate_apt(host, ["install", *packages], r"^Inst ([^\s:]+)\S* \(") if packages else set()
     reasons = {**dict.fromkeys(added, DEPENDENCY), **dict.fromkeys(requested, REQUESTED)}
     missing = [name for name, reason in reasons.items() if host.read(f"{directory}/{name}") not in (reason, REQUESTED)]

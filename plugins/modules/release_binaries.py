@@ -51,6 +51,7 @@ import tarfile
 import tempfile
 import zlib
 
+from ..module_utils._host.distribution import has_selinux
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
@@ -108,6 +109,8 @@ def work(host: Host, params: Params) -> Result:
             for dest, source in copies.items():
                 with open(source, "rb") as content, host.open_atomic(dest, 0o755) as file:
                     shutil.copyfileobj(content, file)
+                if has_selinux(host):  # The file has the label of its directory, but the policy has one for containerd.
+                    host.run(["restorecon", host.path(dest)])
     return {"changed": bool(copies), "installed": [os.path.basename(dest) for dest in copies]}
 
 

@@ -40,7 +40,10 @@ _KUBECONFIGS = {
     "kube-controller-manager": "/etc/kubernetes/controller-manager.conf",
     "kube-scheduler": "/etc/kubernetes/scheduler.conf",
 }
-_KUBELET_SETTINGS = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env", "/etc/default/kubelet")
+_KUBELET_SETTINGS = (
+    *("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env"),
+    *("/etc/default/kubelet", "/etc/sysconfig/kubelet"),
+)
 _KUBELET_PORT = 10250
 _PROBE_SECONDS = 10  # After a kubelet restarts, its pods can be unready until their next probe.
 # The API server's in-memory loopback certificate lasts 3 years (serving_with_loopback.go, 1.33 to 1.37).

@@ -21,6 +21,7 @@ from .._net import host_facts, netlink
 from .._net.listeners import Listener, listeners
 from .._net.vrrp import is_configured
 from . import swap
+from .distribution import read_release
 from .host import Host
 
 _ROLE_UNIT_FILES = {
@@ -30,6 +31,7 @@ _ROLE_UNIT_FILES = {
 }
 _KEEPALIVED_CONFIG = "/etc/keepalived/keepalived.conf"
 _EXTERNAL_LB_MARKER = "# BEGIN quorum.kube external_lb"
+_FIB_RULE = "table ip quorum_kube_test { chain test { fib daddr type local accept; }; }"
 _STA_UNSYNC = 0x40
 _TIME_ERROR = 5
 _TIMEX_STATUS_OFFSET = 5 * ctypes.sizeof(ctypes.c_long)
@@ -59,13 +61,15 @@ def runs_router(host: Host, vrid: int, address: str) -> bool:
 def system(host: Host) -> dict[str, Any]:
     """Return the distribution, Python version, memory, processors, swap and cgroups."""
     return {
-        "os": host_facts.os_release(host.read("/etc/os-release") or host.read("/usr/lib/os-release")),
+        "os": read_release(host),
         "python": platform.python_version(),
         "memory_bytes": host_facts.memory_bytes(host.read("/proc/meminfo")),
         "processors": len(os.sched_getaffinity(0)),
         "swap": swap.is_on(host),
         "swap_at_boot": swap.at_boot(host),
         "nftables_flush": _nftables_flush(host),
+        "nftables_lacks_fib": _nftables_lacks_fib(host),
+        "firewalld": _firewalld(host),
         "cgroup": host_facts.cgroup_version(host.read("/proc/mounts")),
         "cgroup_controllers": host.read("/sys/fs/cgroup/cgroup.controllers").split(),
     }
@@ -75,6 +79,21 @@ def _nftables_flush(host: Host) -> bool:
     enabled = host.glob("/etc/systemd/system/*.wants/nftables.service")
     config = host.read("/etc/nftables.conf") or host.read("/etc/sysconfig/nftables.conf")
     return bool(enabled and re.search(r"^\s*flush\s+ruleset", config, re.MULTILINE))
+
+
+def _nftables_lacks_fib(host: Host) -> bool:
+    """Test an expression that kube-proxy uses (pkg/proxy/nftables/proxier.go). `--check` loads no rule."""
+    error = host.run(["nft", "--check", _FIB_RULE], env={"LC_ALL": "C"}, timeout=10).error
+    return bool(re.search("Could not process rule: (No such file|Operation not supported)", error))
+
+
+def _firewalld(host: Host) -> Optional[dict[str, Any]]:
+    """Return the sources of the zone `trusted`, or None unless firewalld runs with another default zone."""
+    if not host.which("firewall-cmd") or host.run(["systemctl", "is-active", "--quiet", "firewalld"]).rc:
+        return None
+    if host.run(["firewall-cmd", "--get-default-zone"]).stdout.strip() == "trusted":
+        return None
+    return {"trusted": host.run(["firewall-cmd", "--zone=trusted", "--list-sources"]).stdout.split()}
 
 
 def sshd(host: Host) -> Optional[dict[str, Any]]:

@@ -34,3 +34,11 @@ def removable_packages(host: Host, directory: str) -> list[str]:
     requested = [name for name, reason in reasons.items() if reason == REQUESTED]
     unneeded = simulate_apt(host, [*AUTOREMOVE, *requested], r"^Remv ([^\s:]+)") if requested else set()
     return sorted({*requested, *unneeded.intersection(reasons)})
+
+
+def package_of(host: Host, path: str) -> str:
+    """Return the name of the package that owns a file, or ""."""
+    if uses_apt(host):
+        return host.run(["dpkg-query", "--search", path]).stdout.partition(":")[0]
+    result = host.run(["rpm", "--query", "--queryformat=%{NAME}", "--file", path])
+    return "" if result.rc else result.stdout

@@ -74,7 +74,7 @@ def _keepalived(host: Host, values: Values) -> Values:
 
 
 def _container_runtime(host: Host, values: Values) -> Values:
-    state = read_runtime_state(host, values["oci_runtime"])
+    state = read_runtime_state(host, values["oci_runtime"], values["source"])
     return {"problems": runtime_problems(state, values["version"], values["source"])}
 
 

@@ -9,6 +9,8 @@ import os
 import re
 
 from .._cluster.runtime import RuntimeState
+from .._net.host_facts import is_rhel_10
+from .distribution import read_release
 from .host import Host
 
 VERSION = re.compile(r"(?:^|[\s:])v?(\d+\.\d+\.\d+\S*)")
@@ -38,8 +40,11 @@ def find_oci_runtime(host: Host, name: str) -> str:
     return host.which(name, prefer=["/usr/sbin", "/usr/local/sbin"]) or ""
 
 
-def read_runtime_state(host: Host, oci_runtime: str) -> RuntimeState:
+def read_runtime_state(host: Host, oci_runtime: str, source: str) -> RuntimeState:
     """Return the input of `runtime_problems`. An OCI runtime that prints no version has the version 0."""
+    # RHEL 10 has no package runc ("Considerations in adopting RHEL 10"). The package containerd.io contains its own.
+    if source != "packages" and not find_oci_runtime(host, oci_runtime) and is_rhel_10(read_release(host)):
+        oci_runtime = "crun"
     path = find_oci_runtime(host, oci_runtime)
     version = path and (read_version(host, path, "--version", pattern=OCI_VERSION) or "0")
     return RuntimeState(os.uname().machine, oci_runtime, version, read_version(host, "/usr/bin/containerd", "-v"))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any, Optional
 
 _FAMILIES = {
@@ -31,6 +31,11 @@ def os_release(text: str) -> dict[str, str]:
         "name": values.get("PRETTY_NAME", distribution),
         "family": next((_FAMILIES[name] for name in related_ids if name in _FAMILIES), ""),
     }
+
+
+def is_rhel_10(system: Mapping[str, str]) -> bool:
+    """Return whether the result of `os_release` is RHEL 10 or a rebuild of it."""
+    return system["family"] == "redhat" and system["version"].partition(".")[0] == "10"
 
 
 def memory_bytes(meminfo: str, field: str = "MemTotal") -> int:

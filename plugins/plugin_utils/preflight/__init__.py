@@ -58,6 +58,7 @@ HOST_CHECKS = (
     ports.taken,
     ports.disconnected,
     ports.blocked,
+    ports.firewalld,
     roles.hosts_files,
     roles.ssh_logins,
     roles.rejections,
@@ -76,6 +77,7 @@ HOST_CHECKS = (
     etcd.stopped_control_plane,
     etcd.incomplete_restore,
     system.nftables_flush,
+    system.nftables_mode,
 )
 
 

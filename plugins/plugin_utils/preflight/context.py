@@ -20,6 +20,7 @@ IGNORABLE_CHECKS = (
     "cgroup",
     "clock",
     "even-members",
+    "firewalld",
     "local-names",
     "machine",
     "memory",

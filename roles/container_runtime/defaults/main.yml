@@ -32,7 +32,7 @@ container_runtime_package: containerd.io
 # Name of the package with the CNI plugins, if the source is packages.
 container_runtime_cni_package: kubernetes-cni
 
-# OCI runtime. If it is missing, the role installs the distribution's package. Choices: runc, crun.
+# OCI runtime. If it is missing, the role installs the distribution's package. On RHEL 10, crun replaces a missing runc.
 container_runtime_oci_runtime: runc
 
 # Names of the managed CNI plugins.

@@ -46,7 +46,9 @@ argument_specs:
         type: str
         default: kubernetes-cni
       container_runtime_oci_runtime:
-        description: OCI runtime. If it is missing, the role installs the distribution's package.
+        description: >-
+          OCI runtime. If it is missing, the role installs the distribution's package. On RHEL 10, crun replaces a
+          missing runc.
         type: str
         default: runc
         choices: [runc, crun]

@@ -15,12 +15,21 @@
       quorum.kube.package_record:
         path: "{{ __container_runtime_package_record }}"
         packages: "{{ __container_runtime_missing_packages }}"
+      register: __container_runtime_record
       when: __container_runtime_missing_packages | length > 0
+
+    # Uninstall leaves these packages, because other software can depend on them by then.
+    - name: Install the SELinux policy and the kernel modules
+      ansible.builtin.package:
+        name: "{{ __container_runtime_host.system_packages }}"
+        state: present
+      when: __container_runtime_host.system_packages | length > 0
 
     - name: Install the packages
       ansible.builtin.package:
         name: "{{ __container_runtime_missing_packages }}"
         state: present
+        disable_excludes: "{{ omit if __container_runtime_record.apt else 'all' }}"  # pkgs.k8s.io excludes its packages
       when: __container_runtime_missing_packages | length > 0
 
     - name: Install the binaries
@@ -48,7 +57,7 @@
       - __container_runtime_host.plugins.values() is all
     fail_msg: >-
       {{ inventory_hostname }}: containerd {{ __container_runtime_host.binaries.containerd or 'is missing' }},
-      {{ container_runtime_oci_runtime }} {{ __container_runtime_host.oci_runtime or 'is missing' }},
+      {{ __container_runtime_host.oci_name }} {{ __container_runtime_host.oci_runtime or 'is missing' }},
       CNI plugins {{ __container_runtime_host.plugins }}
       (expected containerd 2.0 or newer, the OCI runtime and all CNI plugins)
     quiet: true

@@ -21,9 +21,9 @@
   changed_when: true
 
 - name: Remove the hold on the containerd package
-  ansible.builtin.dpkg_selections:
-    name: "{{ __container_runtime_host.package }}"
-    selection: install
+  quorum.kube.package_hold:
+    packages: ["{{ __container_runtime_host.package }}"]
+    state: absent
   when: __container_runtime_host.package | length > 0
 
 - name: Get the packages that the role installed

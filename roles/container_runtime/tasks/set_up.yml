@@ -24,9 +24,8 @@
 
 # A system update would restart containerd on all nodes at once.
 - name: Configure a hold on the containerd package
-  ansible.builtin.dpkg_selections:
-    name: "{{ __container_runtime_host.package }}"
-    selection: hold
+  quorum.kube.package_hold:
+    packages: ["{{ __container_runtime_host.package }}"]
   when: __container_runtime_host.package | length > 0
   tags: [container_runtime, container_runtime_install]
 

@@ -24,8 +24,8 @@ __container_runtime_ipv6_sysctls:
 __container_runtime_from_packages: "{{ container_runtime_source == 'packages' }}"
 __container_runtime_missing_packages: >-
   {{ ([] if __container_runtime_host.oci_runtime
-      or (__container_runtime_from_packages and container_runtime_oci_runtime == 'runc')
-      else [container_runtime_oci_runtime])
+      or (__container_runtime_from_packages and __container_runtime_host.oci_name == 'runc')
+      else [__container_runtime_host.oci_name])
      + ([container_runtime_package]
         if __container_runtime_from_packages and not __container_runtime_host.binaries.containerd else [])
      + ([container_runtime_cni_package]
@@ -36,7 +36,8 @@ __container_runtime_missing_releases: >-
      + (['cni-plugins']
         if __container_runtime_host.plugins.values() | unique != [container_runtime_cni_version] else []) }}
 __container_runtime_incomplete: >-
-  {{ (__container_runtime_missing_releases + __container_runtime_missing_packages) | length > 0 }}
+  {{ (__container_runtime_missing_releases + __container_runtime_missing_packages
+      + __container_runtime_host.system_packages) | length > 0 }}
 
 __container_runtime_source_on_host: >-
   {{ container_runtime_source == 'local' and container_runtime_source_remote | bool }}
@@ -93,7 +94,8 @@ __container_runtime_base_config:
             runtime_type: io.containerd.runc.v2
             options: >-
               {{ {'SystemdCgroup': container_runtime_systemd_cgroup | bool} | combine(
-                 {} if container_runtime_oci_runtime == 'runc' else {'BinaryName': container_runtime_oci_runtime}) }}
+                 {} if __container_runtime_host.oci_name == 'runc'
+                 else {'BinaryName': __container_runtime_host.oci_name}) }}
 
 __container_runtime_unit_file:
   path: "{{ __container_runtime_unit }}"

@@ -49,6 +49,7 @@
     name: "{{ __etcd_host.install.packages }}"
     state: present
     allow_change_held_packages: "{{ true if __etcd_host.install.apt else omit }}"
+    disable_excludes: "{{ omit if __etcd_host.install.apt else 'all' }}"
     policy_rc_d: "{{ 101 if __etcd_host.install.apt else omit }}"
   when: etcd_source == 'packages'
 

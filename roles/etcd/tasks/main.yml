@@ -13,10 +13,9 @@
 
 # A system update must not bypass the checks of an upgrade.
 - name: Configure a hold on the packages
-  ansible.builtin.dpkg_selections:
-    name: "{{ item }}"
-    selection: hold
-  loop: "{{ __etcd_host.unheld }}"
+  quorum.kube.package_hold:
+    packages: "{{ __etcd_host.unheld }}"
+  when: __etcd_host.unheld | length > 0
   tags: [etcd, etcd_install]
 
 - name: Create the etcd CA

@@ -12,10 +12,10 @@
     __etcd_suffix: removed
 
 - name: Remove the hold on the packages
-  ansible.builtin.dpkg_selections:
-    name: "{{ item }}"
-    selection: install
-  loop: "{{ __etcd_host.held }}"
+  quorum.kube.package_hold:
+    packages: "{{ __etcd_host.held }}"
+    state: absent
+  when: __etcd_host.held | length > 0
 
 - name: Get the packages that the role installed
   quorum.kube.package_record:

@@ -62,11 +62,11 @@
   when: haproxy_bind_nonlocal | bool
   tags: [haproxy, haproxy_permit]
 
+# ansible.posix.seboolean would need python3-libsemanage, which minimal installations lack.
 - name: Enable all ports for haproxy in SELinux
-  ansible.posix.seboolean:
-    name: haproxy_connect_any
-    state: true
-    persistent: true
+  ansible.builtin.command:
+    argv: [setsebool, -P, haproxy_connect_any=on]
+  changed_when: true
   when: haproxy_selinux_managed | bool and __haproxy_host.selinux_denies
   tags: [haproxy, haproxy_permit]
 

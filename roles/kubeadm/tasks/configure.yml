@@ -6,13 +6,9 @@
 
 # A system update must not upgrade the cluster.
 - name: Configure a hold on the packages
-  ansible.builtin.dpkg_selections:
-    name: "{{ item }}"
-    selection: hold
-  loop: "{{ __kubeadm_binaries }}"
-  when: >-
-    kubeadm_source == 'packages' and kubeadm_state.debian
-    and not (ansible_check_mode and __kubeadm_missing_binaries | length > 0)
+  quorum.kube.package_hold:
+    packages: "{{ __kubeadm_binaries }}"
+  when: kubeadm_source == 'packages'
 
 - name: Enable the kubelet
   ansible.builtin.systemd_service:

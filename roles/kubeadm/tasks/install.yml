@@ -31,5 +31,6 @@
   ansible.builtin.package:
     name: "{{ __kubeadm_missing_binaries | product([__kubeadm_package_version]) | map('join') }}"
     state: present
+    disable_excludes: "{{ omit if kubeadm_state.debian else 'all' }}"  # the repository file of pkgs.k8s.io has excludes
     policy_rc_d: "{{ 101 if kubeadm_state.debian else omit }}"
   when: kubeadm_source == 'packages'

@@ -29,10 +29,10 @@
        + (['kubelet'] if __kubeadm_drop_in in __kubeadm_existing.stdout_lines else []) }}
 
 - name: Remove the hold on the packages
-  ansible.builtin.command:
-    argv: "{{ ['apt-mark', 'unhold'] + __kubeadm_binaries }}"
-  changed_when: true
-  when: "[__kubeadm_package_record, __kubeadm_debian_marker] is subset(__kubeadm_existing.stdout_lines)"
+  quorum.kube.package_hold:
+    packages: "{{ __kubeadm_binaries }}"
+    state: absent
+  when: __kubeadm_package_record in __kubeadm_existing.stdout_lines
 
 - name: Get the packages that the role installed
   quorum.kube.package_record:

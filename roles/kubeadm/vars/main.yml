@@ -120,7 +120,6 @@ __kubeadm_markers:
   - "{{ __kubeadm_watch_unit }}"
   - "{{ __kubeadm_package_record }}"
 __kubeadm_etcd_manifest: /etc/kubernetes/manifests/etcd.yaml
-__kubeadm_debian_marker: /etc/debian_version
 
 # Uninstall removes these files, then the directories that are empty.
 __kubeadm_managed_files:

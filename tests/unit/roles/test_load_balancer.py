@@ -46,7 +46,7 @@ def inspect(role, entry_point="main", paths=(), **given):
         host = FakeHost(Path(root))
         host.add_script("getent", "exit 2")
         for path in ("/proc/net/tcp", *paths):
-            host.write(path, "")
+            host.write(path, paths.get(path, "") if isinstance(paths, dict) else "")
         return host.run_module(MODULES[role], **templar(role, **given).template(trusted(options)))
 
 
@@ -173,6 +173,17 @@ def test_selinux_must_allow_ports_that_it_does_not_know_l10(port, selinux, expec
     assert expected == inspect("haproxy", paths=paths, haproxy_backends=HOSTS, haproxy_bind_port=port)["selinux_denies"]
 
 
+@pytest.mark.parametrize(("now", "stored", "expected"), [("1 1", 1, False), ("1 1", 0, True), ("0 0", 1, True)])
+def test_the_selinux_boolean_is_set_until_it_survives_a_reboot_l10(now, stored, expected):
+    paths = {
+        "/sys/fs/selinux/enforce": "1",
+        "/sys/fs/selinux/booleans/haproxy_connect_any": now,
+        "/var/lib/selinux/targeted/active/booleans.local": f"haproxy_connect_any={stored}\n",
+    }
+
+    assert expected == inspect("haproxy", paths=paths, haproxy_backends=HOSTS)["selinux_denies"]
+
+
 def test_the_socket_lies_where_selinux_expects_it_l10():
     assert ["stats socket /run/haproxy/admin.sock mode 660 level admin"] == lines(haproxy(), "stats socket")
 
@@ -275,3 +286,11 @@ def test_h1_only_peers_in_the_same_subnet_need_the_highest_ttl():
     )
 
     assert ["127.0.0.2 min_ttl 255 max_ttl 255", "192.0.2.3 min_ttl 1 max_ttl 255"] == lines(text, "127.", "192.")
+
+
+@pytest.mark.parametrize(("debian", "expected"), [(True, ["default"]), (False, ["default", "sysconfig"])])
+def test_the_kubelet_reads_the_environment_file_of_its_distribution(debian, expected):
+    text = (ROLES / "kubeadm/templates/10-kubeadm.conf.j2").read_text()
+    lines = templar("kubeadm", kubeadm_state={"debian": debian}).template(trust_as_template(text)).splitlines()
+
+    assert [f"EnvironmentFile=-/etc/{name}/kubelet" for name in expected] == [line for line in lines if "-/etc" in line]

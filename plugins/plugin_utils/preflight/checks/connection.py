@@ -22,7 +22,7 @@ def unreachable_hosts(context: PreflightContext) -> Findings:
     for host in context.topology.hosts:
         if info := unreachable.get(host.name):
             found = f"no connection to {host.ssh_address} port {host.ssh_port}: {_reason(info)}"
-            fix = "start the host or correct its connection settings, then run again"
+            fix = _sudo_fix(info) or "start the host or correct its connection settings, then run again"
             yield PreflightFinding("reach", host.name, "ansible_host", found, "a reachable host", fix, severity)
 
 
@@ -34,8 +34,15 @@ def failed_hosts(context: PreflightContext) -> Findings:
             continue
         if "interfaces" not in info:
             expected = "a login that can become root, and Python 3.9 or newer"
-            fix = "correct ansible_user, the sudo password or ansible_python_interpreter"
+            fix = _sudo_fix(info) or "correct ansible_user, the sudo password or ansible_python_interpreter"
             yield PreflightFinding("reach", host.name, "ansible_become", _reason(info), expected, fix)
+
+
+def _sudo_fix(info: HostInfo) -> str:
+    """Ansible can miss the password prompt of sudo-rs, the default since Ubuntu 25.10 (ansible#86849)."""
+    if "waiting for privilege escalation prompt" in str(info.get("msg")):
+        return "check that sudo responds; with sudo-rs (Ubuntu 26.04), set ansible_become_exe: sudo.ws"
+    return ""
 
 
 def _reason(info: HostInfo) -> str:

@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from ipaddress import ip_network
 from typing import Any
 
 from ....module_utils._etcd.urls import CLIENT_PORT, METRICS_PORT, PEER_PORT
@@ -100,4 +102,38 @@ def blocked(context: PreflightContext) -> Findings:
             found = f"port {flow.port} is blocked by a firewall for {abbreviate(sources)}"
             expected = f"TCP port {flow.port} open to {abbreviate(flow.sources)}"
             fix = "open the port in the firewalls of the host and the network"
+            if context.host_info[flow.target].get("firewalld"):
+                fix = _firewall_cmd(f"--add-port={flow.port}/tcp")
             yield PreflightFinding("port-blocked", flow.target, flow.variable, found, expected, fix)
+
+
+def firewalld(context: PreflightContext) -> Findings:
+    """Report a node that does not forward packets to and from pods: only the zone `trusted` does (calico#5232).
+
+    The other nodes must be trusted too, because the API servers and the node ports connect to pods from their address.
+    """
+    topology = context.topology
+    pods, addresses = topology.settings["kube_pod_subnet"], topology.primary_addresses()
+    for host, info in context.inspected_hosts(topology.kubeadm_nodes):
+        if not (info.get("firewalld") and pods):
+            continue
+        peers = [addresses[name] for name in topology.kubeadm_nodes if name != host.name and name in addresses]
+        if missing := [source for source in (str(pods), *peers) if not _covers(info["firewalld"]["trusted"], source)]:
+            found = f"firewalld does not trust {abbreviate(missing)}"
+            expected = "the pods and the other nodes in the zone trusted"
+            fix = _firewall_cmd("--zone=trusted", *(f"--add-source={source}" for source in missing))
+            yield PreflightFinding("firewalld", host.name, "kube_pod_subnet", found, expected, fix)
+
+
+def _covers(sources: list[str], subnet: str) -> bool:
+    needed = ip_network(subnet)
+    for source in sources:
+        with suppress(ValueError):  # A source can also be a MAC address or an IP set.
+            network = ip_network(source, strict=False)
+            if needed[0] in network and needed[-1] in network:
+                return True
+    return False
+
+
+def _firewall_cmd(*options: str) -> str:
+    return f"run firewall-cmd --permanent {' '.join(options)} && firewall-cmd --reload"

@@ -16,6 +16,8 @@ MIN_MEMORY_MIB = 512
 CONTROL_PLANE_MEMORY_MIB, CONTROL_PLANE_PROCESSORS = 1700, 2
 """The minimums of kubeadm (kubernetes/kubernetes cmd/kubeadm/app/constants, 1.37)."""
 LAST_CGROUP_V1_VERSION = (1, 34)
+CGROUP_V2 = "systemd.unified_cgroup_hierarchy=1"
+GRUBBY = f"run grubby --update-kernel=ALL --args={CGROUP_V2} and reboot"
 CGROUP_CONTROLLERS = ("cpu", "cpuset", "memory", "pids")
 """What kubeadm requires of cgroup v2, where the freezer is built in (system-validators, cgroup_validator_linux.go)."""
 
@@ -88,13 +90,23 @@ def nftables_flush(context: PreflightContext) -> Findings:
             yield PreflightFinding("nftables", host.name, "nftables.conf", found, "flush table", fix, WARNING)
 
 
+def nftables_mode(context: PreflightContext) -> Findings:
+    """Warn about a kernel on which the default mode of kube-proxy does not work (siderolabs/pkgs#951)."""
+    for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
+        if info.get("nftables_lacks_fib") and host.variable("kubeadm_proxy_mode") not in ("iptables", "ipvs"):
+            found, expected = "a kernel without nft_fib", "nft_fib for the mode nftables"
+            fix = "install the kernel module, or set kubeadm_proxy_mode: iptables for all hosts"
+            yield PreflightFinding("nftables", host.name, "kubeadm_proxy_mode", found, expected, fix, WARNING)
+
+
 def cgroups(context: PreflightContext) -> Findings:
     """Report cgroup v1 if the kubelet rejects it, and cgroup v2 without the controllers that kubeadm requires."""
     version = parse_version(str(context.topology.settings["kube_version"]))
     for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
         if info["cgroup"] in ("v1", "hybrid") and version and version[:2] > LAST_CGROUP_V1_VERSION:
             found = f"{version} on a host with cgroup {info['cgroup']}"
-            fix = f"boot with systemd.unified_cgroup_hierarchy=1, or {_kubelet_override('failCgroupV1', 'cgroup')}"
+            switch = GRUBBY if info["os"]["family"] == "redhat" else f"boot with {CGROUP_V2}"
+            fix = f"{switch}, or {_kubelet_override('failCgroupV1', 'cgroup')}"
             yield PreflightFinding("cgroup", host.name, "kube_version", found, "cgroup v2", fix)
         missing = [name for name in CGROUP_CONTROLLERS if name not in info["cgroup_controllers"]]
         values = role_values(context.topology, host, "kubeadm", "ignore_preflight_errors") or {}

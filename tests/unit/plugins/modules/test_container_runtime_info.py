@@ -31,11 +31,13 @@ def test_the_version_format_of_each_binary_is_parsed(host):
         "changed": False,
         "binaries": {"containerd": "2.4.2", "containerd-shim-runc-v2": "2.4.2", "ctr": "2.4.2-rc.1"},
         "plugins": {"bridge": "1.10.0", "loopback": "", "portmap": ""},
+        "oci_name": "runc",
         "oci_runtime": "/usr/sbin/runc",
         "oci_runtime_version": "1.1.15",
         "paths": ["/bin"],
         "architecture": container_runtime_info.ARCHITECTURES[os.uname().machine],
         "package": "",
+        "system_packages": [],
         "is_node": False,
     } == result
 

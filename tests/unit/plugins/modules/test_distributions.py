@@ -1,0 +1,158 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the modules decide on the facts of each distribution. The facts are written by hand, not recorded."""
+
+from __future__ import annotations
+
+import os
+import shutil
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.kubeadm_config import proxy_mode
+from ansible_collections.quorum.kube.plugins.module_utils._host import info
+from ansible_collections.quorum.kube.plugins.modules import container_runtime_info, kubeadm_info, release_binaries
+
+RHEL = 'ID_LIKE="rhel centos fedora"'
+RELEASES = {
+    "debian12": 'ID=debian\nVERSION_ID="12"',
+    "debian10": 'ID=debian\nVERSION_ID="10"',
+    "ubuntu24": 'ID=ubuntu\nID_LIKE=debian\nVERSION_ID="24.04"',
+    "ubuntu26": 'ID=ubuntu\nID_LIKE=debian\nVERSION_ID="26.04"',
+    "rocky9": f'ID="rocky"\n{RHEL}\nVERSION_ID="9.6"',
+    "rocky10": f'ID="rocky"\n{RHEL}\nVERSION_ID="10.0"',
+    "centos10": 'ID="centos"\nID_LIKE="rhel fedora"\nVERSION_ID="10"',
+    "openeuler24": 'ID="openEuler"\nVERSION_ID="24.03"',
+}
+KERNEL = os.uname().release
+MODULES, CLOUD_MODULES = f"/lib/modules/{KERNEL}/modules.dep", "kernel/net/bridge/bridge.ko.xz:\n"
+SELINUX, RESOLVED = "/sys/fs/selinux/enforce", "/run/systemd/resolve/resolv.conf"
+
+
+def boot(host, system, files=()):
+    for path, text in {"/etc/os-release": RELEASES[system], **dict(files)}.items():
+        host.write(path, text)
+
+
+@pytest.mark.parametrize(
+    ("system", "source", "binary", "expected"),
+    [
+        ("rocky10", "urls", "", ("crun", "")),
+        ("centos10", "local", "crun", ("crun", "/usr/sbin/crun")),
+        ("rocky10", "urls", "runc", ("runc", "/usr/sbin/runc")),
+        ("rocky10", "packages", "", ("runc", "")),
+        *((system, "urls", "crun", ("runc", "")) for system in ("debian10", "ubuntu26", "rocky9", "openeuler24")),
+    ],
+)
+def test_crun_replaces_a_missing_runc_on_rhel_10(host, system, source, binary, expected):
+    boot(host, system)
+    host.add_script(binary or "other", "echo version 1.21")
+
+    result = host.run_module(container_runtime_info, source=source)
+
+    assert expected == (result["oci_name"], result["oci_runtime"])
+
+
+@pytest.mark.parametrize(
+    ("system", "files", "expected"),
+    [
+        ("rocky10", {MODULES: CLOUD_MODULES}, [f"kernel-modules-extra-{KERNEL}"]),
+        ("rocky10", {MODULES: "kernel/net/bridge/br_netfilter.ko.xz: kernel/net/bridge/bridge.ko.xz\n"}, []),
+        ("rocky10", {MODULES: CLOUD_MODULES, "/proc/sys/net/bridge/bridge-nf-call-iptables": "1"}, []),
+        ("rocky10", {}, []),
+        ("debian12", {MODULES: CLOUD_MODULES}, []),
+    ],
+    ids=["cloud image", "installed", "built in", "container", "Debian"],
+)
+def test_o22_rhel_10_gets_the_modules_of_its_running_kernel(host, system, files, expected):
+    boot(host, system, files)
+
+    assert expected == host.run_module(container_runtime_info)["system_packages"]
+
+
+@pytest.mark.parametrize(
+    ("system", "files", "has_policy", "expected"),
+    [
+        ("rocky9", {SELINUX: "1"}, False, ["container-selinux"]),
+        ("openeuler24", {SELINUX: "0"}, False, ["container-selinux"]),
+        ("rocky9", {SELINUX: "1"}, True, []),
+        ("rocky9", {}, False, []),
+        ("debian12", {SELINUX: "1"}, False, []),
+    ],
+)
+def test_selinux_gets_the_policy_for_containers(host, system, files, has_policy, expected):
+    boot(host, system, files)
+    host.add_script("rpm", "true" if has_policy else "false")
+
+    assert expected == host.run_module(container_runtime_info)["system_packages"]
+
+
+@pytest.mark.parametrize(
+    ("kernel", "expected"),
+    [("6.12.0-55.9.1.el10_0.x86_64", "nftables"), ("5.10.0-216.0.0.115.oe2203sp4.x86_64", "iptables")],
+)
+def test_o23_rhel_10_needs_no_iptables(kernel, expected):
+    assert expected == proxy_mode("", kernel)
+
+
+def test_o24_the_containerd_of_ubuntu_24_04_is_rejected(host):
+    boot(host, "ubuntu24")
+    host.add_script("/usr/bin/containerd", "echo containerd github.com/containerd/containerd 1.7.12")
+
+    result = host.run_module(container_runtime_info, source="packages", version="2.4.2")
+
+    assert "containerd 1.7.12 is installed (expected 2.0 or newer" in result["msg"]
+
+
+@pytest.mark.parametrize(("files", "expected"), [({SELINUX: "1"}, ["restorecon /bin/containerd"]), ({}, [])])
+def test_o25_a_new_binary_gets_the_label_of_its_path(host, files, expected):
+    boot(host, "rocky9", {"/source/containerd": "new", **files})
+    host.add_script("restorecon", 'test -e "$1" || rm calls')
+
+    host.run_module(release_binaries, releases=[{"source": "/source", "binaries": ["containerd"], "dest": "/bin"}])
+
+    assert expected == host.calls
+
+
+@pytest.mark.parametrize(
+    ("system", "files", "overrides", "expected"),
+    [
+        ("ubuntu24", {RESOLVED: ""}, {}, RESOLVED),
+        ("rocky9", {}, {}, "/etc/resolv.conf"),
+        ("rocky9", {}, {"resolvConf": "/etc/pods.conf"}, "/etc/pods.conf"),
+        ("debian12", {RESOLVED: ""}, {}, None),
+    ],
+)
+def test_o27_each_kubelet_gets_the_resolver_of_its_host(host, system, files, overrides, expected):
+    boot(host, system, files)
+
+    assert expected == kubeadm_info.node_files(host, overrides)["kubelet_drop_in"].get("resolvConf")
+
+
+@pytest.mark.parametrize(
+    ("active", "zone", "expected"),
+    [("true", "public", {"trusted": ["10.0.0.0/8", "ipset:a"]}), ("true", "trusted", None), ("false", "public", None)],
+)
+def test_o29_a_running_firewalld_is_found(host, active, zone, expected):
+    host.add_script("systemctl", active)
+    host.add_script("firewall-cmd", f'[ "$1" = --get-default-zone ] && echo {zone} || echo 10.0.0.0/8 ipset:a')
+
+    assert expected == info.system(host)["firewalld"]
+
+
+@pytest.mark.parametrize(
+    ("error", "expected"), [("No such file or directory", True), ("Operation not permitted", False)]
+)
+def test_o30_a_kernel_without_nft_fib_is_found(host, error, expected):
+    host.add_script("nft", f"echo Error: Could not process rule: {error} >&2", "exit 1")
+
+    assert expected == info.system(host)["nftables_lacks_fib"]
+
+
+@pytest.mark.skipif(os.geteuid() or not shutil.which("nft"), reason="needs root and nft")
+def test_o30_nft_understands_the_test_rule(host):
+    host.add_script("nft", f'{shutil.which("nft")} "$@" 2>errors')
+
+    info.system(host)
+
+    assert (1, False) == (len(host.calls), "syntax error" in host.read("/errors"))
