@@ -61,7 +61,7 @@ fidelity: ## Run that comparison on new random objects: make fidelity N=10000 (V
 fuzz: ## Test the gate with malformed input: make fuzz N=100000
 	@$(WITH_PROGRESS) .ci/fuzz $(or $(N),100000)
 
-scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (on Debian 13: DISTRO=trixie)
+scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (another system: DISTRO=trixie, ubuntu24, rocky9)
 	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME)
 
 scenarios: ## Run all molecule scenarios, several labs in parallel

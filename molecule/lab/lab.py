@@ -46,7 +46,7 @@ def arguments() -> argparse.ArgumentParser:
 
     sub = command("up", "start the hosts; running hosts stay unchanged")
     sub.add_argument("--hosts", default=",".join(HOST_BYTES), help="comma-separated; default: all five")
-    sub.add_argument("--distro", choices=DISTROS, help=f"Debian release; default: the current one, or {DISTROS[0]}")
+    sub.add_argument("--distro", choices=DISTROS, help=f"distribution; default: the current one, or {DISTROS[0]}")
     command("down", "remove the hosts, the network and the files of this lab")
     command("programs", "fetch the binaries and images of a cluster, and put their versions into the inventory")
     command("image", "build the host image (`up` also builds it if it is missing)")

@@ -160,7 +160,7 @@ def _refuse_clashes(engine: Engine, settings: Settings) -> None:
 
 
 def _distro(settings: Settings, wanted: str | None) -> str:
-    """Return the requested Debian release, or the one that the lab runs. All hosts of a lab run the same."""
+    """Return the requested distribution, or the one that the lab runs. All hosts of a lab run the same."""
     record = settings.state / "distro"
     found = record.read_text() if record.exists() else wanted or DISTROS[0]
     if wanted and wanted != found:

@@ -1,7 +1,7 @@
-"""The image of a host: Debian with systemd, sshd and Python, and nothing that a role installs.
+"""The image of a host: a distribution with systemd, sshd and Python, and nothing that a role installs.
 
-The base comes from an image registry if one is reachable, and otherwise from mmdebstrap. The tag is a hash of the
-recipe, so the image is built once for each recipe, release and package mirror.
+The base comes from an image registry if one is reachable, and otherwise, for Debian, from mmdebstrap. The tag is a
+hash of the recipe, so the image is built once for each recipe, release and package mirror.
 """
 
 from __future__ import annotations
@@ -17,15 +17,21 @@ from pathlib import Path
 
 from quorum_lab import machine
 from quorum_lab.engine import Engine
+from quorum_lab.errors import LabError
 from quorum_lab.process import locked, run, run_verbose, say
+from quorum_lab.settings import BASE_IMAGES
 
 REGISTRY = "docker.io"
 REGISTRY_PROBE = "https://registry-1.docker.io/v2/"
-RELEASES = {"bookworm": "12", "trixie": "13"}
 
 PACKAGES = (
     *("systemd", "systemd-sysv", "dbus", "openssh-server", "sudo", "python3", "python3-apt", "ca-certificates", "curl"),
     *("iproute2", "iputils-ping", "iputils-arping", "kmod", "netbase", "nftables", "openssl", "perl", "procps"),
+)
+RPM_PACKAGES = (
+    *("systemd", "dbus", "openssh-server", "openssh-clients", "sudo", "python3", "ca-certificates", "curl", "hostname"),
+    *("iproute", "iputils", "kmod", "nftables", "openssl", "procps-ng", "util-linux", "shadow-utils", "findutils"),
+    *("diffutils", "tar", "gzip"),
 )
 
 # Downloaded but not installed, so that the hosts do not fetch them from the mirror in every scenario.
@@ -86,12 +92,16 @@ ExecStart=/usr/local/sbin/lab-boot
 WantedBy=sysinit.target
 """
 
-RECIPE = """\
-export DEBIAN_FRONTEND=noninteractive
+DEBIAN_SOURCES = """\
 rm -f /etc/apt/apt.conf.d/docker-* /usr/sbin/policy-rc.d /etc/apt/sources.list /etc/apt/sources.list.d/*
 cat > /etc/apt/sources.list.d/debian.sources <<'END'
 @SOURCES@
-END
+END"""
+UBUNTU_SOURCES = "rm -f /etc/apt/apt.conf.d/docker-* /usr/sbin/policy-rc.d"
+
+INSTALL_WITH_APT = """\
+export DEBIAN_FRONTEND=noninteractive
+@REPOSITORIES@
 cat > /etc/apt/apt.conf.d/90lab <<'END'
 @APT@
 Acquire::Languages "none";
@@ -110,13 +120,21 @@ for list in /var/lib/apt/lists/*_Packages; do
     cat /tmp/list > "$list"
 done
 rm /tmp/here /tmp/list
-apt-get -q check
+apt-get -q check"""
+
+INSTALL_WITH_DNF = """\
+dnf -q -y --allowerasing --setopt=install_weak_deps=False install @PACKAGES@
+# With the mode 0, PAM needs a capability that AppArmor denies on an Ubuntu machine.
+chmod 400 /etc/shadow"""
+
+RECIPE = """\
+@INSTALL@
 
 install -d -m 1777 /var/cache/lab-bytecode
-cat > /usr/lib/python3/dist-packages/lab_bytecode.py <<'END'
+cat > @SITE_PACKAGES@/lab_bytecode.py <<'END'
 @BYTECODE@
 END
-echo 'import lab_bytecode' > /usr/lib/python3/dist-packages/lab_bytecode.pth
+echo 'import lab_bytecode' > @SITE_PACKAGES@/lab_bytecode.pth
 
 cat > /usr/local/sbin/lab-boot <<'END'
 @BOOT_SCRIPT@
@@ -125,8 +143,8 @@ chmod 755 /usr/local/sbin/lab-boot
 cat > /etc/systemd/system/lab-boot.service <<'END'
 @BOOT_UNIT@
 END
-systemctl enable lab-boot.service ssh.service
-systemctl disable apt-daily.timer apt-daily-upgrade.timer
+systemctl enable lab-boot.service @SSH@.service
+systemctl @NO_TIMERS@
 systemctl mask getty.target systemd-logind.service systemd-modules-load.service systemd-binfmt.service \
     proc-sys-fs-binfmt_misc.automount dev-hugepages.mount sys-fs-fuse-connections.mount sys-kernel-debug.mount \
     sys-kernel-tracing.mount
@@ -138,7 +156,7 @@ printf '[Manager]\\nDefaultEnvironment=GOMAXPROCS=1\\n' >> /etc/systemd/system.c
 sed -i '/pam_motd/d' /etc/pam.d/sshd
 # The default key exchange is post-quantum, and takes most of the CPU time of a login.
 echo 'KexAlgorithms curve25519-sha256' >> /etc/ssh/sshd_config
-useradd -m -s /bin/bash -G sudo deploy
+useradd -m -s /bin/bash -G @SUDO@ deploy
 install -d -m 700 /root/.ssh
 rm -f /etc/ssh/ssh_host_*
 : > /etc/machine-id
@@ -167,11 +185,7 @@ def remove_images(engine: Engine) -> list[str]:
 
 def _recipe(distro: str) -> str:
     parts = {
-        "@SOURCES@": _apt_sources(distro, _machine_sources(), _machine_release()),
-        "@APT@": _apt_configuration(),
-        "@PACKAGES@": " ".join(PACKAGES),
-        "@DOWNLOADED@": " ".join(DOWNLOADED),
-        "@FOR_TESTS@": " ".join(FOR_TESTS),
+        **(_apt_parts(distro) if _is_debian(distro) or "/ubuntu:" in BASE_IMAGES[distro] else _dnf_parts()),
         "@BYTECODE@": BYTECODE.read_text().rstrip(),
         "@BOOT_SCRIPT@": BOOT_SCRIPT.rstrip(),
         "@BOOT_UNIT@": BOOT_UNIT.rstrip(),
@@ -182,9 +196,40 @@ def _recipe(distro: str) -> str:
     return recipe
 
 
+def _is_debian(distro: str) -> bool:
+    return "/debian:" in BASE_IMAGES[distro]
+
+
+def _apt_parts(distro: str) -> dict[str, str]:
+    return {
+        "@INSTALL@": INSTALL_WITH_APT,
+        "@REPOSITORIES@": DEBIAN_SOURCES if _is_debian(distro) else UBUNTU_SOURCES,
+        "@SOURCES@": _apt_sources(distro, _machine_sources(), _machine_release()),
+        "@APT@": _apt_configuration(),
+        "@PACKAGES@": " ".join(PACKAGES),
+        "@DOWNLOADED@": " ".join(DOWNLOADED),
+        "@FOR_TESTS@": " ".join(FOR_TESTS),
+        "@SITE_PACKAGES@": "/usr/lib/python3/dist-packages",
+        "@SSH@": "ssh",
+        "@NO_TIMERS@": "disable apt-daily.timer apt-daily-upgrade.timer",
+        "@SUDO@": "sudo",
+    }
+
+
+def _dnf_parts() -> dict[str, str]:
+    return {
+        "@INSTALL@": INSTALL_WITH_DNF,
+        "@PACKAGES@": " ".join(RPM_PACKAGES),
+        "@SITE_PACKAGES@": '"$(echo /usr/lib/python3.*/site-packages)"',
+        "@SSH@": "sshd",
+        "@NO_TIMERS@": "mask dnf-makecache.timer",
+        "@SUDO@": "wheel",
+    }
+
+
 def _build(engine: Engine, distro: str, recipe: str, image: str, cache: Path) -> None:
     base = _registry_image(engine, distro) or _bootstrapped_image(engine, distro, cache)
-    say(f"building the host image of Debian {distro}")
+    say(f"building the host image of {distro}")
     builder = f"quorum-lab-build-{distro}-{os.getpid()}"
     try:
         # `chroot` is not enough: the packages need /proc, /dev and the machine's network.
@@ -200,7 +245,7 @@ def _build(engine: Engine, distro: str, recipe: str, image: str, cache: Path) ->
 def _registry_image(engine: Engine, distro: str) -> str | None:
     if not _answers(REGISTRY_PROBE):
         return None
-    name = f"{REGISTRY}/library/debian:{RELEASES[distro]}"
+    name = f"{REGISTRY}/{BASE_IMAGES[distro]}"
     say(f"pulling {name}")
     if engine.run("pull", "--quiet", name, check=False, timeout=300).returncode:
         say("the registry answers but does not serve the image")
@@ -219,6 +264,8 @@ def _answers(url: str) -> bool:
 
 
 def _bootstrapped_image(engine: Engine, distro: str, cache: Path) -> str:
+    if not _is_debian(distro):
+        raise LabError(f"cannot pull {REGISTRY}/{BASE_IMAGES[distro]}; only Debian works without an image registry")
     name = f"localhost/quorum-kube-base:{distro}"
     if engine.has_image(name):
         return name

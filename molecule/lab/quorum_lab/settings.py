@@ -15,7 +15,17 @@ Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 DEFAULT_NAME = "quorum"
 DEFAULT_SUBNET = "172.19.170.0/24"
-DISTROS = ("bookworm", "trixie")
+BASE_IMAGES = {
+    "bookworm": "library/debian:12",
+    "trixie": "library/debian:13",
+    "ubuntu22": "library/ubuntu:22.04",
+    "ubuntu24": "library/ubuntu:24.04",
+    "ubuntu26": "library/ubuntu:26.04",
+    "rocky9": "rockylinux/rockylinux:9",
+    "rocky10": "rockylinux/rockylinux:10",
+    "openeuler24": "openeuler/openeuler:24.03-lts",
+}
+DISTROS = tuple(BASE_IMAGES)
 
 # The last byte of the address of the guides' five hosts, and of the two API endpoints.
 HOST_BYTES = {"master-1": 183, "master-2": 184, "master-3": 185, "node-1": 186, "node-2": 187}

@@ -1,7 +1,14 @@
 from __future__ import annotations
 
+import re
+import subprocess
+from pathlib import Path
+
 import pytest
+import yaml
 from quorum_lab import image
+from quorum_lab.errors import LabError
+from quorum_lab.settings import DISTROS
 
 DEB822 = """\
 Types: deb
@@ -74,3 +81,24 @@ def test_every_placeholder_of_the_recipe_is_replaced(monkeypatch):
     monkeypatch.setattr(image, "_apt_configuration", lambda: 'Acquire::Retries "3";')
 
     assert "@" not in image._recipe("bookworm")
+
+
+@pytest.mark.parametrize("distro", DISTROS)
+def test_each_recipe_is_a_complete_script_for_one_package_manager(distro):
+    recipe = image._recipe(distro)
+    subprocess.run(["sh", "-n"], input=recipe, text=True, check=True)
+
+    assert [] == re.findall("@[A-Z_]+@", recipe)
+    assert distro.startswith(("rocky", "openeuler")) == ("dnf" in recipe) != ("apt-" in recipe)
+    assert (distro in ("bookworm", "trixie")) == ("debian.sources" in recipe)
+
+
+def test_only_debian_works_without_a_registry(tmp_path):
+    with pytest.raises(LabError, match=r"cannot pull docker\.io/rockylinux/rockylinux:9; only Debian works"):
+        image._bootstrapped_image(None, "rocky9", tmp_path)
+
+
+def test_a_workflow_runs_all_other_distributions():
+    path = Path(image.__file__).resolve().parents[3] / ".github/workflows/systems.yml"
+
+    assert list(DISTROS[1:]) == yaml.safe_load(path.read_text())["jobs"]["scenario"]["strategy"]["matrix"]["distro"]

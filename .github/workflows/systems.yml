@@ -1,0 +1,38 @@
+---
+name: Other systems
+"on":
+  schedule:
+    - cron: 47 3 * * 3
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  scenario:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        distro: [trixie, ubuntu22, ubuntu24, ubuntu26, rocky9, rocky10, openeuler24]
+        scenario: [smoke, site]
+        include:
+          # The first ansible-core that supports Python 3.14 on hosts.
+          - {distro: ubuntu26, core: "2.20"}
+    env:
+      QUORUM_KUBE_CACHE: /var/tmp/quorum.kube
+      QUORUM_KUBE_CORE: ${{ matrix.core }}
+      DISTRO: ${{ matrix.distro }}
+      SCENARIO: ${{ matrix.scenario }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: |
+            3.11
+            3.13
+      - name: Run the scenario as root, which the lab needs
+        run: >-
+          sudo --preserve-env=QUORUM_KUBE_CACHE,QUORUM_KUBE_CORE env "PATH=$PATH"
+          make scenario "NAME=$SCENARIO" "DISTRO=$DISTRO"
