@@ -29,9 +29,8 @@ class Pod(NamedTuple):
     namespace: str
     labels: Mapping[str, str]
     node: str
-    address: Optional[int]
+    address: Optional[int]  # None while the pod starts
     ports: Mapping[tuple[int, str], int]  # by protocol and name
-    starting: bool  # It has no sandbox, so its next address is unknown.
     created: str
 
 
@@ -89,9 +88,9 @@ def parse_pod(pod: Object, ip_version: int) -> Optional[Pod]:
         namespace=text(metadata.get("namespace")),
         labels=string_map(metadata.get("labels")),
         node=text(spec.get("nodeName")),
-        address=address,
+        # A pod that has lost its sandbox, as in a reboot, still shows its previous address.
+        address=None if conditions.get("PodReadyToStartContainers") == "False" else address,
         ports=dict(reversed(list(_named_ports(spec)))),
-        starting=address is None or conditions.get("PodReadyToStartContainers") == "False",
         created=text(metadata.get("creationTimestamp")),
     )
 

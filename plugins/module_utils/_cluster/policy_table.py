@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, Union
 
 from .._kube.api.selectors import selects
-from .network_policy import EGRESS, INGRESS, BlockPeer, Pod, PodPeer, Policy, Range, Rule, merged
+from .network_policy import EGRESS, INGRESS, BlockPeer, Pod, PodPeer, Policy, Port, Range, Rule, merged
 from .routed import BRIDGE
 
 TABLE = "quorum_kube_policy"
@@ -61,15 +61,17 @@ class _Compiler:
     def __init__(self, node: Node, pods: Iterable[Pod], namespaces: Mapping[str, Mapping[str, str]]) -> None:
         self.subnet, self.namespaces = node.subnet, namespaces
         self.ip, self.type = ("ip", "ipv4_addr") if node.subnet.version == 4 else ("ip6", "ipv6_addr")
-        # The API can still list the previous owner of an address. The newest pod that has a sandbox wins.
-        ranked = sorted(pods, key=lambda pod: (not pod.starting, pod.created))
+        # The API can still list the previous owner of an address. The newest pod wins.
+        ranked = sorted(pods, key=lambda pod: pod.created)
         self.owners = {pod.address: pod for pod in ranked if pod.address is not None}
-        self.local = {address: pod for address, pod in self.owners.items() if pod.node == node.name}
-        self.starting = [pod for pod in ranked if pod.starting and pod.node == node.name]
+        # The status of a pod on another node, which that node writes, must not open a local pod.
+        self.local = {pod.address: pod for pod in ranked if pod.node == node.name and pod.address is not None}
+        self.starting = [pod for pod in ranked if pod.node == node.name and pod.address is None]
         self.by_namespace: dict[str, dict[int, Pod]] = {}
         for address, pod in self.owners.items():
             self.by_namespace.setdefault(pod.namespace, {})[address] = pod
-        self.peers: dict[PodPeer, list[Range]] = {}
+        self.pod_sets: dict[PodPeer, str] = {}
+        self.port_sets: dict[tuple[str, int, str], str] = {}
         self.sets: dict[str, str] = {}  # names by content
         self.chains: dict[str, list[str]] = {}
 
@@ -116,39 +118,50 @@ class _Compiler:
         return verdicts
 
     def _rule(self, direction: str, rule: Rule) -> Iterator[str]:
-        peers = ""
-        if rule.peers is not None:
-            if not (ranges := merged(entry for peer in rule.peers for entry in self._ranges(peer))):
-                return
-            name = self._set(f"type {self.type}; flags interval; elements = {self._addresses(ranges)}")
-            peers = f"{self.ip} {_DIRECTIONS[direction].peer} @{name} "
-        if rule.ports is None:
-            yield f"{peers}accept"
-            return
-        for protocol in sorted({port.protocol for port in rule.ports}):
-            values = [port.value for port in rule.ports if port.protocol == protocol]
-            if numbers := merged(value for value in values if not isinstance(value, str)):
-                ports = _braces(_range(str(first), str(last)) for first, last in numbers)
-                yield f"{peers}meta l4proto {protocol} th dport {ports} accept"
-            names = {(protocol, value) for value in values if isinstance(value, str)}
-            targets = (self.local if direction == INGRESS else self.owners).items() if names else ()
-            if found := {(address, pod.ports[key]) for address, pod in targets for key in names & pod.ports.keys()}:
-                elements = _braces(f"{self._address(address)} . {port}" for address, port in sorted(found))
-                name = self._set(f"type {self.type} . inet_service; elements = {elements}")
-                yield f"{peers}meta l4proto {protocol} {self.ip} daddr . th dport @{name} accept"
+        peers = [""] if rule.peers is None else list(self._peers(direction, rule.peers))
+        ports = [""] if rule.ports is None else list(self._ports(direction, rule.ports))
+        return (f"{peer}{port}accept" for peer in peers for port in ports)
 
-    def _ranges(self, peer: Union[PodPeer, BlockPeer]) -> Sequence[Range]:
-        if isinstance(peer, BlockPeer):
-            return peer.ranges
-        if peer not in self.peers:
+    def _peers(self, direction: str, peers: Sequence[Union[PodPeer, BlockPeer]]) -> Iterator[str]:
+        """Yield a match for all ipBlocks, and one for each selector, whose set other rules can share."""
+        blocks = self._address_set(entry for peer in peers if isinstance(peer, BlockPeer) for entry in peer.ranges)
+        for name in filter(None, [blocks, *(self._pod_set(peer) for peer in peers if isinstance(peer, PodPeer))]):
+            yield f"{self.ip} {_DIRECTIONS[direction].peer} @{name} "
+
+    def _ports(self, direction: str, ports: Sequence[Port]) -> Iterator[str]:
+        for protocol in sorted({port.protocol for port in ports}):
+            values = [port.value for port in ports if port.protocol == protocol]
+            if ranges := merged(value for value in values if not isinstance(value, str)):
+                yield f"meta l4proto {protocol} th dport {_braces(_range(*map(str, each)) for each in ranges)} "
+            for value in values:
+                if isinstance(value, str) and (name := self._port_set(direction, protocol, value)):
+                    yield f"meta l4proto {protocol} {self.ip} daddr . th dport @{name} "
+
+    def _pod_set(self, peer: PodPeer) -> str:
+        if peer not in self.pod_sets:
             selected = (name for name, labels in self.namespaces.items() if selects(peer.namespaces, labels))
-            self.peers[peer] = [
+            self.pod_sets[peer] = self._address_set(
                 (address, address)
                 for namespace in ([peer.namespace] if peer.namespace else selected)
                 for address, pod in self.by_namespace.get(namespace, {}).items()
                 if selects(peer.pods, pod.labels)
-            ]
-        return self.peers[peer]
+            )
+        return self.pod_sets[peer]
+
+    def _port_set(self, direction: str, protocol: int, name: str) -> str:
+        """Return the set of the address and the port number of each destination that has the named port, or ""."""
+        key, port = (direction, protocol, name), (protocol, name)
+        if key not in self.port_sets:
+            pods = self.local if direction == INGRESS else self.owners
+            found = sorted((address, pod.ports[port]) for address, pod in pods.items() if port in pod.ports)
+            elements = _braces(f"{self._address(address)} . {number}" for address, number in found)
+            self.port_sets[key] = self._set(f"type {self.type} . inet_service; elements = {elements}") if found else ""
+        return self.port_sets[key]
+
+    def _address_set(self, ranges: Iterable[Range]) -> str:
+        """Return the name of the set, or "" if it would be empty."""
+        found = merged(ranges)
+        return self._set(f"type {self.type}; flags interval; elements = {self._addresses(found)}") if found else ""
 
     def _chain(self, prefix: str, rules: list[str]) -> str:
         name = f"{prefix}_{len(self.chains)}"

@@ -325,6 +325,12 @@ CASES = {
         "",
         "web db 80, far db 80",
     ),
+    "another node claims an address": (
+        CLOSED,
+        [pod("web", at=""), pod("other", at="db", node="there", created="2")],
+        "",
+        "web db 80",
+    ),
     "unknown address": (CLOSED, [], "node new 80", "web new 80, new far 80"),
     "an open pod starts": (CLOSED, [pod("web", at="")], "web new 80, new far 80", "new db 80, web link-local 80"),
     "an isolated pod starts, too": (CLOSED, [pod("web", at=""), pod("db", at="")], "", "web new 80, new far 80"),
