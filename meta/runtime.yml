@@ -60,10 +60,12 @@ action_groups:
     - kubeadm_join_credentials
     - kubeadm_objects
     - kubeadm_upgrade
+    - kubelet_certificates
     - kubelet_update
     - load_balancer_info
     - manifest
     - membership_info
+    - metrics_server
     - network_policy_service
     - node_certificates
     - node_drain

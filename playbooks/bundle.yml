@@ -81,6 +81,7 @@
         # Ansible's apt module needs python3-apt, and the routed pod network needs nftables.
         offline_bundle_required:
           images: "{{ container_runtime_requirements.images }}"
+          metrics_server: "{{ __topology.metrics_server }}"
           packages: >-
             {{ container_runtime_requirements.packages + ['nftables', 'python3-apt']
                + [haproxy_package | default('haproxy'), keepalived_package | default('keepalived')] }}

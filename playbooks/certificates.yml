@@ -36,11 +36,11 @@
     - name: Renew the certificates of the nodes
       ansible.builtin.import_tasks: steps/certificate_renewal.yml
 
-    - name: Update the timer and the controller's kubeconfig
+    - name: Update the timer, the kubeconfig and the kubelets
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
         tasks_from: "{{ item }}"
-      loop: [certificate_timer, kubeconfig]
+      loop: [certificate_timer, kubeconfig, kubelet_certificates]
       vars:
         __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
         kubeadm_node_name: "{{ __node.node_name }}"
@@ -48,6 +48,10 @@
         kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
         kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
         kubeadm_control_plane_host: "{{ inventory_hostname }}"
+        kubeadm_inventory_nodes: >-
+          {{ __topology.hosts | selectattr('name', 'in', __topology.control_plane + __topology.nodes) }}
+        kubeadm_expected_nodes: >-
+          {{ kubeadm_inventory_nodes | selectattr('name', 'in', ansible_play_hosts) | map(attribute='node_name') }}
         kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
         kubeadm_api_url: "{{ __topology.url }}"
       when:

@@ -46,6 +46,9 @@
     kubeadm_control_plane_host: "{{ (__ready | select('in', ansible_play_hosts) + __ready) | first | default('') }}"
     kubeadm_rollout_hosts: "{{ ansible_play_batch }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
+    kubeadm_inventory_nodes: >-
+      {{ __topology.hosts | selectattr('name', 'in', __topology.control_plane + __topology.nodes) }}
+    kubeadm_metrics_server: "{{ __topology.metrics_server }}"
     kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
     kubeadm_api_url: "{{ __topology.url }}"
@@ -113,6 +116,18 @@
               tags: kubeadm
           when: kubeadm_network == 'routed' or kubeadm_network_manifests | length > 0
           tags: [kubeadm, kubeadm_network]
+
+        - name: Set up the kubelets' certificates and metrics-server
+          ansible.builtin.include_role:
+            name: quorum.kube.kubeadm
+            tasks_from: "{{ __entry_point }}"
+            apply:
+              tags: [kubeadm, kubeadm_run]
+          loop: [kubelet_certificates, metrics_server]
+          loop_control:
+            loop_var: __entry_point
+          run_once: true
+          tags: [kubeadm, kubeadm_run]
 
         - name: Update encryption, audit log and Pod Security
           ansible.builtin.include_role:

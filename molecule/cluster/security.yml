@@ -10,6 +10,18 @@
         cmd: steps/attacks.sh {{ inventory_hostname }} {{ ansible_host }} {{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') | join(' ') }}
       changed_when: false
 
+- name: "M11, O16: verify the kubelets' certificates and metrics-server"
+  hosts: kube_control_plane[0]
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Verify each kubelet, and forge a request as a node
+      ansible.builtin.script:
+        cmd: >-
+          steps/kubelet_certificates.sh {{ inventory_hostname }} {{ ansible_host }} {{ kube_ha_address }}
+          {{ groups.all | map('extract', hostvars, 'ansible_host') | join(' ') }}
+      changed_when: false
+
 - name: Verify the CIS settings of the kubelets
   hosts: all
   gather_facts: false

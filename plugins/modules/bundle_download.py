@@ -16,6 +16,7 @@ options:
   version: {type: str, required: true, description: Kubernetes version.}
   cluster_configuration: {type: dict, default: {}, description: Fields of kubeadm's ClusterConfiguration.}
   images: {type: list, elements: str, default: [], description: Images in addition to those that kubeadm lists.}
+  metrics_server: {type: bool, default: false, description: Whether to add the image of metrics-server.}
   packages: {type: list, elements: str, default: [], description: Packages to download with their dependencies.}
 extends_documentation_fragment:
   - quorum.kube.attributes
@@ -45,6 +46,7 @@ removed: {type: list, elements: str, returned: success, description: Files of th
 
 import os
 
+from ..module_utils._cluster import metrics_server
 from ..module_utils._cluster.bundle import INDEX, PACKAGES, Index, image_files, parse_index, system_name
 from ..module_utils._host.bundle import checksum, download_image, download_packages
 from ..module_utils._host.host import Host
@@ -57,6 +59,7 @@ ARGUMENT_SPEC = {
     "version": {"type": "str", "required": True},
     "cluster_configuration": {"type": "dict", "default": {}},
     "images": {"type": "list", "elements": "str", "default": []},
+    "metrics_server": {"type": "bool", "default": False},
     "packages": {"type": "list", "elements": "str", "default": []},
 }
 
@@ -87,7 +90,8 @@ def work(host: Host, params: Params) -> Result:
     old = parse_index(host.read(f"{directory}/{INDEX}")) if host.exists(f"{directory}/{INDEX}") else new
     if problems := machine_problems(host, old, new):
         raise InputError(problems)
-    images = image_files(kubeadm_images(host, params) + params["images"], version)
+    add_ons = [metrics_server.image(params["cluster_configuration"])] if params["metrics_server"] else []
+    images = image_files(kubeadm_images(host, params) + add_ons + params["images"], version)
     wanted = [PACKAGES, *images] if new.packages else [*images]
     outdated = [PACKAGES] if (old.system, old.packages) != (new.system, new.packages) else []
     downloaded = [

@@ -32,6 +32,7 @@ _PLAIN_SETTINGS = (
     "external_lb_proxy_port",
     "maintenance_packages",
     "maintenance_reboot",
+    "metrics_server",
     "network",
     "preflight_clock_seconds",
     "restore_confirm",

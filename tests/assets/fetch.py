@@ -37,7 +37,7 @@ from pathlib import Path
 
 from quorum_assets import golang, images, local, versions
 from quorum_assets.console import AssetError, say
-from quorum_assets.projects import COREDNS, KUBERNETES, PROJECTS, Project
+from quorum_assets.projects import COREDNS, KUBERNETES, METRICS_SERVER, PROJECTS, Project
 
 DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kubectl")
 IMAGES = "images"
@@ -160,12 +160,15 @@ def fetch(assets: Sequence[Asset], cache: Path) -> None:
 
 
 def programs_of_images(kubernetes: str, cache: Path) -> list[Asset]:
-    """Return the programs in the images of this Kubernetes version."""
+    """Return the programs in the images of this Kubernetes version. A first demo does not wait for metrics-server."""
+    metrics = Asset(METRICS_SERVER.name, METRICS_SERVER, METRICS_SERVER.version)
+    optional = [metrics] if is_cached(metrics, cache) or not os.environ.get("QUORUM_KUBE_PREBUILT") else []
     fixed = {KUBERNETES: kubernetes, COREDNS: images.coredns_version(kubernetes)}
-    return [
+    required = [
         Asset(program, OWNERS[program], fixed.get(OWNERS[program]) or default_version(OWNERS[program], cache))
         for program in images.PROGRAMS
     ]
+    return required + optional
 
 
 @contextmanager

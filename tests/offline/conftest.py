@@ -20,7 +20,7 @@ class Registry(NamedTuple):
 def registry(tmp_path_factory):
     """Has the small pause image under each name that a cluster needs."""
     directory = tmp_path_factory.mktemp("registry")
-    images = [*servers.kubeadm_images(), "docker.io/library/web:1"]
+    images = [*servers.kubeadm_images(), servers.METRICS_SERVER, "docker.io/library/web:1"]
     # With another image repository, kubeadm omits the directory of CoreDNS.
     images += [image.replace("/coredns/", "/") for image in images if "/coredns/" in image]
     with servers.registry(directory, dict.fromkeys(images, servers.ASSETS["images"] / "pause.tar")) as address:

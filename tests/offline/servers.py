@@ -34,6 +34,9 @@ def kubeadm_images():
     return run(ASSETS["kubernetes"] / "kubeadm", "config", "images", "list", version).split()
 
 
+METRICS_SERVER = "registry.k8s.io/metrics-server/metrics-server:v0.8.1"
+
+
 @contextmanager
 def service(argv, log, family, address):
     """Run a server until the block ends, which starts once the server listens."""

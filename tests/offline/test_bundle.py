@@ -138,6 +138,7 @@ def test_the_playbook_verifies_and_collects_everything_once(playbook, tmp_path):
     images = {
         name for path in archives for name in container_images.archive_images(host, f"/{path.relative_to(tmp_path)}")
     }
-    assert {"docker.io/library/web:1", *(name for name in servers.kubeadm_images() if "/etcd:" not in name)} == images
+    of_kubeadm = (name for name in servers.kubeadm_images() if "/etcd:" not in name)
+    assert {"docker.io/library/web:1", servers.METRICS_SERVER, *of_kubeadm} == images
 
     assert re.search(r"changed=0 +unreachable=0 +failed=0", playbook().stdout)

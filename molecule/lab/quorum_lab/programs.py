@@ -42,6 +42,11 @@ def provide(settings: Settings) -> None:
         say(f"note: using Kubernetes {current}, as in the previous run on these hosts")
         fetch(f"cluster@{current}")
         return
-    found = dict(directory.name.rsplit("-v", 1) for directory in fetch("cluster"))
+    directories = fetch("cluster")
+    found = dict(directory.name.rsplit("-v", 1) for directory in directories)
+    variables = {variable: found[project] for project, variable in VERSION_VARIABLES.items()}
+    if not any((directory / "metrics-server.tar").exists() for directory in directories):
+        say("note: the cluster gets no metrics-server, because it needs a build: tests/assets/fetch metrics-server")
+        variables["kube_metrics_server"] = "false"
     with locked(settings.lock, f"another command changes the lab {settings.name}"):
-        access.save_versions({variable: found[project] for project, variable in VERSION_VARIABLES.items()})
+        access.save_versions(variables)

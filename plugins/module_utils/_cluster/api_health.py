@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from typing import Any
 
+from . import kubelet_csrs, metrics_server
 from .dns import find_dns
 from .health import ClusterHealth, Node, Pod
 
@@ -18,6 +19,8 @@ START_SECONDS = 90
 """How long a new pod may need to pull its image and pass its first probe."""
 _STARTING = ("ContainerCreating", "PodInitializing")
 _SANDBOX_SECONDS = 30
+_APPROVAL_SECONDS = 660  # The certificate timers run every 10 minutes.
+_SCRAPE_SECONDS = 45  # metrics-server is ready after its second scrape.
 _ELECTED = ("kube-controller-manager", "kube-scheduler")
 _ELECTION_SECONDS = 60  # four times the default duration of a lease
 _BAD_CONDITIONS = ("DiskPressure", "MemoryPressure", "NetworkUnavailable", "PIDPressure")
@@ -30,16 +33,34 @@ def cluster_health(objects: Iterable[Object], now: float, pending_pods: Iterable
         kinds.setdefault(item["kind"], []).append(item)
     policies = (policy["metadata"] for policy in kinds.get("NetworkPolicy", ()))
     dns = find_dns(item for items in kinds.values() for item in items)
+    pods = tuple(_pod(pod, now) for pod in kinds.get("Pod", ()) if not _has_ended(pod))
+    starting = {pod.app for pod in pods if pod.not_ready_reason and pod.starting} & {metrics_server.NAME}
+    apis = (
+        api for api in kinds.get("APIService", ()) if api["metadata"].get("labels", {}).get("k8s-app") not in starting
+    )
     return ClusterHealth(
         nodes=tuple(map(_node, kinds.get("Node", ()))),
-        pods=tuple(_pod(pod, now) for pod in kinds.get("Pod", ()) if not _has_ended(pod)),
+        pods=pods,
         leaderless=tuple(lease["metadata"]["name"] for lease in kinds.get("Lease", ()) if _is_abandoned(lease, now)),
         network_policies=tuple(f"{policy['namespace']}/{policy['name']}" for policy in policies),
         outdated_dns=tuple(map(str, dns.changes())) if dns else (),
         missing_objects=_missing_objects(kinds),
-        unavailable_apis=tuple(_unavailable_apis(kinds.get("APIService", ()), now)),
+        unavailable_apis=tuple(_unavailable_apis(apis, now)),
         sandbox_errors=tuple(sorted(dict(_sandbox_errors(kinds.get("Event", ()), pending_pods, now)).items())),
+        unapproved_kubelets=_unapproved_kubelets(kinds, now),
     )
+
+
+def _unapproved_kubelets(kinds: Mapping[str, list[Object]], now: float) -> tuple[str, ...]:
+    """Return the nodes with an overdue request for a serving certificate, and no answer to a later one."""
+    waiting: dict[str, float] = {}
+    for csr in sorted(kinds.get("CertificateSigningRequest", ()), key=lambda csr: csr["metadata"]["creationTimestamp"]):
+        if kubelet_csrs.is_pending(csr):
+            waiting.setdefault(kubelet_csrs.node_name(csr), _seconds(csr["metadata"]["creationTimestamp"]))
+        elif csr["spec"]["signerName"] == kubelet_csrs.SIGNER:
+            waiting.pop(kubelet_csrs.node_name(csr), None)
+    names = (node["metadata"]["name"] for node in kinds.get("Node", ()))
+    return tuple(name for name in names if now - waiting.get(name, now) > _APPROVAL_SECONDS)
 
 
 def _missing_objects(kinds: Mapping[str, list[Object]]) -> tuple[str, ...]:
@@ -108,12 +129,15 @@ def _pod(pod: Object, now: float) -> Pod:
     has_failed = any(container["restartCount"] for container in containers) or not set(reasons) <= set(_STARTING)
     # The CoreDNS pods of a new cluster wait for a node until the pod network is there.
     age = now - _seconds(status.get("startTime") or metadata["creationTimestamp"])
+    app = metadata.get("labels", {}).get("k8s-app", "")
+    started = (_seconds(state["startedAt"]) for state in states if state.keys() == {"startedAt"})
+    is_scraping = app == metrics_server.NAME and any(now - time < _SCRAPE_SECONDS for time in started)
     return Pod(
         name=metadata["name"],
-        app=metadata.get("labels", {}).get("k8s-app", ""),
+        app=app,
         node=pod["spec"].get("nodeName", ""),
         not_ready_reason="" if ready.get("status") == "True" else reason,
-        starting=age < START_SECONDS and not has_failed,
+        starting=is_scraping or (age < START_SECONDS and not has_failed),
     )
 
 

@@ -18,6 +18,9 @@ HORIZON_DAYS = 90
 API_SERVER = "/etc/kubernetes/pki/apiserver.crt"
 KUBELET_CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 KUBELET_SERVING = "/var/lib/kubelet/pki/kubelet.crt"
+KUBELET_SIGNED = "/var/lib/kubelet/pki/kubelet-server-current.pem"
+"""With serverTLSBootstrap, the kubelet serves this instead of the self-signed KUBELET_SERVING."""
+KUBELET_PORT = 10250
 CONTROL_PLANE = (
     "/etc/kubernetes/admin.conf",
     "/etc/kubernetes/controller-manager.conf",
@@ -76,7 +79,7 @@ def kind(path: str, managed: bool = True) -> Kind:
     is_ca = path.endswith("ca.crt")
     if path.startswith(("/etc/etcd/", "/etc/kubernetes/etcd/")):
         return Kind.ETCD_CA if is_ca else Kind.ETCD
-    if managed and path in (*CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING):
+    if managed and path in (*CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, KUBELET_SIGNED):
         return Kind.KUBERNETES
     return Kind.CA if is_ca else Kind.UNMANAGED
 
@@ -88,7 +91,7 @@ def renewal_window(before_days: float, validity_seconds: float) -> float:
 
 def is_due(certificate: Certificate, before_days: float) -> bool:
     """Return whether a certificate needs to be renewed."""
-    if certificate.path == KUBELET_CLIENT:
+    if certificate.path in (KUBELET_CLIENT, KUBELET_SIGNED):
         # The kubelet renews it after 70 to 90 % of its lifetime (client-go util/certificate, 1.37).
         window = certificate.lifetime_seconds / 20
     elif kind(certificate.path) in (Kind.CA, Kind.ETCD_CA):

@@ -99,6 +99,7 @@ class ClusterHealth(NamedTuple):
     unavailable_apis: tuple[str, ...] = ()
     admission_error: str = ""  # of a dry run that creates a pod
     sandbox_errors: tuple[tuple[str, ...], ...] = ()  # node and message
+    unapproved_kubelets: tuple[str, ...] = ()  # the nodes that wait for a serving certificate
 
 
 class HostHealth(NamedTuple):

@@ -40,10 +40,12 @@ def kubelet_defaults(overrides: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def kubelet_drop_in(memory_bytes: int, etcd_quota_bytes: int, overrides: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the KubeletConfiguration of a node. `overrides` replaces its fields, and adds none."""
+    """Return the KubeletConfiguration of a node. `overrides` replaces its fields, and can add serverTLSBootstrap."""
     # The memory manager requires reservations that add up to reservedMemory.
     reserved = {} if "reservedMemory" in overrides else _reservations(memory_bytes, etcd_quota_bytes)
-    return {name: overrides.get(name, value) for name, value in {**kubelet_defaults(overrides), **reserved}.items()}
+    signed = {"serverTLSBootstrap": True} if overrides.get("serverTLSBootstrap") else {}
+    fields = {**kubelet_defaults(overrides), **reserved, **signed}
+    return {name: overrides.get(name, value) for name, value in fields.items()}
 
 
 def _reservations(memory_bytes: int, etcd_quota_bytes: int) -> dict[str, Any]:
@@ -64,15 +66,16 @@ def etcd_quota(unit: str) -> int:
 
 def with_controller_manager_flags(cluster: Mapping[str, Any]) -> dict[str, Any]:
     """Return a ClusterConfiguration with the default flags of kube-controller-manager that it does not set."""
-    return _with_flags(cluster, "controllerManager", _CONTROLLER_MANAGER_FLAGS)
+    return with_flags(cluster, "controllerManager", _CONTROLLER_MANAGER_FLAGS)
 
 
 def with_api_server_flags(cluster: Mapping[str, Any]) -> dict[str, Any]:
     """Return a ClusterConfiguration with the default flags of kube-apiserver that it does not set."""
-    return _with_flags(cluster, "apiServer", _API_SERVER_FLAGS)
+    return with_flags(cluster, "apiServer", _API_SERVER_FLAGS)
 
 
-def _with_flags(cluster: Mapping[str, Any], component: str, flags: Mapping[str, str]) -> dict[str, Any]:
+def with_flags(cluster: Mapping[str, Any], component: str, flags: Mapping[str, str]) -> dict[str, Any]:
+    """Return a ClusterConfiguration with those flags of a component that it does not set."""
     section = cluster.get(component) or {}
     args = list(section.get("extraArgs") or [])
     names = {arg.get("name") for arg in args if isinstance(arg, Mapping)}

@@ -15,6 +15,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._kube.validation.pod_security.default_level import EXEMPT_NAMESPACE
+from .node_defaults import with_flags
 
 Document = Mapping[str, Any]
 Keys = Mapping[int, str]  # by version, in base64
@@ -57,6 +58,7 @@ _CIS_FLAGS = {
     "controllerManager": {"profiling": "false", "terminated-pod-gc-threshold": "1000"},
     "scheduler": {"profiling": "false"},
 }
+_VERIFY_KUBELETS = {"kubelet-certificate-authority": "/etc/kubernetes/pki/ca.crt"}
 _CIS_KUBELET = {"podPidsLimit": 16384, "tlsCipherSuites": _CIPHERS}
 
 # The first rule that matches applies. No rule logs a body.
@@ -118,17 +120,17 @@ def new_cluster_settings(requested: Document, cluster: Document) -> Settings:
     )
 
 
-def with_cis_defaults(document: Document) -> dict[str, Any]:
-    """Return a document of the kubeadm configuration with the flags and fields that it does not set."""
-    if document["kind"] == "KubeletConfiguration":
-        return {**_CIS_KUBELET, **document}
-    result = dict(document)
-    for component, flags in _CIS_FLAGS.items() if document["kind"] == "ClusterConfiguration" else ():
-        section = document.get(component) or {}
-        args = list(section.get("extraArgs") or [])
-        args += [{"name": name, "value": flags[name]} for name in flags if all(name != arg["name"] for arg in args)]
-        result[component] = {**section, "extraArgs": args}
-    return result
+def with_cis_defaults(config: Sequence[Document]) -> list[dict[str, Any]]:
+    """Return the documents of a kubeadm configuration with the flags and fields that they do not set."""
+    documents = {document["kind"]: dict(document) for document in config}
+    cluster, kubelet = documents["ClusterConfiguration"], documents.get("KubeletConfiguration")
+    for component, flags in _CIS_FLAGS.items():
+        cluster = with_flags(cluster, component, flags)
+    if kubelet:
+        kubelet = {**_CIS_KUBELET, "serverTLSBootstrap": "tlsCertFile" not in kubelet, **kubelet}
+        cluster = with_flags(cluster, "apiServer", _VERIFY_KUBELETS if kubelet["serverTLSBootstrap"] else {})
+        documents["KubeletConfiguration"] = kubelet
+    return list({**documents, "ClusterConfiguration": cluster}.values())
 
 
 def configured_flags(cluster: Document) -> dict[str, str]:

@@ -14,12 +14,15 @@ from datetime import datetime
 from typing import NamedTuple
 
 _PEM = re.compile(r"-----BEGIN CERTIFICATE-----(.+?)-----END CERTIFICATE-----", re.DOTALL)
+_REQUEST_PEM = re.compile(r"-----BEGIN CERTIFICATE REQUEST-----([\w+/=\s]+)-----END CERTIFICATE REQUEST-----\s*")
 _VERSION = 0xA0
 _EXTENSIONS = 0xA3
 _UTC_TIME = 0x17
 _OCTETS = 0x04
 _DNS = 0x82
 _ADDRESS = 0x87
+_COMMON_NAME = bytes.fromhex("0603550403")
+_EXTENSION_REQUEST = bytes.fromhex("06092a864886f70d01090e")
 _SUBJECT_ALT_NAME = bytes.fromhex("0603551d11")
 
 
@@ -59,11 +62,39 @@ def alternative_names(pem: str) -> list[str]:
     """Return the DNS names and IP addresses among the subject alternative names, in order."""
     for element in _fields(pem):
         if element.tag == _EXTENSIONS:
-            for extension in _elements(next(_elements(element.content)).content):
-                if extension.content.startswith(_SUBJECT_ALT_NAME):
-                    octets = [part for part in _elements(extension.content) if part.tag == _OCTETS]
-                    return [_name(name) for name in _elements(next(_elements(octets[0].content)).content)]
+            return _alternative_names(element)
     return []
+
+
+def requested_names(pem: str) -> tuple[list[str], list[str]]:
+    """Return the common names and the alternative names in a certificate request (RFC 2986), or raise ValueError.
+
+    The request may be hostile, so every repetition of a field counts, whichever of them the signer reads.
+    """
+    match = _REQUEST_PEM.fullmatch(pem)
+    try:
+        (request,) = _elements(base64.b64decode(match[1] if match else ""))
+        _version, subject, _key, attributes = _children(_children(request)[0])
+        pairs = [_children(pair) for name in _children(subject) for pair in _children(name)]
+        requests = [_children(entry) for entry in _children(attributes) if entry.content.startswith(_EXTENSION_REQUEST)]
+        return (
+            [value.content.decode() for kind, value in pairs if kind.encoded == _COMMON_NAME],
+            [name for _kind, values in requests for name in _alternative_names(values)],
+        )
+    except IndexError as error:
+        raise ValueError("truncated DER") from error
+
+
+def _alternative_names(parent: Element) -> list[str]:
+    """Return the names in an element that contains sequences of extensions. Names of other types are empty."""
+    extensions = (extension for sequence in _children(parent) for extension in _children(sequence))
+    fields = (field for each in extensions if each.content.startswith(_SUBJECT_ALT_NAME) for field in _children(each))
+    sequences = (sequence for field in fields if field.tag == _OCTETS for sequence in _children(field))
+    return [_name(name) for sequence in sequences for name in _children(sequence)]
+
+
+def _children(element: Element) -> list[Element]:
+    return list(_elements(element.content))
 
 
 def _name(element: Element) -> str:
@@ -85,6 +116,8 @@ def _elements(data: bytes) -> Iterator[Element]:
     position = 0
     while position < len(data):
         start, tag, length = position, data[position], data[position + 1]
+        if tag & 0x1F == 0x1F:
+            raise ValueError("a tag of several bytes, which X.509 does not use")
         position += 2
         if length & 0x80:
             count = length & 0x7F

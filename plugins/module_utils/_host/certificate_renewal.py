@@ -22,7 +22,9 @@ from .._cluster.expiry import (
     API_SERVER,
     CONTROL_PLANE,
     KUBELET_CLIENT,
+    KUBELET_PORT,
     KUBELET_SERVING,
+    KUBELET_SIGNED,
     describe,
     is_due,
     parse_certificate,
@@ -32,7 +34,7 @@ from .._cluster.renewal import Settings
 from .._kube.api.errors import InputError, Problem
 from . import certificate_files, control_plane
 from .cluster_state import PKI, read_record
-from .health import MANIFESTS, certificates
+from .health import MANIFESTS, certificates, has_signed_kubelet
 from .host import Host
 from .services import Service
 
@@ -44,7 +46,6 @@ _KUBELET_SETTINGS = (
     *("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env"),
     *("/etc/default/kubelet", "/etc/sysconfig/kubelet"),
 )
-_KUBELET_PORT = 10250
 _PROBE_SECONDS = 10  # After a kubelet restarts, its pods can be unready until their next probe.
 # The API server's in-memory loopback certificate lasts 3 years (serving_with_loopback.go, 1.33 to 1.37).
 _MAX_API_SERVER_AGE = 2 * YEAR
@@ -71,6 +72,8 @@ def inspect(host: Host, settings: Settings) -> Renewal:
     due = [entry.path for entry in managed if settings.selects(entry) or certificate_files.lacks_key(host, entry.path)]
     if KUBELET_CLIENT not in found and KUBELET_CLIENT in host.read("/etc/kubernetes/kubelet.conf"):
         due.append(KUBELET_CLIENT)
+    # Otherwise the kubelet has requested the next one by itself, and only the approval can be missing.
+    due += [KUBELET_SIGNED] if settings.renew_all and KUBELET_SIGNED in found else []
     restart = list(_outdated_components(host)) if is_control_plane else []
     if KUBELET_SERVING not in due and _kubelet_is_outdated(host, settings):
         restart.append("kubelet")
@@ -83,8 +86,8 @@ def inspect(host: Host, settings: Settings) -> Renewal:
 
 
 def _is_self_signed(host: Host) -> bool:
-    other_source = re.compile("serverTLSBootstrap: true|tlsCertFile|--tls-cert-file")
-    return host.exists(KUBELET_SERVING) and not any(other_source.search(host.read(path)) for path in _KUBELET_SETTINGS)
+    has_own_file = any(re.search("tlsCertFile|--tls-cert-file", host.read(path)) for path in _KUBELET_SETTINGS)
+    return host.exists(KUBELET_SERVING) and not has_own_file and not has_signed_kubelet(host)
 
 
 def _ca_problems(host: Host, found: dict[str, Certificate]) -> Iterator[Problem]:
@@ -110,7 +113,7 @@ def _kubelet_is_outdated(host: Host, settings: Settings) -> bool:
 
     Before 1.36, a reload does not affect clients that connect to an IP address (kubernetes/kubernetes#133654).
     """
-    pem = _served(settings.address, _KUBELET_PORT) if _is_self_signed(host) else ""
+    pem = _served(settings.address, KUBELET_PORT) if _is_self_signed(host) else ""
     served = parse_certificate(KUBELET_SERVING, pem, host.clock.time())
     return served is not None and pem not in host.read(KUBELET_SERVING) and is_due(served, settings.before_days)
 
@@ -154,7 +157,12 @@ def activate(host: Host, settings: Settings, renewal: Renewal) -> None:
             _wait_until_served(host, "etcd", f"{PKI}/etcd/server.crt", api_server[0], 2379)
     if host.poll(lambda: _kubelet_is_outdated(host, settings), lambda outdated: not outdated, 3, interval=0.5):
         host.run(["systemctl", "restart", "kubelet"], check=True)
-        _wait_until_served(host, "kubelet", KUBELET_SERVING, settings.address, _KUBELET_PORT)
+        _wait_until_served(host, "kubelet", KUBELET_SERVING, settings.address, KUBELET_PORT)
+        host.clock.sleep(_PROBE_SECONDS)
+    if KUBELET_SIGNED in renewal.due:
+        # A kubelet that starts without a certificate requests one. Nothing else makes it do so early.
+        host.remove(KUBELET_SIGNED)
+        host.run(["systemctl", "restart", "kubelet"], check=True)
         host.clock.sleep(_PROBE_SECONDS)
     if KUBELET_CLIENT in renewal.due:
         control_plane.wait_for_heartbeat(host, settings.node_name, started, "a heartbeat with its new certificate")

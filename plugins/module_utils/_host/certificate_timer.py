@@ -11,7 +11,7 @@ from collections.abc import Callable
 
 from .._cluster.renewal import Settings
 from .._kube.api.errors import InputError
-from . import certificate_renewal
+from . import certificate_renewal, kubelet_csrs
 from .cluster_state import host_lock
 from .control_plane import local_api_server
 from .health import TIMER_SETTINGS
@@ -32,10 +32,21 @@ def renew(host: Host) -> str:
     return f"renewed: {', '.join(renewal.due or renewal.restart)}"
 
 
+def approve(host: Host) -> str:
+    """Approve the requests of the kubelets, and return a line for the journal, or ""."""
+    try:
+        approved, rejections = kubelet_csrs.approve(host)
+    except OSError as error:  # status reports an API that is down, and requests that stay pending.
+        return f"cannot approve the certificates of kubelets: {error.strerror}"
+    return "; ".join([*(f"approved: {name}" for name in approved), *(f"not approved: {text}" for text in rejections)])
+
+
 def main(log: Callable[[str], None]) -> int:
     """Run as the systemd service, and return its exit code."""
     try:
-        log(renew(Host(warn=log, tmpdir=lambda: os.environ["RUNTIME_DIRECTORY"], atomic_move=os.replace)))
+        host = Host(warn=log, tmpdir=lambda: os.environ["RUNTIME_DIRECTORY"], atomic_move=os.replace)
+        log(renew(host))
+        log(approve(host))
     except json.JSONDecodeError:
         log(f"{TIMER_SETTINGS} is missing or damaged; run quorum.kube.certificates")
     except InputError as error:

@@ -16,7 +16,7 @@ from typing import Optional
 from .._clients.https import HttpClient, tls_context
 from .._cluster import api_requests
 from .._cluster.api_health import cluster_health
-from .._cluster.expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, parse_certificate
+from .._cluster.expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, KUBELET_SIGNED, parse_certificate
 from .._cluster.health import YEAR, Certificate, ClusterHealth, Component, FileSystem, UnitHealth
 from .._net.host_facts import memory_bytes
 from .host import CommandResult, Host
@@ -42,11 +42,10 @@ _CERTIFICATES = (
     "/etc/kubernetes/pki/*.crt",
     "/etc/kubernetes/pki/etcd/*.crt",
     KUBELET_CLIENT,
-    KUBELET_SERVING,
 )
 _QUERIES = (
     ("nodes,pods,leases,services,deployments,daemonsets,configmaps,serviceaccounts", "--namespace=kube-system"),
-    ("networkpolicies.networking.k8s.io,apiservices", "--all-namespaces"),
+    ("networkpolicies.networking.k8s.io,apiservices,certificatesigningrequests", "--all-namespaces"),
     ("events", "--all-namespaces", "--field-selector=reason=FailedCreatePodSandBox"),
 )
 
@@ -87,6 +86,11 @@ def kubelet_setting(host: Host, key: str) -> str:
     text = "\n".join(map(host.read, (KUBELET_CONFIG, *host.glob("/etc/quorum.kube/kubelet.conf.d/*.conf"))))
     values: list[str] = re.findall(rf"""^{key}:\s+(?:- )?["']?([\w.:-]+)""", text, re.MULTILINE)
     return values[-1] if values else ""
+
+
+def has_signed_kubelet(host: Host) -> bool:
+    """Return whether the kubelet requests its serving certificate from the cluster."""
+    return kubelet_setting(host, "serverTLSBootstrap") == "true"
 
 
 def _probe_error(address: str, port: str, path: str) -> str:
@@ -130,7 +134,8 @@ def certificates(host: Host, validity_seconds: Optional[float] = None) -> Iterat
     """
     with suppress(ValueError, LookupError, TypeError):
         validity_seconds = validity_seconds or json.loads(host.read(TIMER_SETTINGS))["validity_seconds"]
-    for path in (path for pattern in _CERTIFICATES for path in host.glob(pattern)):
+    serving = KUBELET_SIGNED if has_signed_kubelet(host) else KUBELET_SERVING
+    for path in (path for pattern in (*_CERTIFICATES, serving) for path in host.glob(pattern)):
         if certificate := parse_certificate(path, host.read(path), host.clock.time()):
             validity = validity_seconds if validity_seconds and path in CONTROL_PLANE else YEAR
             yield certificate._replace(next_validity_seconds=validity)

@@ -34,7 +34,7 @@ _LIST_SECONDS = 600
 
 def secure_new_cluster(host: Host, config: Config, requested: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Write the files for `kubeadm init`, and return its configuration. The key of an interrupted init stays."""
-    documents = list(map(security.with_cis_defaults, config))
+    documents = security.with_cis_defaults(config)
     for document in documents:
         if document["kind"] == "ClusterConfiguration":
             settings, keys = security.new_cluster_settings(requested, document), stored_keys(host)

@@ -239,6 +239,7 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_load_balancer_serial": Variable(_serial),
     "kube_maintenance_packages": Variable(_boolean, True),
     "kube_maintenance_reboot": Variable(_one_of("if_required", "always", "never"), "if_required"),
+    "kube_metrics_server": Variable(_boolean, True),
     "kube_network": Variable(_one_of("none", "routed"), "none"),
     "kube_network_manifests": Variable(_string_list, []),
     "kube_network_policy": Variable(_boolean, True),

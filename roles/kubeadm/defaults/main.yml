@@ -130,6 +130,12 @@ kubeadm_kubeconfig: ""
 # Server URL to write into the admin kubeconfig. Required.
 kubeadm_api_url: ""
 
+# All nodes of the inventory, each with its node_name, its address and other addresses.
+kubeadm_inventory_nodes: []
+
+# Whether metrics-server runs.
+kubeadm_metrics_server: true
+
 # Built-in pod network. Use none if manifests provide the network. Choices: none, routed.
 kubeadm_network: none
 

@@ -209,6 +209,28 @@ argument_specs:
         description: Server URL to write into the admin kubeconfig. Required.
         type: str
         default: ""
+  kubelet_certificates:
+    short_description: Approve the serving certificates of the kubelets
+    description: Approves only the name and the addresses that the inventory lists for a node.
+    author: [The quorum.kube authors]
+    options:
+      kubeadm_control_plane_host: *control_plane_host
+      kubeadm_expected_nodes: *expected_nodes
+      kubeadm_inventory_nodes:
+        description: All nodes of the inventory, each with its C(node_name), its C(address) and other C(addresses).
+        type: list
+        elements: dict
+        default: []
+  metrics_server:
+    short_description: Install or remove metrics-server
+    description: Changes nothing if the cluster has another metrics-server.
+    author: [The quorum.kube authors]
+    options:
+      kubeadm_control_plane_host: *control_plane_host
+      kubeadm_metrics_server:
+        description: Whether metrics-server runs.
+        type: bool
+        default: true
   network:
     short_description: Set up the pod network
     description: Configures the routed pod network or applies manifests, then waits until the nodes are ready.

@@ -13,7 +13,7 @@ offline_bundle_versions: []
 # Fields of kubeadm's ClusterConfiguration that select images, such as imageRepository.
 offline_bundle_cluster_configuration: {}
 
-# The images and packages that other roles need. The playbook sets it.
+# The images and packages that other roles need, and metrics_server. The playbook sets it.
 offline_bundle_required:
   images: []
   packages: []

@@ -30,7 +30,7 @@ argument_specs:
         type: dict
         default: {}
       offline_bundle_required:
-        description: The C(images) and C(packages) that other roles need. The playbook sets it.
+        description: The C(images) and C(packages) that other roles need, and C(metrics_server). The playbook sets it.
         type: dict
         default: {images: [], packages: []}
       offline_bundle_extra_images:

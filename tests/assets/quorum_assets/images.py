@@ -15,7 +15,7 @@ from quorum_assets.archives import ENVIRONMENT, Image, write_archive
 from quorum_assets.console import AssetError, say
 from quorum_assets.downloads import install
 from quorum_assets.golang import UNOPTIMIZED, linker_flags, toolchain
-from quorum_assets.projects import COREDNS_OF, ETCD, KUBERNETES, minor
+from quorum_assets.projects import COREDNS_OF, ETCD, KUBERNETES, METRICS_SERVER, minor
 
 REGISTRY = "registry.k8s.io"
 # The role's default sandbox image, and those that older versions of kubeadm also require.
@@ -72,6 +72,8 @@ def described(programs: Mapping[str, Path], versions: Mapping[str, str]) -> dict
     images["coredns"] = image(f"{REGISTRY}/coredns/coredns:{coredns}", "/coredns", "coredns", directory="")
     for file, version in pauses(kubernetes).items():
         images[file] = image(f"{REGISTRY}/pause:{version}", "/pause", "pause", directory="")
+    if (name := METRICS_SERVER.name) in programs:
+        images[name] = image(f"{REGISTRY}/{name}/{name}:{versions[name]}", name, name)
     images["web"] = image(WEB, "/web", "web", directory="")
     return images
 

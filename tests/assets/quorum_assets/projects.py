@@ -208,6 +208,7 @@ CNI_PLUGINS = Project(
 # The CoreDNS version that kubeadm deploys, by Kubernetes minor version. `kubeadm upgrade` expects it.
 COREDNS_OF = {"v1.33": "v1.12.0", "v1.34": "v1.12.1", "v1.35": "v1.13.1", "v1.36": "v1.14.2", "v1.37": "v1.14.6"}
 COREDNS = Project("coredns", COREDNS_OF["v1.37"], ("coredns",), download_coredns, prepare_coredns, coredns_command)
+METRICS_SERVER = program_of_module("metrics-server", "v0.8.1", "sigs.k8s.io/metrics-server")
 # The tools with which the benchmark compares the gate.
 OTHER_TOOLS = (
     program_of_module("kube-linter", "v0.8.3", "golang.stackrox.io/kube-linter"),
@@ -215,4 +216,4 @@ OTHER_TOOLS = (
     program_of_module("kubeconform", "v0.8.0", "github.com/yannh/kubeconform"),
 )
 
-PROJECTS = (CNI_PLUGINS, CONTAINERD, COREDNS, ETCD, KUBERNETES, *OTHER_TOOLS)
+PROJECTS = (CNI_PLUGINS, CONTAINERD, COREDNS, ETCD, KUBERNETES, METRICS_SERVER, *OTHER_TOOLS)

@@ -53,7 +53,7 @@ def api_access(context: StatusContext) -> Iterator[str]:
 
 
 def nodes(context: StatusContext) -> Iterator[str]:
-    """Report a node that is not ready, under pressure, cordoned or missing."""
+    """Report a node that is not ready, under pressure, cordoned, missing, or waiting for its certificate."""
     topology = context.topology
     for node in context.cluster.nodes:
         if node.not_ready_reason:
@@ -63,6 +63,8 @@ def nodes(context: StatusContext) -> Iterator[str]:
             yield f"the node {node.name} reports {', '.join(node.conditions)}"
         if node.cordoned:
             yield f"the node {node.name} is cordoned; after maintenance, run kubectl uncordon {node.name}"
+    if names := context.cluster.unapproved_kubelets:
+        yield f"no serving certificate is approved for the kubelet of {abbreviate(names)}; run quorum.kube.certificates"
     if any(host.health.cluster and not host.health.cluster.error for host in context.hosts):
         joined = {node.name for node in context.cluster.nodes}
         for host in topology["hosts"]:

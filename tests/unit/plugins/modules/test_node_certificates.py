@@ -15,6 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._cluster.expiry import
     API_SERVER,
     KUBELET_CLIENT,
     KUBELET_SERVING,
+    KUBELET_SIGNED,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import DAY, YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.renewal import Settings, timer_settings
@@ -79,6 +80,16 @@ def test_o16_only_a_self_signed_kubelet_certificate_is_due(node, config, expecte
     node.write("/var/lib/kubelet/config.yaml", config)
 
     assert [API_SERVER, *expected] == due(node, 90)
+
+
+def test_o16_a_signed_kubelet_certificate_is_replaced_only_on_request(node):
+    add_certificate(node, KUBELET_SERVING.removesuffix(".crt"))
+    node.write(KUBELET_SIGNED, node.read(KUBELET_SERVING))
+    node.write("/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf", "serverTLSBootstrap: true")
+
+    forced = node.run_module(node_certificates, step="inspect", renew_all=True, **NODE)["renewal"]["due"]
+
+    assert ([API_SERVER], [API_SERVER, KUBELET_SIGNED]) == (due(node, 90), forced)
 
 
 def test_o17_a_renewed_kubeconfig_trusts_all_cas_on_disk(node):

@@ -51,3 +51,31 @@ def test_x6_only_lasting_failures_of_sandboxes_and_apis_count(now, expected):
     cluster = cluster_health([*events, item("APIService", "v1.x", status=false("Available"))], now, pending)
 
     assert expected == (cluster.sandbox_errors, cluster.unavailable_apis)
+
+
+def csr(name, minute, *conditions):
+    found = item("CertificateSigningRequest", name, status={"conditions": conditions})
+    found["metadata"]["creationTimestamp"] = f"1970-01-01T00:{minute:02}:00Z"
+    return {**found, "spec": {"signerName": "kubernetes.io/kubelet-serving", "username": "system:node:n1"}}
+
+
+@pytest.mark.parametrize(
+    ("requests", "expected"),
+    [
+        pytest.param([csr("b", 0), csr("a", 15)], ("n1",), id="repeated in vain"),
+        pytest.param([csr("a", 15)], (), id="the timer has not run yet"),
+        pytest.param([csr("b", 0), csr("a", 1, {"type": "Approved"})], (), id="superseded"),
+    ],
+)
+def test_o16_a_kubelet_that_waits_for_its_certificate_is_found(requests, expected):
+    assert expected == cluster_health([item("Node", "n1", spec={}), *requests], 20 * 60).unapproved_kubelets
+
+
+@pytest.mark.parametrize(("now", "expected"), [(630, (True, ())), (660, (False, ("metrics-server (Gone)",)))])
+def test_a_restarted_metrics_server_gets_time_for_two_scrapes(now, expected):
+    container = {"ready": False, "restartCount": 1, "state": {"running": {"startedAt": "1970-01-01T00:10:00Z"}}}
+    pod = item("Pod", "metrics-server", spec={}, status={"containerStatuses": [container]})
+
+    cluster = cluster_health([pod, item("APIService", "metrics-server", status=false("Available"))], now)
+
+    assert expected == (cluster.pods[0].starting, cluster.unavailable_apis)

@@ -94,11 +94,23 @@ def test_the_settings_of_a_new_cluster(requested, flags, expected):
 
 
 def test_cis_defaults_yield_to_the_user():
-    flags = security.configured_flags(security.with_cis_defaults(with_flags(profiling="true")))
-    kubelet = security.with_cis_defaults({"kind": "KubeletConfiguration", "podPidsLimit": -1})
+    config = [with_flags(profiling="true"), {"kind": "KubeletConfiguration", "podPidsLimit": -1}]
+
+    cluster, kubelet = security.with_cis_defaults(config)
+    flags = security.configured_flags(cluster)
 
     assert ("true", "false") == (flags["profiling"], flags["service-account-extend-token-expiration"])
     assert -1 == kubelet["podPidsLimit"]
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"), [({}, True), ({"serverTLSBootstrap": False}, False), ({"tlsCertFile": "own.crt"}, False)]
+)
+def test_m11_the_api_server_verifies_kubelets_only_if_the_cluster_signs_their_certificates(fields, expected):
+    cluster, kubelet = security.with_cis_defaults([with_flags(), {"kind": "KubeletConfiguration", **fields}])
+
+    assert expected == kubelet["serverTLSBootstrap"]
+    assert expected == ("kubelet-certificate-authority" in security.configured_flags(cluster))
 
 
 def test_the_manifest_and_kubeadm_get_the_same_flags_and_keep_those_of_the_user():
