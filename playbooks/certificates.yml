@@ -36,11 +36,11 @@
     - name: Renew the certificates of the nodes
       ansible.builtin.import_tasks: steps/certificate_renewal.yml
 
-    - name: Update the timer, the kubeconfig and the kubelets
+    - name: Update the timer and the controller's kubeconfig
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
         tasks_from: "{{ item }}"
-      loop: [certificate_timer, kubeconfig, kubelet_certificates]
+      loop: [certificate_timer, kubeconfig]
       vars:
         __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
         kubeadm_node_name: "{{ __node.node_name }}"
@@ -48,15 +48,35 @@
         kubeadm_certificate_timer: "{{ __topology.certificate_timer }}"
         kubeadm_certificate_renew_before_days: "{{ __topology.certificate_renew_before_days }}"
         kubeadm_control_plane_host: "{{ inventory_hostname }}"
-        kubeadm_inventory_nodes: >-
-          {{ __topology.hosts | selectattr('name', 'in', __topology.control_plane + __topology.nodes) }}
-        kubeadm_expected_nodes: >-
-          {{ kubeadm_inventory_nodes | selectattr('name', 'in', ansible_play_hosts) | map(attribute='node_name') }}
         kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
         kubeadm_api_url: "{{ __topology.url }}"
       when:
         - __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane
         - __certificates.ca_cert_hash | length > 0
+
+    - name: Sign the serving certificates of the kubelets
+      run_once: true
+      when: __topology.bootstrap == 'kubeadm'
+      block:
+        - name: Sign on the first control plane node with a working API
+          quorum.kube.kubelet_certificates:
+            nodes: "{{ __topology.kubelets }}"
+            expected_nodes: >-
+              {{ __topology.kubelets | selectattr('name', 'in', ansible_play_hosts) | map(attribute='node_name') }}
+          loop: "{{ __topology.control_plane }}"
+          loop_control:
+            break_when: __approval.approved is defined
+          delegate_to: "{{ item }}"
+          ignore_unreachable: true
+          failed_when: false
+          register: __approval
+
+        - name: Fail if the requests of the kubelets cannot be approved
+          ansible.builtin.fail:
+            msg: >-
+              no control plane node can approve the serving certificates of the kubelets:
+              {{ __approval.results | map(attribute='msg', default='unknown error') | unique | join('; ') }}
+          when: __approval.results[-1].approved is not defined
 
     - name: Show the new certificates
       ansible.builtin.include_tasks: steps/certificate_plan.yml

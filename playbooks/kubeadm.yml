@@ -46,8 +46,7 @@
     kubeadm_control_plane_host: "{{ (__ready | select('in', ansible_play_hosts) + __ready) | first | default('') }}"
     kubeadm_rollout_hosts: "{{ ansible_play_batch }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
-    kubeadm_inventory_nodes: >-
-      {{ __topology.hosts | selectattr('name', 'in', __topology.control_plane + __topology.nodes) }}
+    kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
     kubeadm_metrics_server: "{{ __topology.metrics_server }}"
     kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
@@ -99,6 +98,16 @@
           run_once: true
           tags: [kubeadm, kubeadm_network]
 
+        # Before the pod network, whose logs you need if it fails.
+        - name: Sign the serving certificates of the kubelets
+          ansible.builtin.include_role:
+            name: quorum.kube.kubeadm
+            tasks_from: kubelet_certificates
+            apply:
+              tags: [kubeadm, kubeadm_join, kubeadm_run]
+          run_once: true
+          tags: [kubeadm, kubeadm_join, kubeadm_run]
+
         - name: Save the admin kubeconfig on the controller
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
@@ -117,17 +126,14 @@
           when: kubeadm_network == 'routed' or kubeadm_network_manifests | length > 0
           tags: [kubeadm, kubeadm_network]
 
-        - name: Set up the kubelets' certificates and metrics-server
+        - name: Set up metrics-server
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
-            tasks_from: "{{ __entry_point }}"
+            tasks_from: metrics_server
             apply:
-              tags: [kubeadm, kubeadm_run]
-          loop: [kubelet_certificates, metrics_server]
-          loop_control:
-            loop_var: __entry_point
+              tags: [kubeadm, kubeadm_network]
           run_once: true
-          tags: [kubeadm, kubeadm_run]
+          tags: [kubeadm, kubeadm_network]
 
         - name: Update encryption, audit log and Pod Security
           ansible.builtin.include_role:

@@ -109,6 +109,11 @@
         state: absent
       loop: "{{ __plan.deleted_nodes }}"
 
+    # The client certificate of a removed host stays valid.
+    - name: Remove the hosts from those that get serving certificates
+      quorum.kube.kubelet_certificates:
+        nodes: "{{ __topology.kubelets }}"
+
     - name: Get the remaining nodes
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm

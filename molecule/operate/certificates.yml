@@ -21,6 +21,33 @@
         path: "{{ kube_admin_kubeconfig }}"
       register: kubeconfig
 
+    # The playbook starts the timers again. Until then, nothing approves what the kubelets request.
+    - name: "O16: restart each kubelet with an expired serving certificate"
+      ansible.builtin.command:
+        argv: ["{{ operate_lab }}", exec, "{{ item }}", --, sh, -ec, "{{ script }}"]
+      vars:
+        script: |
+          systemctl stop 'quorum-kube-certificates.time?'
+          cd /var/lib/kubelet/pki
+          { openssl x509 -in kubelet-server-current.pem -signkey kubelet-server-current.pem -days 0
+            openssl pkey -in kubelet-server-current.pem; } >expired.pem
+          ln -sf expired.pem kubelet-server-current.pem
+          systemctl restart kubelet
+      loop: "{{ groups.all }}"
+      changed_when: true
+
+    - name: Wait for the requests of the kubelets, and for their pods
+      ansible.builtin.command:
+        argv: "{{ on_first + [script] }}"
+      vars:
+        script: |
+          sleep 10
+          test $({{ kubectl }} get csr | grep -c Pending) = {{ groups.all | length }}
+          {{ kubectl }} wait pods --all --for=condition=Ready --timeout=60s
+      changed_when: false
+      retries: 3
+      delay: 0
+
     - name: Start the load
       ansible.builtin.include_tasks: steps/load.yml
 

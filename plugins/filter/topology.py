@@ -58,6 +58,7 @@ _value:
     - C(control_plane), C(nodes), C(etcd) and C(load_balancers) list the host names of each group.
     - C(hosts) lists all hosts with C(name), C(short_name), C(node_name), C(fqdn), C(address), C(addresses),
       C(ssh_address), C(ssh_port) and C(groups).
+    - C(kubelets) lists those entries of C(hosts) that are control plane nodes or worker nodes.
     - C(api_servers) and C(load_balancer_hosts) list hosts with C(name) and C(address).
     - C(etcd_members), C(hosts_entries) and C(ssh_trust_hosts) are the values of the role variables with these names.
   type: dict

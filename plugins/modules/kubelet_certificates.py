@@ -47,6 +47,7 @@ from ..module_utils._cluster.expiry import KUBELET_PORT, KUBELET_SIGNED, parse_c
 from ..module_utils._cluster.kubelet_csrs import allowed_names
 from ..module_utils._host import kubelet_csrs
 from ..module_utils._host.host import Host
+from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
@@ -67,6 +68,10 @@ def lacks_certificate(host: Host, address: str) -> bool:
 
 
 def work(host: Host, params: Params) -> Result:
+    if not params["nodes"]:
+        raise InputError(
+            [Problem("nodes", "an empty list", "all nodes; the role takes them from kubeadm_inventory_nodes")]
+        )
     recorded = kubelet_csrs.record_names(host, allowed_names(params["nodes"]))
     expected = [] if host.check_mode else params["expected_nodes"]
     waiting = {node["node_name"]: node["address"] for node in params["nodes"] if node["node_name"] in expected}

@@ -11,7 +11,7 @@ short_description: "Internal: install or remove metrics-server"
 description:
   - Requires a control plane node whose API server is ready.
   - Changes nothing if the cluster has another metrics-server.
-  - Registers the API only after a pod has started, because an unavailable API blocks the deletion of namespaces.
+  - Registers the API only after a pod is ready, because an unavailable API blocks the deletion of namespaces.
 options:
   enabled: {type: bool, default: true, description: Whether metrics-server runs.}
   cluster_configuration: {type: dict, default: {}, description: Its C(imageRepository) selects the image.}
@@ -53,7 +53,7 @@ ARGUMENT_SPEC = {
 }
 APPLY = ("apply", "--server-side", "--field-manager=quorum.kube", "--force-conflicts", "--validate=false")
 PODS = f"/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3D{NAME}"
-PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff")
+FINAL_STATES = frozenset(("ready", "CrashLoopBackOff", "ImagePullBackOff"))
 
 
 def send(host: Host, items: Sequence[Object], *args: str) -> str:
@@ -61,9 +61,10 @@ def send(host: Host, items: Sequence[Object], *args: str) -> str:
 
 
 def container_states(host: Host) -> set[str]:
-    """Return "running", or why a container waits, for all pods."""
+    """Return "ready", "running", or why a container waits, for all pods."""
     statuses = (status for pod in get(host, PODS)["items"] for status in pod["status"].get("containerStatuses", ()))
-    return {state.get("reason", name) for status in statuses for name, state in status["state"].items()}
+    states = ((status["ready"], name, state) for status in statuses for name, state in status["state"].items())
+    return {"ready" if ready else state.get("reason", name) for ready, name, state in states}
 
 
 def install(host: Host, outdated: list[Object], timeout: int) -> list[Object]:
@@ -82,10 +83,13 @@ def install(host: Host, outdated: list[Object], timeout: int) -> list[Object]:
     if workload == outdated:
         return outdated
     timeout = timeout if any(map(is_ready, get(host, "/api/v1/nodes")["items"])) else 0
-    states = host.poll(lambda: container_states(host), {"running", *PULL_ERRORS}.intersection, timeout, interval=1)
-    if "running" not in states:
+    states = host.poll(lambda: container_states(host), FINAL_STATES.intersection, timeout, interval=2)
+    if "ready" not in states:
         found = ", ".join(sorted(states)) or "no node is ready for it"
-        host.warn(f"kubectl top does not work yet, because metrics-server has not started ({found}); repeat the run")
+        host.warn(
+            f"kubectl top does not work yet, because metrics-server is not ready ({found}); "
+            f"see kubectl --namespace=kube-system describe pods --selector=k8s-app={NAME}, and repeat the run"
+        )
         return workload
     send(host, outdated[-1:], *APPLY)
     return outdated

@@ -15,7 +15,6 @@ options:
     type: str
     required: true
     choices:
-      approve: On a control plane node, approve the serving certificates that kubelets have requested.
       inspect: Return all certificates of the host, and what a renewal would do.
       issue: Replace the certificates that are due, and wait for nothing.
       renew: Replace them, and wait until all components are healthy and use them.
@@ -43,7 +42,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-renewal: {type: dict, returned: for V(inspect) and a renewal, description: The fields of C(Renewal) before the step.}
+renewal: {type: dict, returned: except for V(sign), description: The fields of C(Renewal) before the step.}
 certificates: {type: list, elements: dict, returned: for V(inspect), description: Those of Kubernetes and etcd.}
 etcd_due: {type: list, elements: str, returned: for V(inspect), description: Files that the role etcd has to renew.}
 unhealthy: {type: list, elements: str, returned: for V(inspect), description: Control plane components.}
@@ -58,7 +57,7 @@ import signal
 from ..module_utils._cluster.expiry import Kind, kind
 from ..module_utils._cluster.health import as_data
 from ..module_utils._cluster.renewal import OPTIONS, Settings, parse_settings
-from ..module_utils._host import certificate_renewal, kubelet_csrs
+from ..module_utils._host import certificate_renewal
 from ..module_utils._host.certificate_files import sign_kubelet_client
 from ..module_utils._host.certificate_timer import SERVICE
 from ..module_utils._host.cluster_state import PKI, ca_cert_hash, host_lock
@@ -70,7 +69,7 @@ from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
     **OPTIONS,
-    "step": {"type": "str", "choices": ["approve", "inspect", "issue", "renew", "sign"], "required": True},
+    "step": {"type": "str", "choices": ["inspect", "issue", "renew", "sign"], "required": True},
     "renew_all": {"type": "bool", "default": False},
     "ca_cert_hash": {"type": "str", "default": ""},
     "kubelet_pem": {"type": "str", "default": "", "no_log": True},
@@ -93,8 +92,6 @@ def work(host: Host, params: Params) -> Result:
     settings, step = parse_settings(params)._replace(renew_all=params["renew_all"]), params["step"]
     if step == "inspect" or host.check_mode:
         return inspect(host, settings)
-    if step == "approve":
-        return {"changed": bool(kubelet_csrs.approve(host).approved)}
     if step == "sign":
         if ca_cert_hash(host) != params["ca_cert_hash"]:
             raise InputError([Problem(f"{PKI}/ca.crt", f"not the CA of {settings.node_name}", "the same cluster")])

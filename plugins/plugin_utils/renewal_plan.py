@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ..module_utils._cluster import clocks
-from ..module_utils._cluster.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring
+from ..module_utils._cluster.expiry import KUBELET_CLIENT, RENEW, describe, expiring
 from ..module_utils._cluster.health import Certificate
 from ..module_utils._kube.api.errors import Problem
 from .status.certificates import read_admin_certificate, timestamp
@@ -50,15 +50,10 @@ def plan_renewal(states: States, topology: Mapping[str, Any]) -> Plan:
     expired = [name for name in control_plane if renewals[name]["expired"]]
     unhealthy = [name for name in renewals if states[name]["unhealthy"]] if etcd or control_plane else []
     order = dict.fromkeys([*expired, *unhealthy, *control_plane, *workers])
-    approvers = [name for name in renewals if name in topology["control_plane"]][:1]
-    steps = [Step(name, "issue") for name in expired]
-    for name in order:
-        steps.append(Step(name, "renew"))
-        steps += [Step(host, "approve") for host in approvers if KUBELET_SIGNED in renewals[name]["due"]]
     return Plan(
         etcd=tuple(etcd),
         kubelets=tuple(name for name in workers if KUBELET_CLIENT in renewals[name]["due"]),
-        steps=tuple(steps),
+        steps=(*(Step(name, "issue") for name in expired), *(Step(name, "renew") for name in order)),
     )
 
 
@@ -67,8 +62,6 @@ def problems(states: States, topology: Mapping[str, Any], plan: Plan) -> Iterato
     for name in dict.fromkeys([*plan.etcd, *(step.host for step in plan.steps)]):
         for problem in states[name]["renewal"]["problems"]:
             yield Problem(f"{name}: {problem['place']}", problem["found"], problem["expected"])
-        if KUBELET_SIGNED in states[name]["renewal"]["due"] and all(step.step != "approve" for step in plan.steps):
-            yield Problem(name, "its kubelet's new certificate needs an approval", "a control plane node in the run")
         offset = clocks.offset(states[name])
         skew = max(offset.low, -offset.high)
         if skew > MAX_CLOCK_SECONDS and "clock" not in topology["preflight_ignore"]:
@@ -100,8 +93,6 @@ def render(states: States, topology: Mapping[str, Any], plan: Plan, now: float) 
 
 
 def _describe(step: Step, state: Mapping[str, Any], plan: Plan) -> str:
-    if step.step == "approve":
-        return "approve the kubelet's request"
     if step.step == "issue":
         return "replace the expired files"
     if Step(step.host, "issue") in plan.steps:

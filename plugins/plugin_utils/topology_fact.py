@@ -122,6 +122,7 @@ def _host_lists(topology: Topology) -> dict[str, list[dict[str, Any]]]:
     return {
         "hosts": list(hosts.values()),
         "api_servers": [target for target in targets if target["name"] in topology.control_plane],
+        "kubelets": [host for name, host in hosts.items() if name in topology.control_plane or name in topology.nodes],
         "load_balancer_hosts": [target for target in targets if target["name"] in topology.load_balancers],
         "etcd_members": [_etcd_member(hosts[name]) for name in members],
         "hosts_entries": topology.hosts_entries(),

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import base64
 import ipaddress
+import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -22,6 +23,8 @@ CONFIG_MAP = "quorum-kube-nodes"
 """In kube-system. It has the names and addresses of each node, for the timers, which have no inventory."""
 SIGNER = "kubernetes.io/kubelet-serving"
 _USER_PREFIX = "system:node:"
+_MAX_PER_NODE = 8
+_NAME = re.compile("[a-z0-9][a-z0-9.-]{0,252}")  # The API server accepts nearly any name, also one with "?".
 
 
 def allowed_names(hosts: Iterable[Object]) -> dict[str, str]:
@@ -46,6 +49,14 @@ def is_pending(csr: Object) -> bool:
     return csr["spec"]["signerName"] == SIGNER and not csr.get("status", {}).get("conditions")
 
 
+def newest_pending(csrs: Iterable[Object]) -> list[Object]:
+    """Return the pending CSRs, but only a few of each node, so that a flood from one does not delay the others."""
+    by_node: dict[str, list[Object]] = {}
+    for csr in sorted(filter(is_pending, csrs), key=lambda csr: csr["metadata"]["creationTimestamp"], reverse=True):
+        by_node.setdefault(node_name(csr), []).append(csr)
+    return [csr for requests in by_node.values() for csr in requests[:_MAX_PER_NODE]]
+
+
 def node_name(csr: Object) -> str:
     """Return the node that has sent a CSR, or "" for another user. The API server sets this field."""
     user: str = csr["spec"].get("username", "")
@@ -61,7 +72,7 @@ def rejection(csr: Object, allowed: Mapping[str, str]) -> str:
         common_names, sans = requested_names(base64.b64decode(csr["spec"]["request"]).decode("ascii"))
     except ValueError:
         return f"{node} has sent a malformed request"
-    if common_names != [user] or not sans:
+    if common_names != [user] or not sans or not _NAME.fullmatch(csr["metadata"]["name"]):
         return f"{node} requests a certificate that is not a kubelet's"
     if unknown := [name for name in sans if name not in allowed[node].split()]:
         return f"{node} requests {', '.join(map(repr, unknown))}, which the inventory does not list for it"

@@ -19,6 +19,7 @@ SELECTOR = {"k8s-app": NAME}
 _MANAGED = {"app.kubernetes.io/managed-by": "quorum.kube"}
 _CHECKSUM = "quorum.kube/checksum"
 _CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
+_PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 _RBAC = "rbac.authorization.k8s.io"
 _READ = ["get", "list", "watch"]
 
@@ -112,14 +113,15 @@ def _deployment(image_name: str) -> Object:
         "volumeMounts": [{"name": "certs", "mountPath": "/certs"}],
     }
     other_node = {"labelSelector": {"matchLabels": SELECTOR}, "topologyKey": "kubernetes.io/hostname"}
-    spread = {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 100, "podAffinityTerm": other_node}]}
+    control_plane = {"matchExpressions": [{"key": _CONTROL_PLANE, "operator": "Exists"}]}
     pod = {
         "serviceAccountName": NAME,
         "priorityClassName": "system-cluster-critical",
-        # Its token can read all pods, so no worker node gets it.
-        "nodeSelector": {_CONTROL_PLANE: ""},
         "tolerations": [{"key": _CONTROL_PLANE, "operator": "Exists", "effect": "NoSchedule"}],
-        "affinity": {"podAntiAffinity": spread},
+        "affinity": {
+            "nodeAffinity": {_PREFERRED: [{"weight": 100, "preference": control_plane}]},
+            "podAntiAffinity": {_PREFERRED: [{"weight": 100, "podAffinityTerm": other_node}]},
+        },
         "containers": [container],
         "volumes": [{"name": "certs", "emptyDir": {}}],
     }

@@ -24,7 +24,6 @@ from .._cluster.expiry import (
     KUBELET_CLIENT,
     KUBELET_PORT,
     KUBELET_SERVING,
-    KUBELET_SIGNED,
     describe,
     is_due,
     parse_certificate,
@@ -72,8 +71,6 @@ def inspect(host: Host, settings: Settings) -> Renewal:
     due = [entry.path for entry in managed if settings.selects(entry) or certificate_files.lacks_key(host, entry.path)]
     if KUBELET_CLIENT not in found and KUBELET_CLIENT in host.read("/etc/kubernetes/kubelet.conf"):
         due.append(KUBELET_CLIENT)
-    # Otherwise the kubelet has requested the next one by itself, and only the approval can be missing.
-    due += [KUBELET_SIGNED] if settings.renew_all and KUBELET_SIGNED in found else []
     restart = list(_outdated_components(host)) if is_control_plane else []
     if KUBELET_SERVING not in due and _kubelet_is_outdated(host, settings):
         restart.append("kubelet")
@@ -158,11 +155,6 @@ def activate(host: Host, settings: Settings, renewal: Renewal) -> None:
     if host.poll(lambda: _kubelet_is_outdated(host, settings), lambda outdated: not outdated, 3, interval=0.5):
         host.run(["systemctl", "restart", "kubelet"], check=True)
         _wait_until_served(host, "kubelet", KUBELET_SERVING, settings.address, KUBELET_PORT)
-        host.clock.sleep(_PROBE_SECONDS)
-    if KUBELET_SIGNED in renewal.due:
-        # A kubelet that starts without a certificate requests one. Nothing else makes it do so early.
-        host.remove(KUBELET_SIGNED)
-        host.run(["systemctl", "restart", "kubelet"], check=True)
         host.clock.sleep(_PROBE_SECONDS)
     if KUBELET_CLIENT in renewal.due:
         control_plane.wait_for_heartbeat(host, settings.node_name, started, "a heartbeat with its new certificate")

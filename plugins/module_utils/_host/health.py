@@ -45,7 +45,7 @@ _CERTIFICATES = (
 )
 _QUERIES = (
     ("nodes,pods,leases,services,deployments,daemonsets,configmaps,serviceaccounts", "--namespace=kube-system"),
-    ("networkpolicies.networking.k8s.io,apiservices,certificatesigningrequests", "--all-namespaces"),
+    ("networkpolicies.networking.k8s.io,apiservices", "--all-namespaces"),
     ("events", "--all-namespaces", "--field-selector=reason=FailedCreatePodSandBox"),
 )
 
@@ -159,6 +159,7 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
         if result.rc:
             return ClusterHealth(error=result.error.splitlines()[-1])
         objects += json.loads(result.stdout)["items"]
+    objects += _items(host, "/apis/certificates.k8s.io/v1/certificatesigningrequests", "CertificateSigningRequest")
     state = cluster_health(
         objects, now, _pending_pods(host) if any(item["kind"] == "Event" for item in objects) else ()
     )
@@ -168,8 +169,13 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
 
 
 def _pending_pods(host: Host) -> list[api_requests.Object]:
-    result = kubectl(host, ADMIN_CONF, "get", "--raw=/api/v1/pods?fieldSelector=status.phase%3DPending")
-    return [] if result.rc else json.loads(result.stdout)["items"]
+    return _items(host, "/api/v1/pods?fieldSelector=status.phase%3DPending", "Pod")
+
+
+def _items(host: Host, path: str, kind: str) -> list[api_requests.Object]:
+    """Return nothing if the list is too long to read in time, because that must not hide all other results."""
+    result = kubectl(host, ADMIN_CONF, "get", f"--raw={path}")
+    return [] if result.rc else [{**item, "kind": kind} for item in json.loads(result.stdout)["items"]]
 
 
 def _denied(host: Host, objects: Iterable[api_requests.Object]) -> tuple[str, ...]:

@@ -9,12 +9,13 @@ import json
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from .._cluster.kubelet_csrs import CONFIG_MAP, SIGNER, is_pending, rejection
+from .._cluster.kubelet_csrs import CONFIG_MAP, SIGNER, Object, newest_pending, rejection
 from .control_plane import kubectl
 from .host import Host
 
 _CONFIG_MAP = ("configmap", CONFIG_MAP, "--namespace=kube-system")
-_PATH = f"/apis/certificates.k8s.io/v1/certificatesigningrequests?fieldSelector=spec.signerName={SIGNER}"
+_PATH = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
+_SELECTOR = f"spec.signerName={SIGNER}"
 
 
 class Approval(NamedTuple):
@@ -40,32 +41,22 @@ def record_names(host: Host, allowed: Mapping[str, str]) -> bool:
     return recorded != allowed
 
 
-def remove_names(host: Host, node_name: str) -> None:
-    """Approve no more certificates for a node, although its client certificate stays valid."""
-    if node_name in _recorded_names(host):
-        kubectl(host, "patch", *_CONFIG_MAP, "--type=merge", f"--patch={json.dumps({'data': {node_name: None}})}")
-
-
 def approve(host: Host) -> Approval:
     """Approve the pending CSRs that match the ConfigMap. Deny none, because another approver may know more."""
-    pending = list(filter(is_pending, json.loads(kubectl(host, "get", f"--raw={_PATH}"))["items"]))
+    pending = newest_pending(json.loads(kubectl(host, "get", f"--raw={_PATH}?fieldSelector={_SELECTOR}"))["items"])
     allowed = _recorded_names(host) if pending else {}
-    result = Approval([], [])
-    for csr in pending:
-        if reason := rejection(csr, allowed):
-            result.rejections.extend({reason} - set(result.rejections))
-            continue
+    reasons = {csr["metadata"]["name"]: rejection(csr, allowed) or _send_approval(host, csr) for csr in pending}
+    return Approval([name for name in reasons if not reasons[name]], sorted(set(reasons.values()) - {""}))
+
+
+def _send_approval(host: Host, csr: Object) -> str:
+    """Return the error, or "". Unlike `kubectl certificate approve`, this fails if the CSR has been replaced."""
+    status = {"conditions": [{"type": "Approved", "status": "True", "reason": "MatchesInventory"}]}
+    body = {"apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", **csr, "status": status}
+    path = f"{_PATH}/{csr['metadata']['name']}/approval"
+    try:
         if not host.check_mode:
-            # Unlike `kubectl certificate approve`, this fails if the CSR has been replaced since it was checked.
-            condition = {"type": "Approved", "status": "True", "reason": "MatchesInventory"}
-            path = f"{_PATH.partition('?')[0]}/{csr['metadata']['name']}/approval"
-            body = {"apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", **csr}
-            body["status"] = {"conditions": [condition]}
-            try:
-                kubectl(host, "replace", f"--raw={path}", "--filename=-", stdin=json.dumps(body))
-            except OSError as error:
-                if "(Conflict)" not in str(error.strerror) and "(NotFound)" not in str(error.strerror):
-                    raise
-                continue  # The timer of another node was faster.
-        result.approved.append(csr["metadata"]["name"])
-    return result
+            kubectl(host, "replace", f"--raw={path}", "--filename=-", stdin=json.dumps(body))
+    except OSError as error:
+        return f"{csr['metadata']['name']}: {error.strerror}"
+    return ""

@@ -12,7 +12,6 @@ from .._cluster.drain import CORDON_ANNOTATION, Blocker, Object, blockers, has_m
 from .._kube.api.errors import InputError, Problem
 from .control_plane import WAIT_SECONDS, kubectl, wait_for
 from .host import Host
-from .kubelet_csrs import remove_names
 
 BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
 # Kubernetes documentation, "Non-graceful node shutdown handling" (stable since 1.28).
@@ -105,7 +104,6 @@ class Node(NamedTuple):
         """Delete the Node of a host that runs no containers, and its pods. Return whether it existed."""
         exists = bool(kubectl(self.host, "get", "node", self.name, "--ignore-not-found", "--output=name"))
         if exists and not self.host.check_mode:
-            remove_names(self.host, self.name)
             self.set_out_of_service()
             # Without the Node and its taint, Kubernetes waits 6 minutes before it detaches a volume by force.
             if names := self.host.poll(self._attachments, lambda names: not names, WAIT_SECONDS, interval=2):

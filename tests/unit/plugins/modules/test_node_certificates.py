@@ -82,14 +82,15 @@ def test_o16_only_a_self_signed_kubelet_certificate_is_due(node, config, expecte
     assert [API_SERVER, *expected] == due(node, 90)
 
 
-def test_o16_a_signed_kubelet_certificate_is_replaced_only_on_request(node):
+def test_o16_a_signed_kubelet_certificate_replaces_the_self_signed_one(node):
     add_certificate(node, KUBELET_SERVING.removesuffix(".crt"))
     node.write(KUBELET_SIGNED, node.read(KUBELET_SERVING))
     node.write("/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf", "serverTLSBootstrap: true")
 
-    forced = node.run_module(node_certificates, step="inspect", renew_all=True, **NODE)["renewal"]["due"]
+    result = node.run_module(node_certificates, step="inspect", renew_all=True, **NODE)
 
-    assert ([API_SERVER], [API_SERVER, KUBELET_SIGNED]) == (due(node, 90), forced)
+    assert [KUBELET_SIGNED] == [entry["path"] for entry in result["certificates"] if "kubelet" in entry["path"]]
+    assert [API_SERVER] == result["renewal"]["due"]
 
 
 def test_o17_a_renewed_kubeconfig_trusts_all_cas_on_disk(node):

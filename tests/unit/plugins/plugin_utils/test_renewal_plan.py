@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.expiry import KUBELET_SIGNED
 from ansible_collections.quorum.kube.plugins.plugin_utils.renewal_plan import plan_renewal, problems
 
 TOPOLOGY = {"bootstrap": "kubeadm", "etcd_mode": "stacked", "control_plane": ["m1", "m2"], "preflight_ignore": []}
@@ -23,13 +22,11 @@ def state(unhealthy=(), ahead=0, **renewal):
 
 
 DUE, EXPIRED, BROKEN = state(due=["a"]), state(due=["a"], expired=True), state(unhealthy=["kube-scheduler"])
-SIGNED = state(due=[KUBELET_SIGNED])
 CASES = {
     "nothing is due": ({"m1": state(), "m2": BROKEN}, ""),
     "the control plane comes first": ({"n1": DUE, "m2": DUE}, "renew m2, renew n1"),
     "O15: new files and an old process": ({"m1": state(restart=["kube-scheduler"])}, "renew m1"),
     "a repeated run stops at the broken node": ({"m1": DUE, "m2": BROKEN}, "renew m2, renew m1"),
-    "O16: one kubelet waits at a time": ({"m2": SIGNED, "n1": SIGNED}, "renew m2, approve m2, renew n1, approve m2"),
     "O14: everything has expired": ({"m1": EXPIRED, "m2": EXPIRED}, "issue m1, issue m2, renew m1, renew m2"),
 }
 
@@ -37,12 +34,6 @@ CASES = {
 @pytest.mark.parametrize(("states", "expected"), CASES.values(), ids=CASES)
 def test_order(states, expected):
     assert expected == ", ".join(f"{step} {host}" for host, step in plan_renewal(states, TOPOLOGY).steps)
-
-
-def test_o16_a_kubelet_keeps_its_certificate_if_no_host_can_approve_the_next():
-    states = {"n1": SIGNED}
-
-    assert ["n1"] == [problem.place for problem in problems(states, TOPOLOGY, plan_renewal(states, TOPOLOGY))]
 
 
 @pytest.mark.parametrize(("ahead", "expected"), [(300, []), (301, ["m1"]), (-301, ["m1"])])

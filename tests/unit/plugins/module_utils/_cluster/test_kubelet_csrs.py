@@ -10,7 +10,12 @@ import ssl
 from ipaddress import ip_address
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.kubelet_csrs import allowed_names, rejection
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.kubelet_csrs import (
+    SIGNER,
+    allowed_names,
+    newest_pending,
+    rejection,
+)
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding
@@ -39,8 +44,24 @@ def pem(der):
     return ssl.DER_cert_to_PEM_cert(der).replace("CERTIFICATE", "CERTIFICATE REQUEST")
 
 
-def reason(text, user="system:node:n1"):
-    return rejection({"spec": {"username": user, "request": base64.b64encode(text.encode())}}, ALLOWED)
+def csr(text="", user="system:node:n1", name="csr-1", second=0):
+    spec = {"signerName": SIGNER, "username": user, "request": base64.b64encode(text.encode())}
+    return {"metadata": {"name": name, "creationTimestamp": f"2030-01-01T00:00:{second:02}Z"}, "spec": spec}
+
+
+def reason(*args, **fields):
+    return rejection(csr(*args, **fields), ALLOWED)
+
+
+def test_m11_a_flood_from_one_node_does_not_displace_another():
+    first, flood = csr(user="system:node:n2"), [csr(second=second) for second in range(1, 60)]
+
+    assert [*flood[:-9:-1], first] == newest_pending([first, *flood])
+
+
+@pytest.mark.parametrize("name", ["a?", "a\0", "a" * 254])
+def test_m11_the_name_of_a_request_cannot_alter_the_url_of_its_approval(name):
+    assert "n1 requests a certificate that is not a kubelet's" == reason(pem(request(NAME)), name=name)
 
 
 def test_m11_a_node_gets_its_own_name_and_addresses():
