@@ -95,7 +95,8 @@ def repository(tmp_path_factory):
 @pytest.fixture
 def rocky(host, repository, monkeypatch):
     """Return a host with the old packages. Its repository has the excludes that pkgs.k8s.io documents."""
-    options = {"dnf": f"--installroot={host.root} --releasever=9", "rpm": f"--root={host.root}"}
+    plugins = "--disableplugin='*' --enableplugin=download"  # Debian's plugin `local` copies packages to the machine.
+    options = {"dnf": f"--installroot={host.root} --releasever=9 {plugins}", "rpm": f"--root={host.root}"}
     for name, flags in options.items():
         host.write(f"/usr/sbin/{name}", f'#!/bin/sh\nexec {shutil.which(name)} {flags} "$@"\n', 0o755)
     for name in ("env", "sh"):
