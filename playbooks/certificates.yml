@@ -58,7 +58,7 @@
       run_once: true
       when: __topology.bootstrap == 'kubeadm'
       block:
-        - name: Sign on the first control plane node with a working API
+        - name: Sign the kubelets' requests on a control plane node
           quorum.kube.kubelet_certificates:
             nodes: "{{ __topology.kubelets }}"
             expected_nodes: >-

@@ -36,17 +36,15 @@
       loop: "{{ groups.all }}"
       changed_when: true
 
-    - name: Wait for the requests of the kubelets, and for their pods
+    # Before 1.35, a restart of the kubelet makes its pods unready until their next probe.
+    - name: Wait for the workload
       ansible.builtin.command:
         argv: "{{ on_first + [script] }}"
       vars:
         script: |
           sleep 10
-          test $({{ kubectl }} get csr | grep -c Pending) = {{ groups.all | length }}
           {{ kubectl }} wait pods --all --for=condition=Ready --timeout=60s
       changed_when: false
-      retries: 3
-      delay: 0
 
     - name: Start the load
       ansible.builtin.include_tasks: steps/load.yml

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ..module_utils._cluster import clocks
-from ..module_utils._cluster.expiry import KUBELET_CLIENT, RENEW, describe, expiring
+from ..module_utils._cluster.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring, is_due
 from ..module_utils._cluster.health import Certificate
 from ..module_utils._kube.api.errors import Problem
 from .status.certificates import read_admin_certificate, timestamp
@@ -88,6 +88,11 @@ def render(states: States, topology: Mapping[str, Any], plan: Plan, now: float) 
     ]
     steps = [f"renew the certificates of etcd on {', '.join(plan.etcd)}"] if plan.etcd else []
     steps += [f"{step.host}: {_describe(step, states[step.host], plan)}" for step in plan.steps]
+    steps += [
+        f"{name}: approve the kubelet's request for a serving certificate"
+        for name, entries in by_host.items()
+        if managed and any(entry.path == KUBELET_SIGNED and is_due(entry, before_days) for entry in entries)
+    ]
     lines = ["plan:", *(f"  {step}" for step in steps)] if steps else ["nothing to renew on the hosts"]
     return "\n".join([*table(["host", "certificate", "valid until", ""], rows), "", *notes, *lines])
 
