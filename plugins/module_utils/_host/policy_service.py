@@ -123,6 +123,10 @@ class Enforcer:
         return Mirror(path, partial(kubelet_client, self._host), parse, self.changed.set)
 
 
+def _text(error: OSError) -> str:
+    return f"{error.filename or 'the host'}: {error.strerror}".partition("\n")[0]
+
+
 def _notify(message: str) -> None:
     """Send a message to systemd (sd_notify(3))."""
     if address := os.environ.get("NOTIFY_SOCKET"):
@@ -136,7 +140,7 @@ def main(log: Callable[[str], None]) -> int:
     try:
         load(host, host.read(RULES) or host.read(BOOT_RULES) or NO_TABLE)
     except OSError as error:
-        log(f"failed to load the saved rules: {error.strerror}")
+        log(f"failed to load the saved rules: {_text(error)}")
     _notify("READY=1")  # At boot, the kubelet waits for this.
     enforcer, previous = Enforcer(host, Node(sys.argv[1], ipaddress.ip_network(sys.argv[2]))), ""
     while True:
@@ -145,7 +149,7 @@ def main(log: Callable[[str], None]) -> int:
         try:
             status, timeout = enforcer.update(), None
         except OSError as error:
-            status, timeout = f"failed to load the rules: {error.strerror}".partition("\n")[0], _RETRY_SECONDS
+            status, timeout = f"failed to load the rules: {_text(error)}", _RETRY_SECONDS
         if status != previous:
             log(status)
             _notify(f"STATUS={status}")

@@ -73,8 +73,9 @@ def policy_losses() -> Iterator[Loss]:
     """Find lost rules of NetworkPolicies. Their service locks the directory while it replaces or deletes them."""
     table = ("nft", "--terse", "list", "table", "inet", "quorum_kube_policy")
     if POLICY_RULES.exists() and "drop" not in output(*table):
-        load = ("flock", str(POLICY_RULES.parent), "nft", "--file", str(POLICY_RULES))
-        yield Loss("the nftables table quorum_kube_policy", load)
+        # With a path, flock would create a file in place of a directory that a run has just removed.
+        load = f"exec 9<{POLICY_RULES.parent} && flock 9 && nft --file {POLICY_RULES}"
+        yield Loss("the nftables table quorum_kube_policy", ("sh", "-c", load))
 
 
 def bridge_losses() -> Iterator[Loss]:
