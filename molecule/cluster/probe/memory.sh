@@ -24,6 +24,8 @@ shrink() {
 restore() {
     echo "$unlimited" | "${view[@]}" tee "$limit"
     umount /proc/meminfo
+    while "${view[@]}" grep -q ' /proc/meminfo ' /proc/mounts; do "${view[@]}" umount /proc/meminfo; done
 }
 
 pods_limit_and_peak() { "${view[@]}" cat "${pods[@]}"; }
+pods_cgroup() { dirname "${pods[0]}"; }

@@ -8,6 +8,7 @@ import time
 from typing import NamedTuple
 
 import pytest
+import yaml
 from cluster import (
     ADDRESSES,
     CONTROL_PLANE,
@@ -30,6 +31,8 @@ from cluster import (
 
 MIB = 2**20
 WATCH = "quorum-kube-network-watch"
+MEMORY = (HERE / "memory.sh").read_text()
+PROCESSES = "pidof etcd haproxy containerd kubelet; systemctl show keepalived --property=MainPID"
 BOTH_REPLICAS = """
 from urllib.request import urlopen
 print(len({urlopen("http://web.default.svc.cluster.local.", timeout=2).read() for count in range(30)}))
@@ -43,7 +46,7 @@ def probe_pods():
     kubectl("apply", f"--filename={HERE}/pods.yml")
     kubectl("rollout", "status", "daemonset/probe", "--timeout=120s")
     yield
-    kubectl("delete", "daemonset/probe", "--wait=false")
+    kubectl("delete", "daemonset/probe", "--wait=false", "--ignore-not-found")
 
 
 def test_h1_no_pod_takes_the_vip_away():
@@ -206,23 +209,22 @@ def test_l5_a_shutdown_runs_the_hooks_of_pods():
     assert "pre-stop" == on("node-2", "ls /var/tmp/probe")
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def small_host():
     """Give master-1 2 GiB of memory. Yield a command that prints the limit and the peak usage of all its pods."""
-    script = (HERE / "memory.sh").read_text()
-    on("master-1", f"{script}\nshrink {2048 * MIB}")
-    yield f"{script}\npods_limit_and_peak"
-    on("master-1", f"{script}\nrestore")
+    command = f"{MEMORY}\npods_limit_and_peak"
+    on("master-1", f"{MEMORY}\nshrink {2048 * MIB}")
+    playbook("quorum.kube.kubeadm", "--limit=master-1", "--tags=kubeadm_run")
+    wait_for("the reservations", lambda: int(on("master-1", command).split()[0]) < 1536 * MIB, 60)
+    yield command
+    on("master-1", f"{MEMORY}\nrestore")
     server = f"--server=https://{ADDRESSES['master-1']}:6443"
     wait_for("the API server", lambda: kubectl(server, "get", "--raw=/readyz", check=False) == "ok")
 
 
 def test_h3_a_pod_that_fills_the_memory_dies_before_the_host_runs_out(small_host):
     """This shows the reservations. Of the OOM scores it shows only the setting: a container may not lower them."""
-    processes = "pidof etcd haproxy containerd kubelet; systemctl show keepalived --property=MainPID"
-    playbook("quorum.kube.kubeadm", "--limit=master-1", "--tags=kubeadm_run")
-    wait_for("the reservations", lambda: int(on("master-1", small_host).split()[0]) < 1536 * MIB, 60)
-    before = on("master-1", processes)
+    before = on("master-1", PROCESSES)
     fill = f"open('/shared/filling', 'w'); blocks = [b'x' * {MIB} for count in range(2560)]"
     killed = "test -e /var/tmp/probe/filling && ! pgrep --full 'blocks [=]' && echo killed"
     command = python_in_pod("master-1", fill)
@@ -237,5 +239,82 @@ def test_h3_a_pod_that_fills_the_memory_dies_before_the_host_runs_out(small_host
     print(f"\nthe pods of a host with 2048 MiB were stopped at {peak} MiB")
 
     assert limit - 100 <= peak <= limit + 1
-    assert before == on("master-1", processes)
+    assert before == on("master-1", PROCESSES)
     assert ["-998"] * 3 == on("master-1", "systemctl show etcd haproxy keepalived -P OOMScoreAdjust").split()
+
+
+def python_pod(name, code, resources, cgroup=None):
+    """Return a pod on master-1 that borrows Python like the probe. With a cgroup to read, it is never evicted."""
+    probe = yaml.safe_load((HERE / "pods.yml").read_text())["spec"]["template"]["spec"]
+    container = {key: probe["containers"][0][key] for key in ("name", "image", "volumeMounts")}
+    container |= {"command": ["/usr/bin/python3", "-c", code], "resources": resources}
+    spec = {**probe, "containers": [container], "nodeName": "master-1", "terminationGracePeriodSeconds": 1}
+    if cgroup:
+        container["volumeMounts"].append({"name": "pods", "mountPath": "/pods", "readOnly": True})
+        spec["volumes"].append({"name": "pods", "hostPath": {"path": cgroup}})
+        spec["priorityClassName"] = "system-node-critical"
+    else:
+        spec["restartPolicy"] = "Never"  # A pod that the kernel kills must not count as evicted.
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"app": "fill"}}, "spec": spec}
+
+
+@pytest.fixture
+def create_pod(small_host, tmp_path):
+    def create(*args, **options):
+        (tmp_path / "pod.json").write_text(json.dumps(python_pod(*args, **options)))
+        kubectl("create", f"--filename={tmp_path}/pod.json")
+
+    def has_pressure():
+        return "memory-pressure" in kubectl("get", "node/master-1", "--output=jsonpath={.spec.taints}")
+
+    # The probe would come back after each eviction, and always rank before a pod within its requests.
+    kubectl("delete", "daemonset/probe", "--ignore-not-found")
+    yield create
+    kubectl("delete", "pods", "--selector=app=fill")
+    on("master-1", "systemctl restart kubelet")  # Otherwise, the taint stays for 5 minutes.
+    wait_for("the end of the memory pressure", lambda: not has_pressure(), 60)
+
+
+def predict_eviction(usage, directory):
+    """Wait until the kubelet's stats show the usage of the pods, and return the order of eviction_info."""
+
+    def is_measured():
+        # On a busy machine, the kubelet sometimes has no stats of its file system, and returns an error.
+        summary = kubectl("get", "--raw=/api/v1/nodes/master-1/proxy/stats/summary", check=False) or '{"pods": []}'
+        (directory / "summary.json").write_text(summary)
+        found = {pod["podRef"]["name"]: pod.get("memory", {}) for pod in json.loads(summary)["pods"]}
+        return all(found.get(name, {}).get("workingSetBytes", 0) >= mib * MIB for name, mib in usage.items())
+
+    wait_for("the stats of the pods", is_measured, 90)
+    (directory / "pods.json").write_text(kubectl("get", "pods", "--selector=app=fill", "--output=json"))
+    playbook(HERE / "predict.yml", f"--extra-vars=directory={directory}")
+    return (directory / "order").read_text().split()
+
+
+def test_h3_the_kubelet_evicts_in_the_predicted_order_and_the_host_keeps_responding(create_pod, tmp_path):
+    usage = {"best-effort": 60, "burstable": 140, "guaranteed": 180}
+    resources = {
+        "burstable": {"requests": {"memory": "16Mi"}},
+        "guaranteed": {"limits": {"cpu": "250m", "memory": "256Mi"}},
+    }
+    before, start = on("master-1", PROCESSES), int(time.time())
+    for name, mib in usage.items():
+        create_pod(name, f"import signal; block = b'x' * {mib * MIB}; signal.pause()", resources.get(name, {}))
+    predicted = predict_eviction(usage, tmp_path)
+
+    def all_are_evicted():
+        on("master-1", "for url in 2381/health 10248/healthz; do curl -fsS --max-time 10 127.0.0.1:$url; done")
+        assert "ssh-ed25519" in run("ssh-keyscan", "-T10", "-ted25519", ADDRESSES["master-1"])
+        return len(usage) == sum(pod["status"].get("reason") == "Evicted" for pod in get("pods", "--selector=app=fill"))
+
+    create_pod("ballast", (HERE / "ballast.py").read_text(), {}, cgroup=on("master-1", f"{MEMORY}\npods_cgroup"))
+    wait_for("the evictions", all_are_evicted, 180)
+    log = on("master-1", f"journalctl --unit=kubelet --output=cat --since=@{start} --grep='Eviction manager: pod '")
+    evicted = [name for name in dict.fromkeys(re.findall(r'pod="default/([\w-]+)"', log)) if name in usage]
+    classes = [pod["status"]["qosClass"] for pod in get("pods", *usage)]
+    print(f"\nthe kubelet evicted {', '.join(evicted)}; the test took {time.time() - start:.0f} s")
+
+    assert ["BestEffort", "Burstable", "Guaranteed"] == classes
+    # The excess over the request decides, not the class.
+    assert ["burstable", "best-effort", "guaranteed"] == predicted == evicted
+    assert before == on("master-1", PROCESSES)
