@@ -1,7 +1,7 @@
 # Every command sets up what it needs and works on a fresh clone; `make help` lists them.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo docs defaults test test-all lint unit integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos bench assets lab-up lab-down clean
+.PHONY: help demo docs defaults test test-all lint unit integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
 # Only from the command line: the environment may have VERSION or STEPS for other purposes.
 ifeq ($(origin VERSION),command line)
@@ -70,6 +70,10 @@ scenarios: ## Run all molecule scenarios, several labs in parallel
 chaos: ## Inject random faults into the demo's cluster, under load (SEED=7 repeats a run, FAULTS=3 shortens it)
 	@.ci/pipeline chaos
 	@.ci/demo chaos
+
+conformance: ## Run Kubernetes' conformance and NetworkPolicy tests on the demo's cluster (FOCUS=regex selects, RESUME=yes continues)
+	@.ci/pipeline conformance
+	@.ci/demo conformance
 
 bench: ## Run the benchmarks that need no lab, and check their limits (only one: make bench NAME=gate)
 	@$(WITH_PROGRESS) .ci/bench $(NAME)

@@ -121,6 +121,13 @@ TEST_ALL = (
 
 PLANS = {
     "chaos": (*DEMO_LAB, Step("cluster", ".ci/demo chaos_cluster", ["python", "programs", "hosts"])),
+    "conformance": (
+        *DEMO_LAB,
+        Step("cluster", ".ci/demo any_cluster", ["python", "programs", "hosts"]),
+        # After the cluster, because its setup can time out beside a build.
+        Step("e2e-programs", ".ci/demo e2e_programs", ["cluster"]),
+        Step("e2e-images", ".ci/demo e2e_images", ["e2e-programs"]),
+    ),
     "demo": DEMO,
     "test": TEST,
     "test-all": TEST_ALL,

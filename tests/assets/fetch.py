@@ -11,6 +11,7 @@ Each program is looked for in this order:
 
 `images` are the container images that a cluster starts with, as archives made from the same programs.
 `cluster` is everything that a node needs. `cluster@1.36.3` and `images@1.36.3` select a Kubernetes version.
+`e2e` is Kubernetes' end-to-end tests, ginkgo, and an archive of the images that the conformance tests run.
 
 A program without @VERSION has the version that is pinned in quorum_assets/projects.py, unless you set:
 
@@ -35,13 +36,16 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from quorum_assets import golang, images, local, versions
+from quorum_assets import e2e, golang, images, local, versions
 from quorum_assets.console import AssetError, say
 from quorum_assets.projects import COREDNS, KUBERNETES, METRICS_SERVER, PROJECTS, Project
 
 DEFAULT_PROGRAMS = ("etcd", "etcdctl", "kube-apiserver", "kube-scheduler", "kubectl")
 IMAGES = "images"
-OWNERS = {program: project for project in PROJECTS for program in project.programs} | {IMAGES: KUBERNETES}
+E2E = "e2e"
+# These are made from other programs, and have a directory of their own for each Kubernetes version.
+COMPOSED = dict.fromkeys((IMAGES, E2E), KUBERNETES)
+OWNERS = {program: project for project in PROJECTS for program in project.programs} | COMPOSED
 # What a host needs to be a node, and a control plane.
 GROUPS = {
     "cluster": (
@@ -63,7 +67,7 @@ class Asset:
     version: str
 
     def folder(self, cache: Path) -> Path:
-        return cache / f"{IMAGES if self.program == IMAGES else self.project.name}-{self.version}"
+        return cache / f"{self.program if self.program in COMPOSED else self.project.name}-{self.version}"
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -98,7 +102,7 @@ def main(arguments: Sequence[str]) -> int:
 
 def local_folder(word: str) -> Path | None:
     """Return the directory of KUBERNETES_ASSETS that has this program, unless a version is requested."""
-    if word == IMAGES or word not in OWNERS or versions.requested_version(OWNERS[word]):
+    if word in COMPOSED or word not in OWNERS or versions.requested_version(OWNERS[word]):
         return None
     binary = local.find(word)
     return binary.parent if binary else None
@@ -126,6 +130,7 @@ def cache_folder() -> Path:
 def fetch_all(assets: Sequence[Asset], cache: Path) -> None:
     """Put the missing programs into the cache, all projects in parallel, and then write the images."""
     contents = {asset: programs_of_images(asset.version, cache) for asset in assets if asset.program == IMAGES}
+    contents |= {asset: [asset_of("etcd", cache)] for asset in assets if asset.program == E2E}
     missing: dict[Path, list[Asset]] = {}
     for asset in dict.fromkeys(each for wanted in assets for each in contents.get(wanted, [wanted])):
         local.sync(asset.folder(cache) / asset.program, asset.version)
@@ -140,7 +145,10 @@ def fetch_all(assets: Sequence[Asset], cache: Path) -> None:
     for asset, programs in contents.items():
         paths = {each.program: each.folder(cache) / each.program for each in programs}
         with locked(cache, asset.folder(cache).name):
-            images.make(paths, {each.project.name: each.version for each in programs}, asset.folder(cache), cache)
+            if asset.program == E2E:
+                e2e.make(asset.version, paths["etcd"], asset.folder(cache), cache)
+            else:
+                images.make(paths, {each.project.name: each.version for each in programs}, asset.folder(cache), cache)
 
 
 def is_cached(asset: Asset, cache: Path) -> bool:

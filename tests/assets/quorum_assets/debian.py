@@ -55,6 +55,19 @@ class DebianPackages:
                 install(binary, folder / program)
 
 
+def unpack(packages: Sequence[str], root: Path) -> None:
+    """Unpack the packages and all their dependencies into the directory."""
+    apt = _apt()
+    if apt is None:
+        raise AssetError(f"cannot get {', '.join(packages)} (expected apt and a mirror that has Debian {SUITE})")
+    archives = root / "archives"
+    (archives / "partial").mkdir(parents=True)
+    options = ["--yes", "--download-only", "--no-install-recommends", f"-o=Dir::Cache::Archives={archives}"]
+    apt.get(["install", *options, *packages], archives, ", ".join(packages))
+    for archive in archives.glob("*.deb"):
+        subprocess.run(["dpkg-deb", "--extract", archive, root], check=True)
+
+
 def usable_version(control: str) -> str | None:
     """Return the upstream version in the output of `apt-cache show`; None for a prerelease or a newer glibc."""
     version = re.search(r"^Version: (?:\d+:)?(\d+\.\d+\.\d+)(?:[-+]|~ds)", control, re.MULTILINE)

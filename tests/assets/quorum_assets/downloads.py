@@ -59,6 +59,8 @@ def download_archive(url: str, sums_url: str, members: Mapping[str, str], folder
         return False
     file = url.rpartition("/")[2]
     sums = {words[1].lstrip("*"): words[0] for words in map(str.split, published.splitlines()) if len(words) == 2}
+    if len(published.split()) == 1:  # Kubernetes publishes the sum without the name of the file.
+        sums = {file: published.strip()}
     if file not in sums:
         raise AssetError(f"{sums_url} has no sum for {file}")
     archive = folder / f".{file}.part"

@@ -59,17 +59,20 @@ class Go:
             return answer.read()
 
     def build(self, program: str, folder: Path, words: Sequence[str], output: Path) -> None:
-        """Run a long build, and print how many of its packages are compiled."""
+        """Run a long build, and print how many of its packages are compiled. NAME.test is a package's tests."""
+        is_test = program.endswith(".test")
         # Packages that an earlier build has compiled are not stale.
-        stale = ["list", "-mod=mod", "-trimpath", "-deps", "-f", "{{if .Stale}}{{.ImportPath}}{{end}}", *words]
-        total = len(self.run(folder, stale).split())
+        stale = ["-mod=mod", "-trimpath", "-deps", "-f", "{{if .Stale}}{{.Name}}{{end}}", *words]
+        total = len(self.run(folder, ["list", f"-test={is_test}", *stale]).split())
         log = self.work / f"{folder.name}-{program}.log"
+        # `go test` cannot print the names of the packages, only its commands.
+        verb, mark = (["test", "-c", "-vet=off", "-x"], "/compile -o ") if is_test else (["build", "-v"], "\n")
 
         def progress() -> str:
-            return f"building {program}: {len(log.read_text(errors='replace').splitlines())} of {total} packages"
+            return f"building {program}: {log.read_text(errors='replace').count(mark)} of {total} packages"
 
         started = time.monotonic()
-        command = [self.program, "build", "-mod=mod", "-trimpath", "-v", "-o", str(output), *words]
+        command = [self.program, *verb, "-mod=mod", "-trimpath", "-o", str(output), *words]
         watch(command, log, progress, cwd=folder, env=self.environment)
         say(f"built {program} ({time.monotonic() - started:.0f} s)")
 
@@ -122,13 +125,7 @@ def scratch_module(source: Path, go: Go, module: str, version: str, staging: str
     """
     say(f"downloading the source of {module} {version}")
     (source / "go.mod").unlink(missing_ok=True)
-    # Download without -json first: with -json, errors go to standard output instead of the log.
-    go.run(source, ["mod", "download", f"{module}@{version}"])
-    downloaded = go.run(source, ["mod", "download", "-json", f"{module}@{version}"])
-    match = re.search(r'"Dir": "([^"]+)"', downloaded)
-    if match is None:
-        raise AssetError(f"the module proxy has no {module} {version}")
-    origin = Path(match.group(1))
+    origin = module_directory(source, go, module, version)
     text = (origin / "go.mod").read_text()
     text = re.sub(r"^module .*$", "module quorum.invalid/programs", text, flags=re.MULTILINE)
     if staging:
@@ -136,6 +133,17 @@ def scratch_module(source: Path, go: Go, module: str, version: str, staging: str
         text = re.sub(r"(\s)v0\.0\.0(\s|$)", rf"\g<1>{staging}\g<2>", text)
     (source / "go.mod").write_text(f"{text}\nrequire {module} {version}\n")
     (source / "go.sum").write_text((origin / "go.sum").read_text() + PINNED_MODULES.read_text())
+
+
+def module_directory(source: Path, go: Go, module: str, version: str) -> Path:
+    """Download a module, and return the directory with its files."""
+    # Download without -json first: with -json, errors go to standard output instead of the log.
+    go.run(source, ["mod", "download", f"{module}@{version}"])
+    downloaded = go.run(source, ["mod", "download", "-json", f"{module}@{version}"])
+    match = re.search(r'"Dir": "([^"]+)"', downloaded)
+    if match is None:
+        raise AssetError(f"the module proxy has no {module} {version}")
+    return Path(match.group(1))
 
 
 def linker_flags(values: Mapping[str, str]) -> list[str]:
