@@ -264,22 +264,28 @@ def create_pod(small_host, tmp_path):
         (tmp_path / "pod.json").write_text(json.dumps(python_pod(*args, **options)))
         kubectl("create", f"--filename={tmp_path}/pod.json")
 
-    def has_pressure():
-        return "memory-pressure" in kubectl("get", "node/master-1", "--output=jsonpath={.spec.taints}")
+    def restart_kubelet():
+        # If the root is an overlay, cAdvisor measures it at the last bind mount that it has seen at its start.
+        # Without that subPath mount of a pod, the kubelet has no stats, and evicts nothing.
+        mounts = "cat /proc/$(pidof kubelet)/mounts"
+        wait_for("the removal of the pods", lambda: "volume-subpaths" not in on("master-1", mounts), 60)
+        on("master-1", "systemctl restart kubelet")
 
     # The probe would come back after each eviction, and always rank before a pod within its requests.
     kubectl("delete", "daemonset/probe", "--ignore-not-found")
+    restart_kubelet()
     yield create
     kubectl("delete", "pods", "--selector=app=fill")
-    on("master-1", "systemctl restart kubelet")  # Otherwise, the taint stays for 5 minutes.
-    wait_for("the end of the memory pressure", lambda: not has_pressure(), 60)
+    restart_kubelet()  # Otherwise, the taint stays for 5 minutes.
+    taints = ("get", "node/master-1", "--output=jsonpath={.spec.taints}")
+    wait_for("the end of the memory pressure", lambda: "memory-pressure" not in kubectl(*taints), 60)
 
 
 def predict_eviction(usage, directory):
     """Wait until the kubelet's stats show the usage of the pods, and return the order of eviction_info."""
 
     def is_measured():
-        # On a busy machine, the kubelet sometimes has no stats of its file system, and returns an error.
+        # The request fails while the kubelet starts.
         summary = kubectl("get", "--raw=/api/v1/nodes/master-1/proxy/stats/summary", check=False) or '{"pods": []}'
         (directory / "summary.json").write_text(summary)
         found = {pod["podRef"]["name"]: pod.get("memory", {}) for pod in json.loads(summary)["pods"]}
