@@ -123,7 +123,6 @@
             tasks_from: network
             apply:
               tags: kubeadm
-          when: kubeadm_network == 'routed' or kubeadm_network_manifests | length > 0
           tags: [kubeadm, kubeadm_network]
 
         - name: Set up metrics-server

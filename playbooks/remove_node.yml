@@ -121,7 +121,6 @@
       vars:
         kubeadm_source: "{{ __topology.source }}"
         kubeadm_control_plane_host: "{{ inventory_hostname }}"
-        kubeadm_network_policy: "{{ __topology.network_policy }}"
       when: __topology.network == 'routed'
 
 - name: Remove the hosts from routes and etcd settings

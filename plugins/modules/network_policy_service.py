@@ -73,7 +73,8 @@ Restart=always
 RestartSec=2
 CapabilityBoundingSet=CAP_NET_ADMIN
 NoNewPrivileges=yes
-ProtectHome=yes
+MemoryMax=1G
+ProtectHome=read-only
 ProtectSystem=full
 
 [Install]

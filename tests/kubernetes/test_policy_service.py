@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import ipaddress
+import json
 import os
 import shutil
 import socket
@@ -67,11 +68,12 @@ def point_to(host, server, credentials, *, embedded=False):
     host.write(KUBECONFIG, "".join(f"    {line}\n" for line in lines))
 
 
-def start_pod(plane, number):
+def start_pod(plane, number, *, reported=True):
     spec = {"nodeName": "here", "containers": [{"name": "c", "image": "c"}]}
     metadata = {"name": f"pod-{number}", "namespace": "default"}
     pod = must(plane.client.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}))
-    must(plane.client.replace({**pod, "status": {"podIPs": [{"ip": f"10.244.1.{number}"}]}}, "status"))
+    if reported:
+        must(plane.client.replace({**pod, "status": {"podIPs": [{"ip": f"10.244.1.{number}"}]}}, "status"))
 
 
 def wait_for(condition):
@@ -114,6 +116,17 @@ def test_f9_m9_the_rules_follow_the_api_and_outlast_its_loss(plane, host, creden
         assert {3, 4, 5, 6} <= set(isolated())
     point_to(host, plane.client.address, credentials, embedded=True)
     wait_for(lambda: isolated() == [3, 4, 5, 6, 7] and enforcer.update() == "enforcing NetworkPolicies: 1")
+
+    start_pod(plane, 8, reported=False)
+    wait_for(lambda: enforcer.update() and enforcer._files is not None)
+    result = {"interfaces": [{"name": "veth8"}], "ips": [{"address": "10.244.1.8/24"}]}
+    names = [["K8S_POD_NAMESPACE", "default"], ["K8S_POD_NAME", "pod-8"]]
+    host.write("/var/lib/cni/results/quorum-kube-8-eth0", json.dumps({"cniArgs": names, "result": result}))
+    enforcer.changed.clear()
+    enforcer.wait()
+    assert 8 not in isolated(), "without its link, the entry is from before a reboot"
+    host.write("/sys/class/net/veth8", "")
+    assert [3, 4, 5, 6, 7, 8] == isolated()
 
     must(plane.client.request("DELETE", f"{POLICIES}/deny"))
     wait_for(lambda: isolated() == [])

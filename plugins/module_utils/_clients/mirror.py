@@ -30,7 +30,7 @@ class Mirror(Generic[Value]):
         parse: Returns what to keep of an object, or None.
     """
 
-    page_size = 500
+    page_size = 100
     watch_seconds = 60
     grace_seconds = 10.0  # A failover of the API takes less.
 

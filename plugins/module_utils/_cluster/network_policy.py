@@ -19,6 +19,8 @@ INGRESS, EGRESS = "ingress", "egress"
 PROTOCOLS = {"TCP": 6, "UDP": 17, "SCTP": 132}
 MAX_PORT = 65535
 
+Key = tuple[str, str]
+"""The namespace and the name of a pod."""
 Range = tuple[int, int]
 """The first and the last address or port."""
 
@@ -93,6 +95,21 @@ def parse_pod(pod: Object, ip_version: int) -> Optional[Pod]:
         ports=dict(reversed(list(_named_ports(spec)))),
         created=text(metadata.get("creationTimestamp")),
     )
+
+
+def with_sandboxes(pods: Mapping[Key, Pod], node: str, sandboxes: Mapping[Key, int]) -> list[Pod]:
+    """Return the pods, those of `node` with the addresses of their sandboxes.
+
+    The kubelet reports an address only after the containers have started and their postStart hooks have ended
+    (kubernetes/kubernetes#85966).
+    """
+    taken = set(sandboxes.values())
+    return [
+        pod._replace(address=sandboxes.get(key, None if pod.address in taken else pod.address))
+        if pod.node == node
+        else pod
+        for key, pod in pods.items()
+    ]
 
 
 def _named_ports(spec: Object) -> Iterator[tuple[tuple[int, str], int]]:

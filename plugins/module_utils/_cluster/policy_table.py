@@ -20,8 +20,18 @@ from .network_policy import EGRESS, INGRESS, BlockPeer, Pod, PodPeer, Policy, Po
 from .routed import BRIDGE
 
 TABLE = "quorum_kube_policy"
-NO_TABLE = f"table inet {TABLE}\ndelete table inet {TABLE}\n"
-"""Deletes the table if it exists."""
+NO_TABLE = "".join(f"table {family} {TABLE}\ndelete table {family} {TABLE}\n" for family in ("inet", "bridge"))
+"""Deletes the tables if they exist."""
+
+# br_netfilter does not filter tagged frames, and a pod accepts VLAN 0. Not every kernel can match the bridge's name.
+_DROP_VLAN = f"""table bridge {TABLE} {{
+    chain prerouting {{
+        type filter hook prerouting priority filter;
+        iifname "veth*" ether type {{ 8021q, 8021ad }} counter drop
+    }}
+}}
+"""
+_NEIGHBOR_DISCOVERY = "icmpv6 type { 135, 136 } ip6 hoplimit 255 accept"  # RFC 4861
 
 
 class Node(NamedTuple):
@@ -66,7 +76,6 @@ class _Compiler:
         self.owners = {pod.address: pod for pod in ranked if pod.address is not None}
         # The status of a pod on another node, which that node writes, must not open a local pod.
         self.local = {pod.address: pod for pod in ranked if pod.node == node.name and pod.address is not None}
-        self.starting = [pod for pod in ranked if pod.node == node.name and pod.address is None]
         self.by_namespace: dict[str, dict[int, Pod]] = {}
         for address, pod in self.owners.items():
             self.by_namespace.setdefault(pod.namespace, {})[address] = pod
@@ -76,28 +85,25 @@ class _Compiler:
         self.chains: dict[str, list[str]] = {}
 
     def text(self) -> str:
+        if not self.chains:
+            return ""
+        forged = f'iifname "{BRIDGE}" {self.ip} saddr != {self.subnet} counter drop'
+        sources = ["type filter hook forward priority filter;", _NEIGHBOR_DISCOVERY, forged]
         blocks = [f"    set {name} {{ {content} }}\n" for content, name in self.sets.items()]
-        for name, rules in self.chains.items():
+        for name, rules in {**self.chains, "forged_sources": sources}.items():
             blocks += [f"    chain {name} {{\n", *(f"        {rule}\n" for rule in rules), "    }\n"]
-        return f"table inet {TABLE} {{\n{''.join(blocks)}}}\n" if blocks else ""
+        return f"table inet {TABLE} {{\n{''.join(blocks)}}}\n{_DROP_VLAN}"
 
     def add_direction(self, direction: str, policies: Sequence[Policy]) -> None:
         chain, hooks, interface, field, _peer = _DIRECTIONS[direction]
         verdicts = self._verdicts(direction, policies)
-        rules = [
-            "ct state established,related accept",
-            "icmpv6 type { 135, 136 } ip6 hoplimit 255 accept",  # neighbor discovery (RFC 4861)
-        ]
+        rules = ["ct state established,related accept", _NEIGHBOR_DISCOVERY]
         if verdicts:
             # A pod cannot block itself, even if it connects through a Service.
             pairs = _braces(f"{address} . {address}" for address in verdicts)
             rules.append(f'iifname "{BRIDGE}" {self.ip} saddr . {self.ip} daddr {pairs} accept')
             rules.append(f"{self.ip} {field} vmap {_braces(map(' : '.join, verdicts.items()))}")
-        # A container runs before the API has its address. Such an address is open only if that is known to be right.
-        if self.starting and not any(_isolates(policy, pod) for pod in self.starting for policy in policies):
-            unknown = (int(self.subnet[0]) + 1, int(self.subnet[-1]) - 1)
-            rules.append(f"{self.ip} {field} {self._addresses([unknown])} accept")
-        # This also drops what would bypass a policy: broadcasts, link-local addresses and the other IP version.
+        # This drops what would bypass a policy: unknown and link-local addresses, broadcasts, the other IP version.
         self.chains[chain] = [*rules, "counter drop"]
         for hook in hooks:
             head = f"type filter hook {hook} priority filter;"
@@ -118,9 +124,13 @@ class _Compiler:
         return verdicts
 
     def _rule(self, direction: str, rule: Rule) -> Iterator[str]:
-        peers = [""] if rule.peers is None else list(self._peers(direction, rule.peers))
-        ports = [""] if rule.ports is None else list(self._ports(direction, rule.ports))
-        return (f"{peer}{port}accept" for peer in peers for port in ports)
+        """Yield a line for each peer. The ports have a chain of their own, so the text grows only linearly."""
+        verdict = "accept"
+        if rule.ports is not None:
+            ports = dict.fromkeys(self._ports(direction, rule.ports))
+            verdict = f"jump {self._chain('ports', [f'{port}accept' for port in ports])}"
+        for peer in [""] if rule.peers is None else dict.fromkeys(self._peers(direction, rule.peers)):
+            yield peer + verdict
 
     def _peers(self, direction: str, peers: Sequence[Union[PodPeer, BlockPeer]]) -> Iterator[str]:
         """Yield a match for all ipBlocks, and one for each selector, whose set other rules can share."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 import base64
 import fcntl
 import ipaddress
+import json
 import os
 import re
 import socket
@@ -15,14 +16,14 @@ import sys
 import tempfile
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import partial
-from typing import Any
+from typing import Any, Optional
 from urllib.parse import urlsplit
 
 from .._clients.https import HttpClient, tls_context
 from .._clients.mirror import Mirror
-from .._cluster.network_policy import parse_namespace, parse_pod, parse_policy
+from .._cluster.network_policy import Key, parse_namespace, parse_pod, parse_policy, with_sandboxes
 from .._cluster.policy_table import NO_TABLE, Node, policy_table
 from .host import Host
 
@@ -38,6 +39,8 @@ ENFORCING = "enforcing"
 
 _CA = "/etc/kubernetes/pki/ca.crt"
 _POLICIES = "/apis/networking.k8s.io/v1/networkpolicies"
+_SANDBOXES = "/var/lib/cni/results/quorum-kube-*"
+_SANDBOX_SECONDS = 0.05
 _BURST_SECONDS = 0.02
 _RETRY_SECONDS = 2
 
@@ -80,6 +83,30 @@ def _locked(host: Host) -> Iterator[None]:
         os.close(descriptor)
 
 
+def sandbox_addresses(host: Host) -> dict[Key, int]:
+    """Return the addresses that the CNI plugin has assigned, from the cache of libcni (cniCacheV1)."""
+    found = {}
+    for _modified, _size, path in _sandbox_files(host):
+        with suppress(ValueError, LookupError):  # The sandbox starts or ends right now.
+            entry = json.loads(host.read(path))
+            names, result = dict(entry["cniArgs"]), entry["result"]
+            links = (link["name"] for link in result["interfaces"] if "sandbox" not in link)
+            if all(host.exists(f"/sys/class/net/{link}") for link in links):  # Entries outlive a power failure.
+                address = ipaddress.ip_interface(result["ips"][0]["address"]).ip
+                found[names["K8S_POD_NAMESPACE"], names["K8S_POD_NAME"]] = int(address)
+    return found
+
+
+def _sandbox_files(host: Host) -> list[tuple[int, int, str]]:
+    """Return the time of modification, the size and the path of each, the newest last."""
+    files = []
+    for path in host.glob(_SANDBOXES):
+        with suppress(FileNotFoundError):
+            status = os.stat(host.path(path))
+            files.append((status.st_mtime_ns, status.st_size, path))
+    return sorted(files)
+
+
 class Enforcer:
     """Keeps the table current. It watches Pods and Namespaces only while a NetworkPolicy exists."""
 
@@ -87,11 +114,12 @@ class Enforcer:
         self.changed = threading.Event()
         self._host, self._node = host, node
         self._loaded = ""
+        self._files: Optional[list[tuple[int, int, str]]] = None  # of the sandboxes, while a local pod starts
         self._mirrors = [self._mirror(_POLICIES, partial(parse_policy, ip_version=node.subnet.version))]
 
     def update(self) -> str:
         """Load the rules if they have changed, and return the status for systemd."""
-        policies = self._mirrors[0].values()
+        policies, self._files = self._mirrors[0].values(), None
         self._watch_pods(needed=bool(policies))
         others = [mirror.values() for mirror in self._mirrors[1:]]
         error = next((mirror.error for mirror in self._mirrors if mirror.error), "")
@@ -99,13 +127,22 @@ class Enforcer:
             return error or "waiting for the API"
         pods, namespaces = (values or {} for values in others or [None, None])
         labels = {name: value for (_namespace, name), value in namespaces.items()}
-        rules = policy_table(self._node, policies.values(), pods.values(), labels)
+        is_starting = any(pod.node == self._node.name and pod.address is None for pod in pods.values())
+        self._files = _sandbox_files(self._host) if is_starting else None
+        current = with_sandboxes(pods, self._node.name, sandbox_addresses(self._host) if pods else {})
+        rules = policy_table(self._node, policies.values(), current, labels)
         if rules != self._loaded:
             load(self._host, rules)
             if (at_boot := policy_table(self._node, policies.values(), (), {})) != self._host.read(BOOT_RULES):
                 self._host.write(BOOT_RULES, at_boot, 0o600)
             self._loaded = rules
         return error or f"{ENFORCING} NetworkPolicies: {len(policies)}"
+
+    def wait(self) -> None:
+        """Wait until an object or the sandbox of a starting pod changes."""
+        while not self.changed.wait(None if self._files is None else _SANDBOX_SECONDS):
+            if self._files != _sandbox_files(self._host):
+                return
 
     def stop(self) -> None:
         """End the watches."""
@@ -147,13 +184,16 @@ def main(log: Callable[[str], None]) -> int:
         enforcer.changed.clear()
         start = host.clock.monotonic()
         try:
-            status, timeout = enforcer.update(), None
+            status, failed = enforcer.update(), False
         except OSError as error:
-            status, timeout = f"failed to load the rules: {_text(error)}", _RETRY_SECONDS
+            status, failed = f"failed to load the rules: {_text(error)}", True
         if status != previous:
             log(status)
             _notify(f"STATUS={status}")
             previous = status
         host.clock.sleep(min(host.clock.monotonic() - start, 1))  # leaves CPU time for others if changes never end
-        enforcer.changed.wait(timeout)
+        if failed:
+            enforcer.changed.wait(_RETRY_SECONDS)
+        else:
+            enforcer.wait()
         host.clock.sleep(_BURST_SECONDS)

@@ -39,5 +39,5 @@
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   changed_when: false
-  when: __kubeadm_readiness != ['True']
+  when: (kubeadm_network == 'routed' or kubeadm_network_manifests | length > 0) and __kubeadm_readiness != ['True']
   tags: [kubeadm, kubeadm_network]

@@ -17,8 +17,14 @@
 
 - name: Configure CoreDNS, kube-proxy and kubeadm-config
   quorum.kube.kubeadm_objects:
-    # Excluded hosts still run the service, and need their access.
-    network_policy: "{{ kubeadm_network_policy | bool or (omit if kubeadm_excluded_hosts else false) }}"
+    # Nodes that are excluded or down still run the service, and need their access.
+    network_policy: >-
+      {{ kubeadm_network_policy if kubeadm_expected_nodes and (kubeadm_network_policy | bool or not __kubeadm_others)
+         else omit }}
+  vars:
+    __kubeadm_others: >-
+      {{ (kubeadm_node_list.stdout | default('{}', true) | from_json).get('items', [])
+         | rejectattr('metadata.name', 'in', kubeadm_expected_nodes) }}
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   tags: [kubeadm, kubeadm_network]

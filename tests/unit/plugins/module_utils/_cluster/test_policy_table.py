@@ -87,6 +87,12 @@ def test_pods_with_the_same_policies_share_a_chain_and_rules_share_a_set():
     ]
 
 
+def test_the_text_does_not_multiply_peers_and_ports():
+    peers = [{"podSelector": {"matchExpressions": [{"key": f"k{n}", "operator": "DoesNotExist"}]}} for n in range(300)]
+
+    assert table(to_db(*peers, ports=[{"port": "main"}] * 300)).count("\n") < 50
+
+
 BLOCKS = st.tuples(st.integers(0, 255), st.integers(24, 32)).map(lambda block: "10.0.0.{}/{}".format(*block))
 
 
@@ -142,18 +148,18 @@ class Network:
         self.ip("node", "link add cni0 up type bridge", f"address add {address('node', version)}/{length} dev cni0")
         for name in ("web", "db", "job", "new", "far"):
             peer = f"peer name eth0 netns /proc/{os.getpid()}/fd/{self.spaces[name]}"
-            self.ip("node", f"link add v{name} up type veth {peer}")
+            self.ip("node", f"link add veth{name} up type veth {peer}")
             gateway = PREFIXES[version].format(ADDRESSES[name][0], 1)
             own = f"address add {address(name, version)}/{length} dev eth0"
             self.ip(name, "link set eth0 up", own, f"route add default via {gateway}")
             if name == "far":
                 self.ip(
                     "node",
-                    f"address add {gateway}/{length} dev vfar",
+                    f"address add {gateway}/{length} dev vethfar",
                     f"route add default via {address(name, version)}",
                 )
             else:
-                self.ip("node", f"link set v{name} master cni0", f"link set v{name} type bridge_slave hairpin on")
+                self.ip("node", f"link set veth{name} master cni0", f"link set veth{name} type bridge_slave hairpin on")
         self.ip("out", f"address add {address('out', version)} dev eth0")
         self.ip("db", "address add fe80::3/64 dev eth0")
         service, db = address("service", version), address("db", version)
@@ -332,7 +338,12 @@ CASES = {
         "web db 80",
     ),
     "unknown address": (CLOSED, [], "node new 80", "web new 80, new far 80"),
-    "an open pod starts": (CLOSED, [pod("web", at="")], "web new 80, new far 80", "new db 80, web link-local 80"),
+    "a starting pod opens no address": (
+        CLOSED,
+        [pod("web", at="")],
+        "",
+        "web new 80, new far 80, new db 80, web link-local 80",
+    ),
     "an isolated pod starts, too": (CLOSED, [pod("web", at=""), pod("db", at="")], "", "web new 80, new far 80"),
     "an isolated pod restarts": (CLOSED, [pod("web", at=""), pod("db", status=NO_SANDBOX)], "", "web new 80"),
     "odd objects": (ODD, [], "web job 80", "web db 80, out db 80"),
@@ -350,6 +361,41 @@ def test_f9_m9_connections(network, policies, pods, allowed, denied):
     network.load(table(policies, [*PODS, *pods], network.version))
 
     assert expected == {probe: network.connects(probe, 5 if passes else 0.03) for probe, passes in expected.items()}
+
+
+@pytest.mark.parametrize("tags", [[0x8100], [0x88A8], [0x8100, 0x8100]], ids=["802.1Q", "802.1ad", "two tags"])
+def test_a_vlan_tag_bypasses_no_policy(network, tags):
+    def arrives(rules, seconds):
+        network.load(rules)
+        with ExitStack() as stack:
+            with network.inside("db"):
+                listener = stack.enter_context(socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(0x88B5)))
+            with network.inside("web"):
+                sender = stack.enter_context(socket.socket(socket.AF_PACKET, socket.SOCK_RAW))
+                header = b"\xff" * 6 + b"\x02" * 6 + b"".join(struct.pack("!HH", tag, 0) for tag in tags)
+                sender.sendto(header + b"\x88\xb5" + bytes(46), ("eth0", 0))
+            return bool(select.select([listener], [], [], seconds)[0])
+
+    assert (True, False) == (arrives(NO_TABLE, 5), arrives(table(CLOSED, version=network.version), 0.1))
+
+
+def test_a_pod_cannot_forge_a_source_that_an_ip_block_allows(network):
+    def arrives(rules, seconds):
+        network.load(rules)
+        with ExitStack() as stack:
+            with network.inside("db"):
+                listener = stack.enter_context(socket.socket(network.family, socket.SOCK_DGRAM))
+                listener.bind(("", 53))
+            with network.inside("web"):
+                sender = stack.enter_context(socket.socket(network.family, socket.SOCK_DGRAM))
+            sender.setsockopt(socket.SOL_IP, socket.IP_TRANSPARENT, 1)
+            sender.bind((address("out", network.version), 0))
+            sender.sendto(b"x", (address("db", network.version), 53))
+            return bool(select.select([listener], [], [], seconds)[0])
+
+    rules = table(to_db(*block(ANYWHERE, 1)), version=network.version)
+
+    assert (True, False) == (arrives(NO_TABLE, 5), arrives(rules, 0.1))
 
 
 def test_no_packet_passes_while_the_table_is_replaced(network):
