@@ -55,11 +55,11 @@ class DebianPackages:
                 install(binary, folder / program)
 
 
-def unpack(packages: Sequence[str], root: Path) -> None:
-    """Unpack the packages and all their dependencies into the directory."""
-    apt = _apt()
+def unpack(suite: str, packages: Sequence[str], root: Path) -> None:
+    """Unpack the packages of a suite and all their dependencies into the directory."""
+    apt = _apt(suite)
     if apt is None:
-        raise AssetError(f"cannot get {', '.join(packages)} (expected apt and a mirror that has Debian {SUITE})")
+        raise AssetError(f"cannot get {', '.join(packages)} (expected apt and a mirror that has Debian {suite})")
     archives = root / "archives"
     (archives / "partial").mkdir(parents=True)
     options = ["--yes", "--download-only", "--no-install-recommends", f"-o=Dir::Cache::Archives={archives}"]
@@ -78,12 +78,12 @@ def usable_version(control: str) -> str | None:
 
 
 class _Apt:
-    """apt with the package index of SUITE in a directory of its own."""
+    """apt with the package index of one suite in a directory of its own."""
 
-    def __init__(self, directory: Path, mirror: str) -> None:
+    def __init__(self, directory: Path, mirror: str, suite: str) -> None:
         for name in ("lists/partial", "archives/partial", "empty"):
             (directory / name).mkdir(parents=True)
-        (directory / "sources.list").write_text(f"deb [signed-by={KEYRING} target=Packages] {mirror} {SUITE} main\n")
+        (directory / "sources.list").write_text(f"deb [signed-by={KEYRING} target=Packages] {mirror} {suite} main\n")
         settings: Mapping[str, object] = {
             "APT::Sandbox::User": "root",
             "Acquire::GzipIndexes": "false",
@@ -112,13 +112,13 @@ class _Apt:
         watch(["apt-get", *arguments, f"-c={self._config}"], directory / "apt.log", progress, cwd=directory)
 
 
-def _apt() -> _Apt | None:
+def _apt(suite: str = SUITE) -> _Apt | None:
     with _LOCK:
-        return _updated_apt()
+        return _updated_apt(suite)
 
 
 @cache
-def _updated_apt() -> _Apt | None:
+def _updated_apt(suite: str) -> _Apt | None:
     """Return apt with a current index from this machine's Debian mirror; None if there is none that responds."""
     if not (shutil.which("apt-get") and KEYRING.exists()):
         return None
@@ -131,11 +131,11 @@ def _updated_apt() -> _Apt | None:
         return None
     directory = Path(tempfile.mkdtemp(prefix="quorum.kube.apt."))
     atexit.register(shutil.rmtree, directory, ignore_errors=True)
-    apt = _Apt(directory, mirror[1])
+    apt = _Apt(directory, mirror[1], suite)
     try:
-        apt.get(["update", "--error-on=any"], directory, f"the package index of Debian {SUITE}")
+        apt.get(["update", "--error-on=any"], directory, f"the package index of Debian {suite}")
     except AssetError:
-        say(f"Debian {SUITE} is unreachable, trying the next source")
+        say(f"Debian {suite} is unreachable, trying the next source")
         return None
     return apt
 

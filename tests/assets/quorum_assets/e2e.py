@@ -28,6 +28,8 @@ GO_PACKAGES = {
     "nnp": "k8s.io/kubernetes/test/images/nonewprivs",
     "sample-apiserver": "k8s.io/sample-apiserver",
 }
+# Debian 13 has busybox 1.37, like the official image. A test compares an error message that differs in 1.38.
+SUITE = "trixie"
 # The binaries that come from Debian, and their packages. busybox provides all other commands.
 TOOLS = {
     "usr/bin/bash": "bash",
@@ -114,7 +116,7 @@ def variants(names: Iterable[str]) -> dict[str, Mapping[str, object]]:
 
 def debian_tools(root: Path) -> tuple[dict[str, Path], dict[str, str]]:
     """Unpack TOOLS into the directory. Return their files with their libraries, and the links to them."""
-    debian.unpack(list(TOOLS.values()), root)
+    debian.unpack(SUITE, list(TOOLS.values()), root)
     loader = next(root.glob("usr/lib/*-linux-gnu/ld-linux-*"))
     load = (loader, "--library-path", loader.parent)
     listed = "".join(_output(*load, "--list", root / tool) for tool in TOOLS)
