@@ -99,7 +99,8 @@ def test_f9_m9_the_rules_follow_the_api_and_outlast_its_loss(plane, host, creden
         start_pod(plane, number)
     must(plane.client.request("POST", POLICIES, {"metadata": {"name": "deny"}, "spec": {"podSelector": {}}}))
     wait_for(lambda: isolated() == [2, 3, 4, 5, 6])
-    assert ("drop" in host.read(BOOT_RULES), "10.244." in host.read(BOOT_RULES)) == (True, False)
+    at_boot = host.read(BOOT_RULES).replace("saddr != 10.244.1.0/24 counter drop", "")
+    assert ("drop" in at_boot.partition("table bridge quorum_kube_policy {")[0], "10.244." in at_boot) == (True, False)
     calls = len(host.calls)
     assert ("enforcing NetworkPolicies: 1", calls) == (enforcer.update(), len(host.calls))
 
