@@ -41,7 +41,7 @@ SCENARIO_GROUPS = (
 # These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
 EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
 # Minutes that a group takes on two slow cores. The key is its first scenario. A group starts only if it can finish.
-MINUTES = {"operate": 38, "cluster": 24, "site": 16, "cluster_external": 13, "external_lb": 13}
+MINUTES = {"operate": 38, "cluster": 28, "site": 16, "cluster_external": 13, "external_lb": 13}
 USUAL_MINUTES = 7
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')

@@ -19,8 +19,8 @@
   quorum.kube.kubeadm_objects:
     # Nodes that are excluded or down still run the service, and need their access.
     network_policy: >-
-      {{ kubeadm_network_policy if kubeadm_expected_nodes and (kubeadm_network_policy | bool or not __kubeadm_others)
-         else omit }}
+      {{ kubeadm_network_policy | bool
+         if kubeadm_expected_nodes and (kubeadm_network_policy | bool or not __kubeadm_others) else omit }}
   vars:
     __kubeadm_others: >-
       {{ (kubeadm_node_list.stdout | default('{}', true) | from_json).get('items', [])
