@@ -65,7 +65,7 @@ def objects(cluster: Object) -> list[Object]:
 
 def is_managed(item: Object) -> bool:
     """Return whether the collection has created an object."""
-    return _MANAGED.items() <= item["metadata"].get("labels", {}).items()
+    return _MANAGED.items() <= dict(item["metadata"].get("labels", {})).items()
 
 
 def checksum(item: Object) -> str:
