@@ -148,7 +148,7 @@ def main() -> int:
         return current_results(names, sorted(reports.glob("run-*.json")), EXCLUDED.read_text())
 
     def remaining() -> list[str]:
-        return [name for name, (state, _) in results().items() if name in selected and state in ("failed", "not run")]
+        return [name for name, result in results().items() if name in selected and result[0] in ("failed", "not run")]
 
     with suppress(KeyboardInterrupt):
         for group, pattern in GROUPS.items():

@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Optional
 
 Object = Mapping[str, Any]
 
@@ -73,7 +73,8 @@ def checksum(item: Object) -> str:
     return str(item["metadata"].get("annotations", {}).get(_CHECKSUM))
 
 
-def _object(api_version: str, kind: str, name: str, labels: Object = SELECTOR, **fields: Any) -> Object:
+def _object(api_version: str, kind: str, name: str, labels: Optional[Object] = None, **fields: Any) -> Object:
+    labels = labels or SELECTOR
     digest = hashlib.sha256(json.dumps([kind, name, labels, fields], sort_keys=True).encode()).hexdigest()[:16]
     metadata = {"name": name, "labels": {**labels, **_MANAGED}, "annotations": {_CHECKSUM: digest}}
     namespace = {} if kind.startswith(("APIService", "Cluster")) else {"namespace": "kube-system"}

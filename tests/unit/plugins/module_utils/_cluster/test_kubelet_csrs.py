@@ -35,7 +35,7 @@ def address(text):
 
 def request(*sans, subject="CN=system:node:n1,O=system:nodes", extension=None):
     builder = x509.CertificateSigningRequestBuilder(x509.Name.from_rfc4514_string(subject))
-    for each in filter(None, [x509.SubjectAlternativeName(sans), extension]):
+    for each in filter(None, [sans and x509.SubjectAlternativeName(sans), extension]):
         builder = builder.add_extension(each, critical=False)
     return builder.sign(Ed25519PrivateKey.generate(), None).public_bytes(Encoding.DER)
 

@@ -48,7 +48,7 @@ def pod(app, namespace="shop", *, at=None, node="here", port=80, created="1", sp
     }
 
 
-PODS = [pod("web"), pod("db", port=81), pod("job", "batch"), pod("far", node="there", port=82)]
+PODS = (pod("web"), pod("db", port=81), pod("job", "batch"), pod("far", node="there", port=82))
 
 
 def app(name):
