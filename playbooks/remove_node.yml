@@ -114,13 +114,15 @@
       quorum.kube.kubelet_certificates:
         nodes: "{{ __topology.kubelets }}"
 
-    - name: Get the remaining nodes
+    - name: Get the remaining nodes, and let only them read the pods
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
         tasks_from: nodes
       vars:
         kubeadm_source: "{{ __topology.source }}"
         kubeadm_control_plane_host: "{{ inventory_hostname }}"
+        kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
+        kubeadm_network_policy: "{{ __topology.network_policy }}"
       when: __topology.network == 'routed'
 
 - name: Remove the hosts from routes and etcd settings

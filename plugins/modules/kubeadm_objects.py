@@ -15,9 +15,10 @@ description:
   - Adds the default flags of kube-controller-manager to the ConfigMap C(kubeadm-config), which joins and upgrades read.
   - Records the default Pod Security level in a label of the namespace C(kube-system), where the gate reads it.
 options:
-  network_policy:
-    description: Whether nodes may read what they need to enforce NetworkPolicy. If unset, that stays as it is.
-    type: bool
+  policy_nodes:
+    description: Nodes that may read what they need to enforce NetworkPolicy. If unset, that stays as it is.
+    type: list
+    elements: str
   timeout: {type: int, default: 120, description: Seconds to wait for each DaemonSet.}
 attributes:
   diff_mode:
@@ -51,7 +52,7 @@ from ..module_utils._host.security import record_default_level
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
-    "network_policy": {"type": "bool"},
+    "policy_nodes": {"type": "list", "elements": "str"},
     "timeout": {"type": "int", "default": 120},
 }
 NAMESPACE = "--namespace=kube-system"
@@ -109,8 +110,8 @@ def work(host: Host, params: Params) -> Result:
     changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
     if record_default_level(host):
         changed.append("Namespace kube-system")
-    if params["network_policy"] is not None:
-        changed += set_policy_access(host, enabled=params["network_policy"])
+    if params["policy_nodes"] is not None:
+        changed += set_policy_access(host, params["policy_nodes"])
     if kube_proxy.set_timeouts(host):
         changed.append("DaemonSet kube-proxy")
         if not host.check_mode:

@@ -25,6 +25,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.control_plane import Contr
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 POLICIES = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies"
+REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 OBJECTS = ["ClusterRole quorum-kube:network-policy", "ClusterRoleBinding quorum-kube:network-policy"]
 
 
@@ -91,7 +92,7 @@ def test_f9_m9_the_rules_follow_the_api_and_outlast_its_loss(plane, host, creden
     enforcer = policy_service.Enforcer(host, Node("here", ipaddress.ip_network("10.244.1.0/24")))
     request.addfinalizer(enforcer.stop)
     wait_for(lambda: enforcer.update() == "failed to watch networkpolicies: the server returns 403 Forbidden")
-    assert [OBJECTS, []] == [set_policy_access(host, enabled=True) for _run in range(2)]
+    assert [OBJECTS, []] == [set_policy_access(host, ["here"]) for _run in range(2)]
     wait_for(lambda: enforcer.update() == "enforcing NetworkPolicies: 0")
     assert not host.exists(RULES)
 
@@ -132,7 +133,23 @@ def test_f9_m9_the_rules_follow_the_api_and_outlast_its_loss(plane, host, creden
     must(plane.client.request("DELETE", f"{POLICIES}/deny"))
     wait_for(lambda: isolated() == [])
     assert (False, NO_TABLE) == (host.exists(RULES), host.read(BOOT_RULES))
-    assert [OBJECTS, []] == [set_policy_access(host, enabled=False) for _run in range(2)]
+    assert [OBJECTS, []] == [set_policy_access(host, []) for _run in range(2)]
+
+
+def test_a_removed_node_cannot_read_the_pods(plane, host, request):
+    def may_list_pods(name):
+        spec = {"user": f"system:node:{name}", "groups": ["system:nodes"]}
+        review = {"spec": {**spec, "resourceAttributes": {"verb": "list", "resource": "pods"}}}
+        return must(plane.client.request("POST", REVIEWS, review))["status"]["allowed"]
+
+    request.addfinalizer(lambda: set_policy_access(host, []))
+    set_policy_access(host, ["here", "removed"])
+    wait_for(lambda: may_list_pods("removed"))
+
+    assert OBJECTS[1:] == set_policy_access(host, ["here"])
+
+    wait_for(lambda: not may_list_pods("removed"))
+    assert may_list_pods("here")
 
 
 def test_a_watch_that_is_too_old_lists_again(plane, host, request):

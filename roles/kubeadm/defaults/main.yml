@@ -118,6 +118,9 @@ kubeadm_control_plane_host: ""
 # Names of the nodes to wait for.
 kubeadm_expected_nodes: []
 
+# All nodes of the inventory, each with its node_name, its address and other addresses.
+kubeadm_inventory_nodes: []
+
 # Whether the routed pod network enforces NetworkPolicy. The playbook enables it with that network.
 kubeadm_network_policy: false
 
@@ -129,9 +132,6 @@ kubeadm_kubeconfig: ""
 
 # Server URL to write into the admin kubeconfig. Required.
 kubeadm_api_url: ""
-
-# All nodes of the inventory, each with its node_name, its address and other addresses.
-kubeadm_inventory_nodes: []
 
 # Whether metrics-server runs.
 kubeadm_metrics_server: true

@@ -179,6 +179,11 @@ argument_specs:
         type: list
         elements: str
         default: []
+      kubeadm_inventory_nodes: &inventory_nodes
+        description: All nodes of the inventory, each with its C(node_name), its C(address) and other C(addresses).
+        type: list
+        elements: dict
+        default: []
       kubeadm_network_policy: &network_policy
         description: Whether the routed pod network enforces NetworkPolicy. The playbook enables it with that network.
         type: bool
@@ -216,11 +221,7 @@ argument_specs:
     options:
       kubeadm_control_plane_host: *control_plane_host
       kubeadm_expected_nodes: *expected_nodes
-      kubeadm_inventory_nodes:
-        description: All nodes of the inventory, each with its C(node_name), its C(address) and other C(addresses).
-        type: list
-        elements: dict
-        default: []
+      kubeadm_inventory_nodes: *inventory_nodes
   metrics_server:
     short_description: Install or remove metrics-server
     description: Changes nothing if the cluster has another metrics-server.

@@ -18,13 +18,11 @@
 - name: Configure CoreDNS, kube-proxy and kubeadm-config
   quorum.kube.kubeadm_objects:
     # Nodes that are excluded or down still run the service, and need their access.
-    network_policy: >-
-      {{ kubeadm_network_policy | bool
-         if kubeadm_expected_nodes and (kubeadm_network_policy | bool or not __kubeadm_others) else omit }}
+    policy_nodes: >-
+      {{ __kubeadm_names if __kubeadm_names and kubeadm_network_policy | bool
+         else [] if __kubeadm_names and __kubeadm_names is subset(kubeadm_expected_nodes) else omit }}
   vars:
-    __kubeadm_others: >-
-      {{ (kubeadm_node_list.stdout | default('{}', true) | from_json).get('items', [])
-         | rejectattr('metadata.name', 'in', kubeadm_expected_nodes) }}
+    __kubeadm_names: "{{ kubeadm_inventory_nodes | map(attribute='node_name') }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
   tags: [kubeadm, kubeadm_network]
