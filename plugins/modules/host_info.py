@@ -117,7 +117,7 @@ nftables_lacks_fib:
   type: bool
   sample: false
 firewalld:
-  description: The sources of the zone C(trusted). Null unless firewalld runs with another default zone.
+  description: The permanent sources of the zone C(trusted). Null unless firewalld runs with another default zone.
   returned: success
   type: dict
   sample: {trusted: [10.244.0.0/16]}

@@ -88,12 +88,16 @@ def _nftables_lacks_fib(host: Host) -> bool:
 
 
 def _firewalld(host: Host) -> Optional[dict[str, Any]]:
-    """Return the sources of the zone `trusted`, or None unless firewalld runs with another default zone."""
+    """Return the permanent sources of the zone `trusted`, or None unless firewalld runs with another default zone."""
     if not host.which("firewall-cmd") or host.run(["systemctl", "is-active", "--quiet", "firewalld"]).rc:
         return None
     if host.run(["firewall-cmd", "--get-default-zone"]).stdout.strip() == "trusted":
         return None
-    return {"trusted": host.run(["firewall-cmd", "--zone=trusted", "--list-sources"]).stdout.split()}
+    now, after_reload = (
+        host.run(["firewall-cmd", *flags, "--zone=trusted", "--list-sources"]).stdout.split()
+        for flags in ([], ["--permanent"])
+    )
+    return {"trusted": [source for source in now if source in after_reload]}
 
 
 def sshd(host: Host) -> Optional[dict[str, Any]]:

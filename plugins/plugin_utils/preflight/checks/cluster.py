@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from ipaddress import ip_address
 
 from ....module_utils._cluster.expiry import HORIZON_DAYS, expiring
@@ -15,7 +15,7 @@ from ....module_utils._kube.api.versions import default_feature_gates
 from ....module_utils._kube.nodes.declarations import DeclarationParser
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
-from ...inventory.topology import Topology
+from ...inventory.topology import ClusterHost, Topology
 from ..context import Findings, PreflightContext
 
 POD_SUBNET, SERVICE_SUBNET = "kube_pod_subnet", "kube_service_subnet"
@@ -46,13 +46,24 @@ def network_manifests(topology: Topology) -> Findings:
 
 
 def network_policy(topology: Topology) -> Findings:
-    """Warn that the routed pod network isolates nothing."""
-    settings = topology.settings
-    if topology.uses_kubeadm and settings["kube_network"] == "routed" and settings["kube_network_policy"] is False:
+    """Report a routed pod network that isolates nothing, or in which Services bypass the policies."""
+    if not topology.uses_kubeadm or topology.settings["kube_network"] != "routed":
+        return
+    if topology.settings["kube_network_policy"] is False:
         found = "false, so the routed pod network does not enforce NetworkPolicy"
         expected = "true, if you need to isolate pods"
         fix = "remove kube_network_policy, or set kube_preflight_ignore: [network-policy]"
         yield PreflightFinding("network-policy", INVENTORY, "kube_network_policy", found, expected, fix, WARNING)
+    elif any(_proxy_mode(host) == "ipvs" for host in topology.hosts):
+        # IPVS receives a packet in the hook input and sends it in output, like the node's own traffic.
+        found = "ipvs, in which connections to a Service bypass NetworkPolicy"
+        fix = "use another mode or pod network, or set kube_network_policy: false"
+        yield PreflightFinding("network-policy", INVENTORY, "kubeadm_proxy_mode", found, "nftables or iptables", fix)
+
+
+def _proxy_mode(host: ClusterHost) -> object:
+    overrides = host.variable("kubeadm_kube_proxy_configuration")
+    return (isinstance(overrides, Mapping) and overrides.get("mode")) or host.variable("kubeadm_proxy_mode")
 
 
 def certificates(context: PreflightContext) -> Findings:

@@ -256,3 +256,14 @@ def test_f9_m9_a_routed_network_without_enforcement_has_a_warning_until_it_is_ac
     assert [] == reported({**off, "kube_preflight_ignore": ["network-policy"]})
     assert [] == reported({"kube_network": "routed"})
     assert [] == reported({"kube_network_policy": False})
+
+
+@pytest.mark.parametrize(
+    "mode", [{"kubeadm_proxy_mode": "ipvs"}, {"kubeadm_kube_proxy_configuration": {"mode": "ipvs"}}]
+)
+def test_ipvs_is_rejected_only_if_it_would_bypass_policies(mode):
+    routed = {**mode, "kube_network": "routed"}
+
+    assert [("network-policy", "kubeadm_proxy_mode")] == [(row[0], row[2]) for row in reported(routed)]
+    assert ["kube_network_policy"] == [row[2] for row in reported({**routed, "kube_network_policy": False})]
+    assert [] == reported(mode)
