@@ -60,6 +60,10 @@ def send(host: Host, items: Sequence[Object], *args: str) -> str:
     return kubectl(host, *args, "--filename=-", stdin=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
 
 
+def label(item: Object) -> str:
+    return f"{item['kind']}/{item['metadata']['name']}"
+
+
 def container_states(host: Host) -> set[str]:
     """Return "ready", "running", or why a container waits, for all pods."""
     statuses = (status for pod in get(host, PODS)["items"] for status in pod["status"].get("containerStatuses", ()))
@@ -107,7 +111,13 @@ def work(host: Host, params: Params) -> Result:
         current = set(map(checksum, existing))
         outdated = [item for item in desired if checksum(item) not in current]
         changed = install(host, outdated, params["timeout"]) if outdated else []
-    return {"changed": bool(changed), "objects": [f"{item['kind']}/{item['metadata']['name']}" for item in changed]}
+    elif not any(item["kind"] == "APIService" for item in existing):
+        foreign = ", ".join(label(item) for item in existing if not is_managed(item))
+        host.warn(
+            f"metrics-server is not installed, because another installation has left {foreign}; "
+            "delete these objects and repeat the run, or set kube_metrics_server: false"
+        )
+    return {"changed": bool(changed), "objects": list(map(label, changed))}
 
 
 def main() -> None:

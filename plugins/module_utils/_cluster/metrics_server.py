@@ -17,6 +17,7 @@ VERSION = "v0.8.1"
 SELECTOR = {"k8s-app": NAME}
 
 _MANAGED = {"app.kubernetes.io/managed-by": "quorum.kube"}
+_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _CHECKSUM = "quorum.kube/checksum"
 _CONTROL_PLANE = "node-role.kubernetes.io/control-plane"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
@@ -64,8 +65,9 @@ def objects(cluster: Object) -> list[Object]:
 
 
 def is_managed(item: Object) -> bool:
-    """Return whether the collection has created an object."""
-    return _MANAGED.items() <= dict(item["metadata"].get("labels", {})).items()
+    """Return whether an object is the collection's. `kubectl apply` of another manifest keeps its label."""
+    metadata = item["metadata"]
+    return _MANAGED.items() <= metadata.get("labels", {}).items() and _APPLIED not in metadata.get("annotations", {})
 
 
 def checksum(item: Object) -> str:

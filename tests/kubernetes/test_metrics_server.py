@@ -1,0 +1,71 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module metrics_server with a real API server. No pod runs, so it never registers the API."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.metrics_server import objects
+from ansible_collections.quorum.kube.plugins.module_utils._host.health import KUBELET_CONFIG
+from ansible_collections.quorum.kube.plugins.modules import metrics_server
+from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
+from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
+
+WORKLOAD = objects({})[:-1]
+LABELS = list(map(metrics_server.label, WORKLOAD))
+
+
+@pytest.fixture(scope="module")
+def plane(binaries):
+    with ControlPlane(binaries, scheduler=False) as running:
+        yield running
+
+
+@pytest.fixture
+def host(tmp_path, plane):
+    node, binary = FakeHost(tmp_path), plane.binaries.kube_apiserver.with_name("kubectl")
+    node.add_script("kubectl", f'shift 2; exec {binary} --kubeconfig={plane.write_kubeconfig()} --cache-dir=cache "$@"')
+    node.write(KUBELET_CONFIG, "serverTLSBootstrap: true\n")
+    yield node
+    metrics_server.send(node, WORKLOAD, "delete", "--ignore-not-found")
+
+
+def stored(host):
+    found = json.loads(metrics_server.send(host, WORKLOAD, "get", "--ignore-not-found", "--output=json") or "{}")
+    return list(map(metrics_server.label, found.get("items", [])))
+
+
+def apply_another_manifest(host, items):
+    others = [
+        {**item, "metadata": {key: value for key, value in item["metadata"].items() if key in ("name", "namespace")}}
+        for item in items
+    ]
+    metrics_server.send(host, others, "apply", "--validate=false")
+
+
+def test_disabling_removes_what_was_installed(host):
+    assert LABELS == host.run_module(metrics_server)["objects"] == stored(host)
+
+    assert host.run_module(metrics_server, enabled=False, check_mode=True)["changed"]
+    assert LABELS == stored(host)
+    assert [True, False] == [host.run_module(metrics_server, enabled=False)["changed"] for _run in range(2)]
+    assert [] == stored(host)
+
+
+def test_a_manifest_that_the_user_applies_on_top_is_not_removed(host):
+    host.run_module(metrics_server)
+    apply_another_manifest(host, WORKLOAD)
+
+    assert not host.run_module(metrics_server, enabled=False)["changed"]
+    assert LABELS == stored(host)
+
+
+def test_a_leftover_of_another_installation_is_named(host):
+    apply_another_manifest(host, WORKLOAD[2:3])
+
+    assert not host.run_module(metrics_server)["changed"]
+    assert ["ClusterRole/system:aggregated-metrics-reader"] == stored(host)
+    assert "another installation has left ClusterRole/system:aggregated-metrics-reader;" in host.warnings[0]
