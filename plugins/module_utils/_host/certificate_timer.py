@@ -45,8 +45,10 @@ def main(log: Callable[[str], None]) -> int:
     """Run as the systemd service, and return its exit code."""
     try:
         host = Host(warn=log, tmpdir=lambda: os.environ["RUNTIME_DIRECTORY"], atomic_move=os.replace)
-        log(renew(host))
-        log(approve(host))
+        try:
+            log(renew(host))
+        finally:
+            log(approve(host))
     except json.JSONDecodeError:
         log(f"{TIMER_SETTINGS} is missing or damaged; run quorum.kube.certificates")
     except InputError as error:

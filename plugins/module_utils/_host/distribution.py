@@ -49,4 +49,6 @@ def kubelet_resolver(host: Host) -> dict[str, str]:
     system = read_release(host)
     if system["id"] == "debian" or not system["family"]:
         return {}
-    return {"resolvConf": _RESOLVED_SERVERS if host.exists(_RESOLVED_SERVERS) else "/etc/resolv.conf"}
+    # The file outlasts a stop of the service, but not the next boot.
+    resolved = host.exists(_RESOLVED_SERVERS) and not host.run(["systemctl", "is-enabled", "systemd-resolved"]).rc
+    return {"resolvConf": _RESOLVED_SERVERS if resolved else "/etc/resolv.conf"}

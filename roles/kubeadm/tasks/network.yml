@@ -7,11 +7,13 @@
     subnet: >-
       {{ __kubeadm_node_items | selectattr('metadata.name', 'equalto', kubeadm_node_name)
          | map(attribute='spec.podCIDR', default='') | join }}
+  when: &has_joined >-
+    not ansible_check_mode or kubeadm_node_name in __kubeadm_node_items | map(attribute='metadata.name')
   tags: [kubeadm, kubeadm_network]
 
 - name: Set up the routed pod network
   ansible.builtin.import_tasks: routes.yml
-  when: kubeadm_network == 'routed'
+  when: [kubeadm_network == 'routed', *has_joined]
 
 - name: Update the excluded hosts
   ansible.builtin.include_tasks:

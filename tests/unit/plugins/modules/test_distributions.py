@@ -117,7 +117,8 @@ def test_o25_a_new_binary_gets_the_label_of_its_path(host, files, expected):
 @pytest.mark.parametrize(
     ("system", "files", "overrides", "expected"),
     [
-        ("ubuntu24", {RESOLVED: ""}, {}, RESOLVED),
+        ("ubuntu24", {RESOLVED: "", "/enabled": ""}, {}, RESOLVED),
+        ("ubuntu24", {RESOLVED: ""}, {}, "/etc/resolv.conf"),
         ("rocky9", {}, {}, "/etc/resolv.conf"),
         ("rocky9", {}, {"resolvConf": "/etc/pods.conf"}, "/etc/pods.conf"),
         ("debian12", {RESOLVED: ""}, {}, None),
@@ -125,6 +126,7 @@ def test_o25_a_new_binary_gets_the_label_of_its_path(host, files, expected):
 )
 def test_o27_each_kubelet_gets_the_resolver_of_its_host(host, system, files, overrides, expected):
     boot(host, system, files)
+    host.add_script("systemctl", '[ "$*" != "is-enabled systemd-resolved" ] || [ -e enabled ]')
 
     assert expected == kubeadm_info.node_files(host, overrides)["kubelet_drop_in"].get("resolvConf")
 
@@ -138,6 +140,13 @@ def test_o29_a_running_firewalld_is_found(host, active, zone, expected):
     host.add_script("firewall-cmd", f'[ "$1" = --get-default-zone ] && echo {zone} || echo 10.0.0.0/8 ipset:a')
 
     assert expected == info.system(host)["firewalld"]
+
+
+def test_o29_a_source_that_the_next_reload_drops_is_not_trusted(host):
+    host.add_script("systemctl", "true")
+    host.add_script("firewall-cmd", '[ "$1" = --permanent ] && echo 10.1.0.0/16 || echo 10.1.0.0/16 10.2.0.0/16')
+
+    assert {"trusted": ["10.1.0.0/16"]} == info.system(host)["firewalld"]
 
 
 @pytest.mark.parametrize(
