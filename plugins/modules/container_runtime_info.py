@@ -13,6 +13,7 @@ options:
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the containerd binaries.}
   cni_bin_dir: {type: path, default: /opt/cni/bin, description: Directory of the CNI plugins.}
   cni_plugins: {type: list, elements: str, default: [], description: Names of the CNI plugins.}
+  cni_record: {type: path, description: File with the version of the plugins that report C(unknown).}
   oci_runtime: {type: str, default: runc, description: Name or path of the OCI runtime.}
   paths: {type: list, elements: path, default: [], description: Paths to test for existence.}
   version: {type: str, description: Desired version of containerd. The module fails if the host cannot get it.}
@@ -44,6 +45,7 @@ is_node: {type: bool, returned: always, description: Whether the host has joined
 """
 
 import os
+import re
 
 from ..module_utils._cluster.runtime import ARCHITECTURES, runtime_problems
 from ..module_utils._host.distribution import runtime_packages
@@ -55,16 +57,26 @@ from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 
 BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
+# Debian's builds print "version unknown". The next line has the versions of the protocol.
+PLUGIN_VERSION = re.compile(r"\sv?(\d+\.\d+\.\d+\S*|(?<=version )unknown)")
 
 ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "cni_bin_dir": {"type": "path", "default": "/opt/cni/bin"},
     "cni_plugins": {"type": "list", "elements": "str", "default": []},
+    "cni_record": {"type": "path"},
     "oci_runtime": {"type": "str", "default": "runc"},
     "paths": {"type": "list", "elements": "path", "default": []},
     "version": {"type": "str"},
     "source": {"type": "str", "default": "urls"},
 }
+
+
+def plugin_version(host: Host, name: str, params: Params) -> str:
+    version = read_version(host, f"{params['cni_bin_dir']}/{name}", pattern=PLUGIN_VERSION)
+    if version == "unknown" and params["cni_record"]:
+        return host.read(params["cni_record"]).strip() or version
+    return version
 
 
 def work(host: Host, params: Params) -> Result:
@@ -75,7 +87,7 @@ def work(host: Host, params: Params) -> Result:
         raise InputError(problems)
     return {
         "binaries": {name: read_version(host, f"{params['bin_dir']}/{name}", "-v") for name in BINARIES},
-        "plugins": {name: read_version(host, f"{params['cni_bin_dir']}/{name}") for name in params["cni_plugins"]},
+        "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
         "oci_name": state.oci_runtime,
         "oci_runtime": find_oci_runtime(host, state.oci_runtime),
         "oci_runtime_version": state.oci_version,

@@ -39,6 +39,11 @@
         - __container_runtime_missing_releases | length > 0
         - __container_runtime_source_on_host or not ansible_check_mode
 
+    - name: Save the version of the CNI plugins, which some builds do not report
+      quorum.kube.config_files:
+        files: [{path: "{{ __container_runtime_cni_record }}", content: "{{ container_runtime_cni_version }}\n"}]
+      when: container_runtime_source == 'local' and 'cni-plugins' in __container_runtime_missing_releases
+
   always:
     - name: Remove the staging directory
       ansible.builtin.file:

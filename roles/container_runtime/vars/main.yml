@@ -13,6 +13,7 @@ __container_runtime_staging_dir: /var/lib/quorum.kube/container_runtime-release
 __container_runtime_package_record: "{{ __container_runtime_state_dir }}/packages"
 # Exists from before a change on a node until a pod has started, so a repeated run stops at the same node.
 __container_runtime_unverified: "{{ __container_runtime_state_dir }}/unverified"
+__container_runtime_cni_record: "{{ __container_runtime_state_dir }}/cni-version"
 __container_runtime_mirror_marker: "{{ __container_runtime_state_dir }}/mirrors"
 
 # kubeadm's preflight checks require both.

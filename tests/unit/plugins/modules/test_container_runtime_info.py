@@ -54,3 +54,15 @@ def test_the_version_of_crun_is_not_that_of_the_specification(host, printed, exp
     host.add_script("crun", f"echo crun version {printed}", "echo commit: 10269840aa07", "echo spec: 1.0.0")
 
     assert expected == host.run_module(container_runtime_info, oci_runtime="crun")["oci_runtime_version"]
+
+
+def test_a_plugin_without_a_version_has_the_recorded_one(host):
+    def plugins():
+        options = {"cni_bin_dir": "/cni", "cni_plugins": ["bridge", "missing"], "cni_record": "/record"}
+        return host.run_module(container_runtime_info, **options)["plugins"]
+
+    host.add_script("/cni/bridge", "echo CNI bridge plugin version unknown >&2", "echo CNI protocol: 0.1.0, 1.1.0 >&2")
+
+    assert {"bridge": "unknown", "missing": ""} == plugins()
+    host.write("/record", "1.9.1\n")
+    assert {"bridge": "1.9.1", "missing": ""} == plugins()
