@@ -111,7 +111,7 @@ def work(host: Host, params: Params) -> Result:
                 return result
             return {**result, "failed": True, "msg": f"{place}: not attempted: {error}"}
     if unit_changes:
-        host.write(UNIT, staged)
+        host.write(UNIT, staged, 0o600)
     try:
         return {**result, "waiting_for": apply_verbs(local, verbs)}
     except RestartError as error:

@@ -22,6 +22,7 @@
     files:
       - path: "{{ item }}/etcd.service"
         content: "{{ lookup('ansible.builtin.template', 'etcd.service.j2') }}"
+        mode: "{{ '0644' if item == '/etc/etcd' else '0600' }}"  # CIS 1.1.7; the readable copy shows the diff
         validate: >-
           {{ omit if ansible_check_mode and not __etcd_host.installed
           else __etcd_bin_dir ~ '/etcd ' ~ __etcd_host.flags | map('quote') | join(' ') ~ ' --version' }}
