@@ -83,6 +83,7 @@
   ansible.builtin.import_playbook: etcd_backup.yml
   vars:
     etcd_backup_now: false
+    __etcd_has_timer: "{{ __topology.etcd_mode == 'external' }}"
 
 # A restore shows it later, when the pods have started.
 - name: Show the state of the cluster

@@ -45,12 +45,14 @@ installed: {type: bool, returned: with O(version), description: Whether all bina
 install: {type: dict, returned: with O(version), description: Arguments of the installation tasks.}
 flags: {type: list, elements: str, returned: with O(version), description: Flags of etcd. Empty for invalid settings.}
 managed: {type: bool, returned: with O(version), description: Whether the role has configured a member here.}
+has_user: {type: bool, returned: with O(version), description: Whether the user etcd exists.}
 has_data: {type: bool, returned: with O(version), description: Whether O(data_dir) contains the data of a member.}
 restoring: {type: bool, returned: with O(version), description: Whether a restore has staged a snapshot here.}
 data_owner: {type: str, returned: with O(version), description: Member and cluster that wrote the data.}
 """
 
 import os
+import re
 
 from ..module_utils._cluster.backup import RESTORE_SNAPSHOT
 from ..module_utils._etcd.declared import member_problems, version_problems
@@ -109,6 +111,7 @@ def work(host: Host, params: Params) -> Result:
         "install": plan_install(source, version, os.uname().machine, apt),
         "flags": [] if problems else build_flags(members[name], settings, version),
         "managed": state.managed,
+        "has_user": bool(re.search("^etcd:", host.read("/etc/passwd"), re.MULTILINE)),
         "has_data": "member" in state.data,
         "restoring": host.exists(RESTORE_SNAPSHOT),
         "data_owner": state.data_owner,

@@ -49,6 +49,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+current: {type: bool, returned: in check mode if no update is due, description: Whether the service needs no repair.}
 pending: {type: dict, returned: in check mode if an update is due, description: The options for that update.}
 """
 
@@ -63,6 +64,7 @@ from ..module_utils._host.services import Service, fingerprint_files
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.host_facts import memory_bytes
+from ..module_utils._net.unit_state import required_verbs
 
 ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},
@@ -78,7 +80,7 @@ def work(host: Host, params: Params) -> Result:
     kubelet, files = Service(host, "kubelet"), params["files"]
     outdated = [file["path"] for file in params["config"] if host.read(file["path"]) != file["content"]]
     if not outdated and fingerprint_files(host, files) == kubelet.loaded_fingerprint():
-        return {}
+        return {"current": is_current(host, kubelet, params)} if host.check_mode else {}
     has_api = check_reservations(host, kubelet, params)
     if host.check_mode:
         return {"changed": True, "pending": dict(params)}
@@ -91,6 +93,12 @@ def work(host: Host, params: Params) -> Result:
         control_plane.wait_for_component(host, CONTROLLER_MANAGER, replaced)
     kubelet.save_fingerprint(fingerprint_files(host, files), files)
     return {"changed": True, "diff": diff}
+
+
+def is_current(host: Host, kubelet: Service, params: Params) -> bool:
+    """Return whether the unit is enabled and running, and its files have their modes. Requires check mode."""
+    verbs = required_verbs(kubelet.show(), "", "", "restart")
+    return not verbs and not write_config_files(host, params["config"])["changed"]
 
 
 def check_reservations(host: Host, kubelet: Service, params: Params) -> bool:

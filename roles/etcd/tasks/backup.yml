@@ -1,6 +1,7 @@
 ---
 - name: Set up the backup timer
   ansible.builtin.import_tasks: backup_timer.yml
+  when: not __etcd_has_timer | default(false)
 
 - name: Save a snapshot and copy it to the controller
   ansible.builtin.include_tasks: snapshot.yml

@@ -6,6 +6,7 @@
     shell: /usr/sbin/nologin
     home: "{{ etcd_data_dir }}"
     create_home: false
+  when: not __etcd_host.has_user
 
 # etcd rereads its certificates for each connection, so they take effect at once: renew one member at a time.
 - name: Issue the member's certificates

@@ -26,9 +26,11 @@
     files: *files
     drop_ins: ["{{ __kubeadm_drop_in }}", "{{ __kubeadm_config_drop_in }}"]
     apply: restart
-  when: >-
-    (kubeadm_state.state == 'joined') if ansible_check_mode
-    else (__kubeadm_kubelet.pending is not defined or inventory_hostname not in kubeadm_rollout_hosts)
+  when:
+    - not __kubeadm_kubelet.current | default(false)
+    - >-
+      (kubeadm_state.state == 'joined') if ansible_check_mode
+      else (__kubeadm_kubelet.pending is not defined or inventory_hostname not in kubeadm_rollout_hosts)
 
 # Pods keep running while the kubelet restarts. Unlike throttle, a loop stops at the first node that fails.
 - name: Update the kubelets of running nodes one at a time

@@ -64,6 +64,22 @@ def test_a_kubelet_that_exits_fails_every_run(host):
     assert "pending" in update(host, check_mode=True)
 
 
+def test_a_stopped_kubelet_or_a_wrong_mode_is_not_current(host):
+    def is_current():
+        options = {**FILES, "config": [*FILES["config"], {"path": "/unit.conf", "content": ""}]}
+        return host.run_module(kubelet_update, check_mode=True, node_name="n", configuration={}, **options)["current"]
+
+    update(host)
+    host.write("/unit.conf", "", 0o666)
+    assert not is_current()
+
+    host.file("/unit.conf").chmod(0o644)
+    assert is_current()
+
+    host.write("/unit", RUNNING.replace("=active", "=inactive"))
+    assert not is_current()
+
+
 def test_without_an_api_only_a_stopped_kubelet_changes(host):
     host.remove("/node")
     assert update(host)["failed"]

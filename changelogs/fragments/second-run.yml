@@ -1,0 +1,7 @@
+---
+bugfixes:
+  - container_runtime - CNI plugins that report no version, such as Debian's, are no longer installed and verified again in each run.
+  - kubeadm - ``site --check`` no longer fails for a host that is new to a running cluster with the routed network.
+minor_changes:
+  - etcd, kubeadm - a run that changes nothing calls fewer modules.
+  - etcd - new systemd units have the mode 0600 (CIS 1.1.7).
