@@ -88,6 +88,8 @@
         ctr: "{{ __bin_dir }}/ctr"
       loop: "{{ __own_hops | map(attribute='version') }}"
       when: container_runtime_image_archives | default([]) | length > 0
+      # Unpacking delays the writes of etcd, so keep the disks of the other members free.
+      throttle: &one_member "{{ 1 if __is_member else 0 }}"
 
     - name: Copy and verify the images of an offline bundle
       ansible.builtin.import_tasks: steps/offline_bundle.yml
@@ -99,6 +101,7 @@
         archives: "{{ offline_bundle_archives }}"
         ctr: "{{ __bin_dir }}/ctr"
       when: offline_bundle_archives | default([]) | length > 0
+      throttle: *one_member
 
     - name: Download packages and images, and verify the binaries
       quorum.kube.kubeadm_upgrade:
@@ -108,6 +111,7 @@
       loop_control:
         loop_var: __hop
         label: "{{ __hop.version }}"
+      throttle: *one_member
 
     - name: Save a snapshot of etcd
       ansible.builtin.include_role:

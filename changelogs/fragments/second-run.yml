@@ -2,6 +2,8 @@
 bugfixes:
   - container_runtime - CNI plugins that report no version, such as Debian's, are no longer installed and verified again in each run.
   - kubeadm - ``site --check`` no longer fails for a host that is new to a running cluster with the routed network.
+  - container_runtime - imported images are flushed to the disk, so that a power failure leaves no empty files in them.
+  - upgrade - etcd members unpack images one at a time, because busy disks on all of them delayed API requests.
 minor_changes:
   - etcd, kubeadm - a run that changes nothing calls fewer modules.
   - etcd - new systemd units have the mode 0600 (CIS 1.1.7).

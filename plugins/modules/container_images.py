@@ -10,6 +10,7 @@ module: container_images
 short_description: "Internal: import container images from archives into containerd"
 description:
   - Imports an archive into the namespace C(k8s.io) if one of its images is missing or has another digest.
+  - Flushes each import to the disk, so that a power failure leaves no image with empty files.
   - In check mode, all images count as missing if containerd is not running.
 options:
   archives: {type: list, elements: str, required: true, description: Paths or globs of OCI or C(docker save) archives.}
@@ -109,6 +110,8 @@ def work(host: Host, params: Params) -> Result:
             error = host.run([*ctr_images, "import", "--local", host.path(path)]).error
             if error:
                 raise InputError([Problem(path, error, "an archive that ctr can import")])
+            # containerd does not flush unpacked files (containerd#5854), and one large flush later would stall etcd.
+            host.run(["sync", "--file-system", "/var/lib/containerd"])
     return {"changed": bool(imported), "imported": imported, "present": present}
 
 

@@ -50,12 +50,13 @@ def layout(*names: str, digest: str = DIGEST) -> dict[str, Any]:
 def test_an_archive_is_imported_unless_containerd_has_its_images(host, current, imported, present):
     path = archive(host, "/pause.tar", index_json=layout(PAUSE))
     add_ctr(host, current)
+    host.add_script("sync", "true")
 
     result = host.run_module(container_images, archives=["/*.tar"])
 
-    imports = [f"ctr --namespace k8s.io images import --local {path}"] if imported else []
+    imports = [f"ctr --namespace k8s.io images import --local {path}", "sync --file-system /var/lib/containerd"]
     assert {"changed": bool(imported), "imported": imported, "present": present} == result
-    assert ["ctr --namespace k8s.io images list", *imports] == host.calls
+    assert ["ctr --namespace k8s.io images list", *(imports if imported else [])] == host.calls
 
 
 def test_check_mode_on_a_host_without_containerd_counts_everything_as_missing(host):
