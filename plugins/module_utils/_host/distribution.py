@@ -50,5 +50,5 @@ def kubelet_resolver(host: Host) -> dict[str, str]:
     if system["id"] == "debian" or not system["family"]:
         return {}
     # The file outlasts a stop of the service, but not the next boot.
-    resolved = host.exists(_RESOLVED_SERVERS) and not host.run(["systemctl", "is-enabled", "systemd-resolved"]).rc
+    resolved = host.exists(_RESOLVED_SERVERS) and not host.run(["systemctl", "is-active", "systemd-resolved"]).rc
     return {"resolvConf": _RESOLVED_SERVERS if resolved else "/etc/resolv.conf"}

@@ -117,7 +117,7 @@ def test_o25_a_new_binary_gets_the_label_of_its_path(host, files, expected):
 @pytest.mark.parametrize(
     ("system", "files", "overrides", "expected"),
     [
-        ("ubuntu24", {RESOLVED: "", "/enabled": ""}, {}, RESOLVED),
+        ("ubuntu24", {RESOLVED: "", "/active": ""}, {}, RESOLVED),
         ("ubuntu24", {RESOLVED: ""}, {}, "/etc/resolv.conf"),
         ("rocky9", {}, {}, "/etc/resolv.conf"),
         ("rocky9", {}, {"resolvConf": "/etc/pods.conf"}, "/etc/pods.conf"),
@@ -126,7 +126,7 @@ def test_o25_a_new_binary_gets_the_label_of_its_path(host, files, expected):
 )
 def test_o27_each_kubelet_gets_the_resolver_of_its_host(host, system, files, overrides, expected):
     boot(host, system, files)
-    host.add_script("systemctl", '[ "$*" != "is-enabled systemd-resolved" ] || [ -e enabled ]')
+    host.add_script("systemctl", '[ "$*" != "is-active systemd-resolved" ] || [ -e active ]')
 
     assert expected == kubeadm_info.node_files(host, overrides)["kubelet_drop_in"].get("resolvConf")
 
