@@ -45,7 +45,7 @@
   connection: local
   gather_facts: false
   tasks:
-    - name: "F9, M9: connect on one node and across nodes, also after a flush"
+    - name: "F9, M9: connect on one node and across nodes, also after a flush and a reboot"
       ansible.builtin.command:
         argv: ["{{ playbook_dir }}/steps/policy.sh", "{{ playbook_dir }}/../lab/lab"]
-      changed_when: false
+      changed_when: true

@@ -64,8 +64,12 @@ def _unapproved_kubelets(kinds: Mapping[str, list[Object]], now: float) -> tuple
 
 
 def _missing_objects(kinds: Mapping[str, list[Object]]) -> tuple[str, ...]:
-    """Return what kubeadm needs to join a node, and what the running pods need to start again."""
+    """Return what kubeadm needs to join a node, what the running pods need to start again, and the metrics API."""
     needed = {("ConfigMap", "kubeadm-config"), ("ConfigMap", "kubelet-config")}
+    for deployment in filter(metrics_server.is_managed, kinds.get("Deployment", ())):
+        # The role registers the API only if a pod becomes ready during its run.
+        if deployment["metadata"]["name"] == metrics_server.NAME and deployment["status"].get("readyReplicas"):
+            needed.add(("APIService", metrics_server.API_SERVICE))
     for spec in (pod["spec"] for pod in kinds.get("Pod", ()) if not _has_ended(pod)):
         sources = (volume["configMap"] for volume in spec.get("volumes", ()) if "configMap" in volume)
         needed |= {("ConfigMap", source["name"]) for source in sources if not source.get("optional")}

@@ -13,6 +13,7 @@ from typing import Any, Optional
 Object = Mapping[str, Any]
 
 NAME = "metrics-server"
+API_SERVICE = "v1beta1.metrics.k8s.io"
 VERSION = "v0.8.1"
 SELECTOR = {"k8s-app": NAME}
 
@@ -60,7 +61,7 @@ def objects(cluster: Object) -> list[Object]:
         _binding(f"{NAME}-auth-reader", "Role", "extension-apiserver-authentication-reader"),
         _object("v1", "Service", NAME, spec=service),
         _object("apps/v1", "Deployment", NAME, spec=_deployment(image(cluster))),
-        _object("apiregistration.k8s.io/v1", "APIService", "v1beta1.metrics.k8s.io", spec=api),
+        _object("apiregistration.k8s.io/v1", "APIService", API_SERVICE, spec=api),
     ]
 
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster import api_requests
+from ansible_collections.quorum.kube.plugins.module_utils._cluster import api_requests, metrics_server
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.api_health import cluster_health
 
 
@@ -27,6 +27,15 @@ def test_x5_deleted_objects_are_found():
     missing = cluster_health([PROXY, item("ConfigMap", "kubelet-config")], 0).missing_objects
 
     assert ("ConfigMap kubeadm-config", "ConfigMap proxy", "ServiceAccount proxy") == missing
+
+
+@pytest.mark.parametrize(("ready", "absent", "expected"), [(1, "APIService", 1), (0, "APIService", 0), (1, "", 0)])
+def test_a_ready_metrics_server_needs_its_api_service(ready, absent, expected):
+    objects = [{**each, "status": {"readyReplicas": ready}} for each in metrics_server.objects({})]
+
+    missing = cluster_health([each for each in objects if each["kind"] != absent], 0).missing_objects
+
+    assert expected == missing.count("APIService v1beta1.metrics.k8s.io")
 
 
 def test_x5_lost_permissions_are_described():
