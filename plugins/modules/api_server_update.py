@@ -98,7 +98,8 @@ def set_etcd_endpoints(host: Host, desired: list[str], api_servers: Hosts) -> bo
         expected = f"healthy members of the cluster at {', '.join(current)}; see quorum.kube.etcd_status"
         raise InputError([Problem("etcd endpoints", ", ".join(desired), expected)])
     wait_for_another_server(host, api_servers)
-    control_plane.patch_cluster_configuration(host, {"etcd": {"external": {"endpoints": urls}}})
+    # From 1.35, kubeadm fills httpEndpoints with a copy of the endpoints, unless it is set.
+    control_plane.patch_cluster_configuration(host, {"etcd": {"external": {"endpoints": urls, "httpEndpoints": None}}})
     old = control_plane.component_processes(host, "kube-apiserver")
     host.write(API_MANIFEST, with_etcd_servers(manifest, urls), 0o600)
     control_plane.wait_for_component(host, "kube-apiserver", old)

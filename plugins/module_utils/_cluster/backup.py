@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import copy
 import posixpath
 import re
 import zlib
@@ -156,10 +157,13 @@ def _host_path(path: str, mounts: Mapping[str, str]) -> str:
 
 def restore_config(config: Sequence[Document], backup: Backup) -> list[dict[str, Any]]:
     """Return the documents for `kubeadm init`: those of the backup, with the values of the inventory on top."""
+    cluster = copy.deepcopy(backup.cluster_configuration)
+    # From 1.35, kubeadm stores a copy of the etcd endpoints here, and `kubeadm init` connects to each.
+    cluster.get("etcd", {}).get("external", {}).pop("httpEndpoints", None)
     saved = {
         # The snapshot has kube-proxy and CoreDNS as their owner has changed them, or lacks them on purpose.
         "InitConfiguration": {"skipPhases": ["addon"]},
-        "ClusterConfiguration": backup.cluster_configuration,
+        "ClusterConfiguration": cluster,
         # kubeadm detects the resolver of the new host.
         "KubeletConfiguration": {k: v for k, v in backup.kubelet_configuration.items() if k != "resolvConf"},
     }

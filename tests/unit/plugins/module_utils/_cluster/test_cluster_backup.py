@@ -74,6 +74,7 @@ def test_the_inventory_overrides_the_configuration_of_the_backup():
 
     kubelet = {"maxPods": 50, "resolvConf": "/old"}
     backup = Backup("T", {}, "", cluster("old", ["old"], "key=a", "v=1"), kubelet, [], {}, "3.6.14", 1, 1)
+    backup.cluster_configuration["etcd"]["external"]["httpEndpoints"] = ["old"]
     config = [{"kind": "InitConfiguration"}, cluster("new", ["new"], "v=2"), {"kind": "KubeletConfiguration"}]
 
     assert [
