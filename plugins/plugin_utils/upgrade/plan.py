@@ -56,13 +56,15 @@ class Hop(NamedTuple):
             ("control_plane", self.static_pods),
             ("kubelet", self.kubelets),
         )
+        # An interrupted run may have ended before the add-ons of the version that the control plane runs.
+        is_running = any(self.version in context.static_pod_versions(host) for host in control_plane)
         return {
             "version": str(self.version),
             "etcd_tag": self.etcd_patch and f"{self.etcd_patch}-0",
             "hosts": self.hosts,
             "preflight": self.static_pods == control_plane,
             "turns": [{"step": step, "host": host} for step, hosts in steps for host in hosts],
-            "control_plane": control_plane if self.kubelets or self.version == context.target else [],
+            "control_plane": control_plane if self.kubelets or is_running or self.version == context.target else [],
             "workers": self.workers,
             "batch": batch_size(context),
         }

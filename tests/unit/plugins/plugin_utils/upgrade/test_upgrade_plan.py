@@ -99,6 +99,13 @@ def test_O13_an_interrupted_upgrade_continues_one_node_at_a_time():
     assert [] == turns(cluster("1.33.4"))
 
 
+@pytest.mark.parametrize(("running", "expected"), [("1.34.3", CONTROL_PLANE), ("1.35.4", [])])
+def test_O13_an_interrupted_upgrade_repeats_the_addons_of_the_running_version(running, expected):
+    context = cluster("1.36.3", nodes=dict.fromkeys(CONTROL_PLANE, node(running, running)))
+
+    assert expected == check_upgrade(context)[0][0].as_dict(context)["control_plane"]
+
+
 def test_O5_all_stacked_members_get_the_last_patch_version_first():
     assert ["etcd m1", "etcd m2", "etcd m3", "control_plane m1"] == turns(cluster(etcd="3.5.21", kube_etcd="stacked"))[
         :4

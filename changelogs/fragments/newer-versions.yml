@@ -1,0 +1,6 @@
+---
+bugfixes:
+  - restore - a backup of Kubernetes 1.35 or newer with an external etcd can be restored at other addresses.
+  - remove_node - from Kubernetes 1.35, the address of a removed etcd member no longer stays in ``kubeadm-config``.
+  - upgrade - a repeated run no longer skips kube-proxy and CoreDNS of the version at which it was interrupted.
+  - status - reports a metrics-server whose APIService is missing.
