@@ -73,8 +73,9 @@ def test_the_inventory_overrides_the_configuration_of_the_backup():
         }
 
     kubelet = {"maxPods": 50, "resolvConf": "/old"}
-    backup = Backup("T", {}, "", cluster("old", ["old"], "key=a", "v=1"), kubelet, [], {}, "3.6.14", 1, 1)
-    backup.cluster_configuration["etcd"]["external"]["httpEndpoints"] = ["old"]
+    saved = cluster("old", ["old", "m1", "10.0.0.1"], "key=a", "v=1")
+    saved["etcd"]["external"]["httpEndpoints"] = ["old"]
+    backup = Backup("T", {}, "", saved, kubelet, [], {"m1": "10.0.0.1"}, "3.6.14", 1, 1)
     config = [{"kind": "InitConfiguration"}, cluster("new", ["new"], "v=2"), {"kind": "KubeletConfiguration"}]
 
     assert [
