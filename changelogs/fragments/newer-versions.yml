@@ -4,3 +4,5 @@ bugfixes:
   - remove_node - from Kubernetes 1.35, the address of a removed etcd member no longer stays in ``kubeadm-config``.
   - upgrade - a repeated run no longer skips kube-proxy and CoreDNS of the version at which it was interrupted.
   - status - reports a metrics-server whose APIService is missing.
+  - restore - the certificates of the API servers no longer name control plane nodes that are gone.
+  - upgrade - the plan rejects a disk that staging would bring under DiskPressure, and settings of a stacked etcd that cannot start.

@@ -105,6 +105,7 @@ def work(host: Host, params: Params) -> Result:
     binaries, errors = kubernetes_versions(host, params["bin_dir"]), dict(health.components(host))
     has_api = errors.get(API_SERVER) == ""
     disks = filter(host.exists, ("/var/lib", "/var/lib/containerd"))
+    disk = min((shutil.disk_usage(host.path(path)) for path in disks), key=lambda usage: usage.free)
     node = NodeState(
         binaries=binaries,
         files={path: host.read(path) for pattern in FILES for path in host.glob(pattern)},
@@ -113,7 +114,8 @@ def work(host: Host, params: Params) -> Result:
         deprecated_apis=read_deprecated_apis(host) if has_api else [],
         containerd=read_version(host, f"{params['bin_dir']}/containerd", "--version"),
         has_cgroup_v2=host.exists("/sys/fs/cgroup/cgroup.controllers"),
-        free_bytes=min(shutil.disk_usage(host.path(path)).free for path in disks),
+        free_bytes=disk.free,
+        disk_bytes=disk.total,
     )
     # As text, because Ansible would inspect each of millions of values.
     return {"node": node._asdict(), "objects": json.dumps(read_objects(host) if has_api and params["objects"] else [])}

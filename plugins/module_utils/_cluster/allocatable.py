@@ -51,10 +51,14 @@ def _allocatable(name: str, signal: str, capacity: Mapping[str, Any], configurat
     total = _milli(capacity.get(name))
     reserved = [dict(configuration.get(field) or {}).get(name) for field in ("kubeReserved", "systemReserved")]
     reserved += [amount for key, amount in capacity.items() if name == "memory" and key.startswith("hugepages-")]
+    return total - sum(map(_milli, reserved)) - eviction_threshold(configuration, signal, total)
+
+
+def eviction_threshold(configuration: Mapping[str, Any], signal: str, total: int) -> int:
+    """Return the hard threshold that a KubeletConfiguration sets, or 0. Like `total`, it is in thousandths."""
     threshold = str(dict(configuration.get("evictionHard") or {}).get(signal, 0))
     # 100% disables a threshold.
-    eviction = int(total * (float(threshold[:-1]) % 100) / 100) if threshold.endswith("%") else _milli(threshold)
-    return total - sum(map(_milli, reserved)) - eviction
+    return int(total * (float(threshold[:-1]) % 100) / 100) if threshold.endswith("%") else _milli(threshold)
 
 
 def _milli(value: object) -> int:

@@ -19,4 +19,5 @@ class NodeState(NamedTuple):
     deprecated_apis: Sequence[Mapping[str, str]]  # the labels of apiserver_requested_deprecated_apis
     containerd: str
     has_cgroup_v2: bool
-    free_bytes: int
+    free_bytes: int  # of the fullest disk that an upgrade writes to
+    disk_bytes: int  # the size of that disk

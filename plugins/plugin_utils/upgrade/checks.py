@@ -5,14 +5,16 @@
 
 from __future__ import annotations
 
+from ...module_utils._cluster.allocatable import eviction_threshold
 from ...module_utils._cluster.drain import blockers, has_managed_cordon, is_ready
+from ...module_utils._cluster.upgrade_state import NodeState
 from ...module_utils._cluster.versions import Version, supported
 from ...module_utils._etcd.urls import peer_url
 from ..inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding
 from ..preflight import downgrade_ignored
 from ..preflight.checks.system import LAST_CGROUP_V1_VERSION
 from . import objects, settings
-from .context import CLUSTER, UNKNOWN, Findings, UpgradeContext, version_of
+from .context import CLUSTER, UNKNOWN, Findings, UpgradeContext, load_mapping, version_of
 from .plan import Hop, plan_hops
 
 CHECK = "upgrade"
@@ -130,19 +132,34 @@ def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:
     if hop := next((hop for hop in hops if hop.etcd.minor > oldest.minor + 1), None):
         fix = f"stop before Kubernetes 1.{hop.version.minor} or set an older imageTag, and continue a day later"
         yield error(f"{oldest} would become {hop.etcd}", "one minor version of etcd per run", fix)
+    # From 1.36, kubeadm writes flags that 3.5 rejects (kubernetes/kubernetes#135701), so no node could join.
+    if hops[-1].etcd[:2] == (3, 5) and context.target.minor >= 36:
+        fix = "remove etcd.local.imageTag from the ConfigMap kubeadm-config and the inventory, or raise it"
+        yield error(f"{hops[-1].etcd} with Kubernetes {context.target}", "3.6 or newer", fix)
+    if hops[-1].etcd[:2] >= (3, 7):
+        flags = settings.extra_args(context.cluster_configuration.get("etcd", {}).get("local"))
+        for name in (name for name, _value in flags if name.startswith("experimental-")):
+            fix = "replace it in etcd.local.extraArgs of the ConfigMap kubeadm-config"
+            yield error(f"--{name}, which etcd 3.7 has removed", "a plain flag or a feature gate", fix)
 
 
 def _hosts(context: UpgradeContext, hops: list[Hop]) -> Findings:
     allows_v1 = context.configuration("kubelet-config", "kubelet").get("failCgroupV1") is False
     for host, node in context.nodes.items():
-        free, needed = node.free_bytes / 2**30, GIB_PER_HOP * sum(host in hop.hosts for hop in hops)
+        free, needed = _usable_bytes(node) / 2**30, GIB_PER_HOP * sum(host in hop.hosts for hop in hops)
         if free < needed:
-            yield PreflightFinding(
-                "upgrade-disk", host, "/var/lib", f"{free:.1f} GiB free", f"{needed:g} GiB", "free some space"
-            )
+            found = f"{free:.1f} GiB free until the kubelet evicts pods"
+            yield PreflightFinding("upgrade-disk", host, "/var/lib", found, f"{needed:g} GiB", "free some space")
         if context.target[:2] > LAST_CGROUP_V1_VERSION and not (node.has_cgroup_v2 or allows_v1):
             fix = "boot with systemd.unified_cgroup_hierarchy=1"
             yield PreflightFinding(CHECK, host, "kube_version", f"{context.target} with cgroup v1", "cgroup v2", fix)
+
+
+def _usable_bytes(node: NodeState) -> int:
+    """Return the free space above the threshold of DiskPressure, which all nodes would reach at once in staging."""
+    signal, total = "imagefs.available", node.disk_bytes * 1000
+    reserved = max((eviction_threshold(load_mapping(text), signal, total) for text in node.files.values()), default=0)
+    return max(0, node.free_bytes - reserved // 1000)
 
 
 def _drains(context: UpgradeContext, hops: list[Hop]) -> Findings:

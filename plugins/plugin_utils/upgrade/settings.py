@@ -73,15 +73,19 @@ def edited_manifests(context: UpgradeContext) -> Findings:
                 yield PreflightFinding("upgrade-manifests", host, f"{component}.yaml", found, expected, fix)
 
 
+def extra_args(section: Mapping[str, Any] | None) -> list[tuple[str, str]]:
+    """Return the names and values of the flags in a section of the ClusterConfiguration."""
+    args = (section or {}).get("extraArgs") or []
+    # In v1beta3, they are a mapping.
+    return list(args.items() if isinstance(args, Mapping) else ((arg["name"], arg.get("value", "")) for arg in args))
+
+
 def _sources(context: UpgradeContext) -> Iterator[_Source]:
     """Yield what the new components will read. Their manifests come from the ClusterConfiguration."""
     cluster = context.cluster_configuration
     yield _Source(CLUSTER, _KUBEADM_CONFIG, "kubeadm", [], cluster.get("featureGates") or {})
     for component, section in zip(COMPONENTS, ("apiServer", "controllerManager", "scheduler")):
-        args = (cluster.get(section) or {}).get("extraArgs") or []
-        # In v1beta3, they are a mapping.
-        pairs = args.items() if isinstance(args, Mapping) else ((arg["name"], arg.get("value", "")) for arg in args)
-        yield _Source(CLUSTER, _KUBEADM_CONFIG, component, list(pairs), {})
+        yield _Source(CLUSTER, _KUBEADM_CONFIG, component, extra_args(cluster.get(section)), {})
     for component, name, key in (("kubelet", "kubelet-config", "kubelet"), ("kube-proxy", "kube-proxy", "config.conf")):
         gates = context.configuration(name, key).get("featureGates") or {}
         yield _Source(CLUSTER, f"ConfigMap {name}", component, [], gates)

@@ -31,7 +31,7 @@ READY = {"conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"kube
 def node(kubelet="1.33.4", pods="1.33.4", etcd="", **fields):
     tags = dict.fromkeys(COMPONENTS, f"v{pods}") | ({"etcd": f"{etcd}-0"} if etcd else {})
     files = {manifest_path(name): f"    image: mirror:5000/{name}:{tag}\n" for name, tag in tags.items()}
-    return NodeState({"kubelet": kubelet}, files, {}, {}, [], "2.4.2", True, 2**40)._replace(**fields)
+    return NodeState({"kubelet": kubelet}, files, {}, {}, [], "2.4.2", True, 2**40, 2**41)._replace(**fields)
 
 
 def cluster(target="1.34.3", nodes=None, objects=(), etcd="3.6.14", **variables):
@@ -66,6 +66,10 @@ def kubeadm_config(**fields):
         "metadata": {"name": "kubeadm-config"},
         "data": {"ClusterConfiguration": json.dumps(fields)},
     }
+
+
+def stacked(**fields):
+    return kubeadm_config(etcd={"local": fields})
 
 
 def api_flag(name, value):
@@ -126,6 +130,7 @@ def test_a_percentage_of_the_workers_is_rounded_up(batch, expected):
 
 
 PAUSE = 'ARGS="--v=2 --pod-infra-container-image=pause"'
+EVICTION = "evictionHard: {imagefs.available: 15%}"
 CASES = {
     "healthy": ({}, ""),
     "O1 removed flag": (
@@ -152,7 +157,19 @@ CASES = {
         {"nodes": {"m1": node(edited_flags={"kube-apiserver": ["--v"]})}},
         "error m1: the upgrade would drop or change --v",
     ),
-    "full disk": ({"nodes": {"n1": node(free_bytes=2**31)}}, "error n1: 2.0 GiB free"),
+    "full disk": ({"nodes": {"n1": node(free_bytes=2**31)}}, "error n1: 2.0 GiB free until the kubelet evicts pods"),
+    "disk near DiskPressure": (
+        {"nodes": {"n1": node(free_bytes=16 * 2**30, disk_bytes=100 * 2**30, files={"a.conf": EVICTION})}},
+        "error n1: 1.0 GiB free until the kubelet evicts pods",
+    ),
+    "stacked etcd 3.5": (
+        {"target": "1.36.3", "etcd": "3.5.33", "kube_etcd": "stacked", "objects": [stacked(imageTag="3.5.33-0")]},
+        "error cluster: 3.5.33 with Kubernetes 1.36.3",
+    ),
+    "flag of a stacked etcd": (
+        {"target": "1.37.2", "kube_etcd": "stacked", "objects": [stacked(extraArgs=[{"name": "experimental-x"}])]},
+        "error cluster: --experimental-x, which etcd 3.7 has removed",
+    ),
     "downgrade": ({"nodes": {"m1": node(pods="1.36.0")}}, "error m1: 1.35.4, but the node has 1.36.0"),
     "O13 unhealthy node": ({"nodes": {"m2": node(errors={"kube-apiserver": "down"})}}, "error m2: down"),
     "excluded control plane node": ({"nodes": {"m1": None}}, "error m1: excluded"),
