@@ -1,7 +1,7 @@
 ---
 bugfixes:
-  - restore - a backup of Kubernetes 1.35 or newer with an external etcd can be restored at other addresses.
-  - remove_node - from Kubernetes 1.35, the address of a removed etcd member no longer stays in ``kubeadm-config``.
+  - restore - a backup of Kubernetes 1.35 or newer with separate etcd hosts can be restored at other addresses.
+  - remove_node - from Kubernetes 1.35, the address of a removed etcd host no longer stays in ``kubeadm-config``.
   - upgrade - a repeated run no longer skips kube-proxy and CoreDNS of the version at which it was interrupted.
   - status - reports a metrics-server whose APIService is missing.
   - restore - the certificates of the API servers no longer name control plane nodes that are gone.
