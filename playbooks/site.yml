@@ -70,10 +70,14 @@
 # haproxy needs the cluster CA to verify the API servers, and a node has it only after it has joined.
 # Other load balancers copy it once the first control plane node has created it.
 - name: Enable certificate verification on the load balancers
-  ansible.builtin.import_playbook: load_balancer.yml
-  when: >-
+  ansible.builtin.import_playbook: haproxy.yml
+  when: &has_new_ca >-
     kubeadm_result | default({}) is changed
     or kubeadm_state is not defined and hostvars[groups.kube_control_plane[0]].kubeadm_result | default({}) is changed
+
+- name: Enable certificate verification on the local proxies of an external load balancer
+  ansible.builtin.import_playbook: external_lb.yml
+  when: *has_new_ca
 
 - name: Set up node labels, annotations and taints
   ansible.builtin.import_playbook: node_labels.yml
