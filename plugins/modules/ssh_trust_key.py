@@ -41,6 +41,7 @@ identity:
   description: Public keys and SSH port, as an element of O(quorum.kube.ssh_trust_peers#module:identities).
   returned: with O(state=present)
   type: dict
+revokes: {type: bool, returned: with O(state=present), description: Whether sshd has a C(RevokedKeys) file.}
 """
 
 import os
@@ -58,7 +59,7 @@ from ..module_utils._host.ssh_trust import (
     sshd_settings,
 )
 from ..module_utils._hosts.ssh_lines import key_owner, parse_key
-from ..module_utils._hosts.sshd import Settings, login_problems, port
+from ..module_utils._hosts.sshd import Settings, login_problems, port, revoked_keys_path
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
@@ -163,11 +164,11 @@ def work(host: Host, params: Params) -> Result:
         raise InputError(problems)
     comment = trust.comment(trust.hostname)
     identity = {"name": trust.hostname, "host_keys": host_keys(host, settings), "port": port(settings)}
-    keys = []
+    keys, revokes = [], bool(revoked_keys_path(settings))
     with acting_as(user):
         if not trust.targets:  # a host that is down may still accept the key of a previous mesh
             changed = remove_managed(host, [key_path, key_path + NEXT_SUFFIX])
-            return {"changed": changed, "identity": {**identity, "public_keys": []}}
+            return {"changed": changed, "identity": {**identity, "public_keys": []}, "revokes": revokes}
         changed = ensure_directory(host, os.path.dirname(key_path), user)
         if stage == "promote":
             changed |= promote(host, key_path)
@@ -180,7 +181,7 @@ def work(host: Host, params: Params) -> Result:
                 changed = True
                 if not host.check_mode:
                     keys.append(create_pair(host, path, key_type, bits, comment))
-    return {"changed": changed, "identity": {**identity, "public_keys": keys}}
+    return {"changed": changed, "identity": {**identity, "public_keys": keys}, "revokes": revokes}
 
 
 def main() -> None:

@@ -13,6 +13,7 @@
     identities: "{{ __ssh_trust_identities }}"
     keys: "{{ ssh_trust_revoked_keys }}"
     path: "{{ ssh_trust_revoked_keys_path }}"
+  when: ssh_trust_revocation | bool or __ssh_trust_key.revokes
 
 - name: Configure authorized keys, known hosts and the SSH client
   quorum.kube.ssh_trust_peers:
