@@ -70,7 +70,7 @@ def policy_table(
 class _Compiler:
     def __init__(self, node: Node, pods: Iterable[Pod], namespaces: Mapping[str, Mapping[str, str]]) -> None:
         self.subnet, self.namespaces = node.subnet, namespaces
-        self.ip, self.type = ("ip", "ipv4_addr") if node.subnet.version == 4 else ("ip6", "ipv6_addr")
+        self.ip = "ip" if node.subnet.version == 4 else "ip6"
         # The API can still list the previous owner of an address. The newest pod wins.
         ranked = sorted(pods, key=lambda pod: pod.created)
         self.owners = {pod.address: pod for pod in ranked if pod.address is not None}
@@ -81,7 +81,7 @@ class _Compiler:
             self.by_namespace.setdefault(pod.namespace, {})[address] = pod
         self.pod_sets: dict[PodPeer, str] = {}
         self.port_sets: dict[tuple[str, int, str], str] = {}
-        self.sets: dict[str, str] = {}  # names by content
+        self.sets: dict[tuple[str, str], str] = {}  # the names of sets and maps, by kind and content
         self.chains: dict[str, list[str]] = {}
 
     def text(self) -> str:
@@ -89,7 +89,7 @@ class _Compiler:
             return ""
         forged = f'iifname "{BRIDGE}" {self.ip} saddr != {self.subnet} counter drop'
         sources = ["type filter hook forward priority filter;", _NEIGHBOR_DISCOVERY, forged]
-        blocks = [f"    set {name} {{ {content} }}\n" for content, name in self.sets.items()]
+        blocks = [f"    {kind} {name} {{ {content} }}\n" for (kind, content), name in self.sets.items()]
         for name, rules in {**self.chains, "forged_sources": sources}.items():
             blocks += [f"    chain {name} {{\n", *(f"        {rule}\n" for rule in rules), "    }\n"]
         return f"table inet {TABLE} {{\n{''.join(blocks)}}}\n{_DROP_VLAN}"
@@ -102,7 +102,8 @@ class _Compiler:
             # A pod cannot block itself, even if it connects through a Service.
             pairs = _braces(f"{address} . {address}" for address in verdicts)
             rules.append(f'iifname "{BRIDGE}" {self.ip} saddr . {self.ip} daddr {pairs} accept')
-            rules.append(f"{self.ip} {field} vmap {_braces(map(' : '.join, verdicts.items()))}")
+            name = self._declare("map", f"{field} : verdict", _braces(map(" : ".join, verdicts.items())))
+            rules.append(f"{self.ip} {field} vmap @{name}")
         # This drops what would bypass a policy: unknown and link-local addresses, broadcasts, the other IP version.
         self.chains[chain] = [*rules, "counter drop"]
         for hook in hooks:
@@ -165,21 +166,27 @@ class _Compiler:
             pods = self.local if direction == INGRESS else self.owners
             found = sorted((address, pod.ports[port]) for address, pod in pods.items() if port in pod.ports)
             elements = _braces(f"{self._address(address)} . {number}" for address, number in found)
-            self.port_sets[key] = self._set(f"type {self.type} . inet_service; elements = {elements}") if found else ""
+            self.port_sets[key] = self._declare("set", "daddr . th dport", elements) if found else ""
         return self.port_sets[key]
 
     def _address_set(self, ranges: Iterable[Range]) -> str:
         """Return the name of the set, or "" if it would be empty."""
         found = merged(ranges)
-        return self._set(f"type {self.type}; flags interval; elements = {self._addresses(found)}") if found else ""
+        return self._declare("set", "saddr; flags interval", self._addresses(found)) if found else ""
 
     def _chain(self, prefix: str, rules: list[str]) -> str:
         name = f"{prefix}_{len(self.chains)}"
         self.chains[name] = rules
         return name
 
-    def _set(self, content: str) -> str:
-        return self.sets.setdefault(content, f"set_{len(self.sets)}")
+    def _declare(self, kind: str, key: str, elements: str) -> str:
+        """Return the name of a set or a map.
+
+        If the host's nft is 1.1.3 or newer, a set with `type` or an anonymous map crashes the older nft in the image of
+        kube-proxy, which then stops updating Services (kubernetes/kubernetes#136786). `typeof` works with both.
+        """
+        content = f"typeof {self.ip} {key}; elements = {elements}"
+        return self.sets.setdefault((kind, content), f"{kind}_{len(self.sets)}")
 
     def _address(self, number: int) -> str:
         return str(type(self.subnet.network_address)(number))

@@ -81,10 +81,12 @@ def test_pods_with_the_same_policies_share_a_chain_and_rules_share_a_set():
     rule = {"from": [{"podSelector": {}}]}
     text = table([policy("", "a", ingress=[rule]), policy("", "b", ingress=[rule])])
 
-    assert "vmap { 10.244.1.2 : goto ingress_pods_2, 10.244.1.3 : goto ingress_pods_2, 10.244.1.4 : accept }" in text
-    assert ["set set_0 { type ipv4_addr; flags interval; elements = { 10.244.1.2-10.244.1.3, 10.244.2.2 } }"] == [
-        line.strip() for line in text.splitlines() if "elements" in line
-    ]
+    verdicts = "10.244.1.2 : goto ingress_pods_2, 10.244.1.3 : goto ingress_pods_2, 10.244.1.4 : accept"
+    assert [
+        "set set_0 { typeof ip saddr; flags interval; elements = { 10.244.1.2-10.244.1.3, 10.244.2.2 } }",
+        f"map map_1 {{ typeof ip daddr : verdict; elements = {{ {verdicts} }} }}",
+    ] == [line.strip() for line in text.splitlines() if "elements" in line]
+    assert "ip daddr vmap @map_1" in text
 
 
 def test_the_text_does_not_multiply_peers_and_ports():
