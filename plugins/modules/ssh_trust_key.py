@@ -41,7 +41,7 @@ identity:
   description: Public keys and SSH port, as an element of O(quorum.kube.ssh_trust_peers#module:identities).
   returned: with O(state=present)
   type: dict
-revokes: {type: bool, returned: with O(state=present), description: Whether sshd has a C(RevokedKeys) file.}
+revokes: {type: bool, returned: with O(state=present), description: Whether sshd may have a C(RevokedKeys) file.}
 """
 
 import os
@@ -164,7 +164,7 @@ def work(host: Host, params: Params) -> Result:
         raise InputError(problems)
     comment = trust.comment(trust.hostname)
     identity = {"name": trust.hostname, "host_keys": host_keys(host, settings), "port": port(settings)}
-    keys, revokes = [], bool(revoked_keys_path(settings))
+    keys, revokes = [], bool(revoked_keys_path(settings)) or not settings
     with acting_as(user):
         if not trust.targets:  # a host that is down may still accept the key of a previous mesh
             changed = remove_managed(host, [key_path, key_path + NEXT_SUFFIX])
