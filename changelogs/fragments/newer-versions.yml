@@ -5,5 +5,5 @@ bugfixes:
   - upgrade - a repeated run no longer skips kube-proxy and CoreDNS of the version at which it was interrupted.
   - status - reports a metrics-server whose APIService is missing.
   - restore - the certificates of the API servers no longer name control plane nodes that are gone.
-  - upgrade - the plan rejects a disk that staging would bring under DiskPressure, and settings of a stacked etcd that cannot start.
+  - upgrade - the plan rejects a node on which staging would cause DiskPressure, and settings of a stacked etcd that cannot start.
   - kubeadm - a NetworkPolicy no longer crashes the nft of kube-proxy on hosts with nftables 1.1.3 or newer, such as Debian 13.

@@ -107,7 +107,7 @@ def cgroups(context: PreflightContext) -> Findings:
             found = f"{version} on a host with cgroup {info['cgroup']}"
             switch = GRUBBY if info["os"]["family"] == "redhat" else f"boot with {CGROUP_V2}"
             override = _kubelet_override("failCgroupV1", "cgroup")
-            fix = f"{switch}, or {override}, and add SystemVerification to kubeadm_ignore_preflight_errors"
+            fix = f"{switch}, or {override}, plus SystemVerification in kubeadm_ignore_preflight_errors"
             yield PreflightFinding("cgroup", host.name, "kube_version", found, "cgroup v2", fix)
         missing = [name for name in CGROUP_CONTROLLERS if name not in info["cgroup_controllers"]]
         values = role_values(context.topology, host, "kubeadm", "ignore_preflight_errors") or {}
