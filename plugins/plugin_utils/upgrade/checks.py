@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
 from ...module_utils._cluster.allocatable import eviction_threshold
 from ...module_utils._cluster.drain import blockers, has_managed_cordon, is_ready
 from ...module_utils._cluster.upgrade_state import NodeState
@@ -144,9 +147,10 @@ def _etcd(context: UpgradeContext, hops: list[Hop]) -> Findings:
 
 
 def _hosts(context: UpgradeContext, hops: list[Hop]) -> Findings:
-    allows_v1 = context.configuration("kubelet-config", "kubelet").get("failCgroupV1") is False
+    kubelet = context.configuration("kubelet-config", "kubelet")
+    allows_v1 = kubelet.get("failCgroupV1") is False
     for host, node in context.nodes.items():
-        free, needed = _usable_bytes(node) / 2**30, GIB_PER_HOP * sum(host in hop.hosts for hop in hops)
+        free, needed = _usable_bytes(node, kubelet) / 2**30, GIB_PER_HOP * sum(host in hop.hosts for hop in hops)
         if free < needed:
             found = f"{free:.1f} GiB free until the kubelet evicts pods"
             yield PreflightFinding("upgrade-disk", host, "/var/lib", found, f"{needed:g} GiB", "free some space")
@@ -155,10 +159,13 @@ def _hosts(context: UpgradeContext, hops: list[Hop]) -> Findings:
             yield PreflightFinding(CHECK, host, "kube_version", f"{context.target} with cgroup v1", "cgroup v2", fix)
 
 
-def _usable_bytes(node: NodeState) -> int:
+def _usable_bytes(node: NodeState, kubelet: Mapping[str, Any]) -> int:
     """Return the free space above the threshold of DiskPressure, which all nodes would reach at once in staging."""
-    signal, total = "imagefs.available", node.disk_bytes * 1000
-    reserved = max((eviction_threshold(load_mapping(text), signal, total) for text in node.files.values()), default=0)
+    signal = "imagefs.available"
+    thresholds = dict(kubelet.get("evictionHard") or {signal: "15%"})  # The default applies only if no signal is set.
+    for _path, text in sorted(node.files.items()):  # The kubelet merges its drop-ins in this order.
+        thresholds.update(load_mapping(text).get("evictionHard") or {})
+    reserved = eviction_threshold({"evictionHard": thresholds}, signal, node.disk_bytes * 1000)
     return max(0, node.free_bytes - reserved // 1000)
 
 

@@ -131,6 +131,7 @@ def test_a_percentage_of_the_workers_is_rounded_up(batch, expected):
 
 PAUSE = 'ARGS="--v=2 --pod-infra-container-image=pause"'
 EVICTION = "evictionHard: {imagefs.available: 15%}"
+DROP_INS = {"b.conf": "evictionHard: {imagefs.available: 1Gi}", "a.conf": EVICTION}
 CASES = {
     "healthy": ({}, ""),
     "O1 removed flag": (
@@ -157,9 +158,20 @@ CASES = {
         {"nodes": {"m1": node(edited_flags={"kube-apiserver": ["--v"]})}},
         "error m1: the upgrade would drop or change --v",
     ),
-    "full disk": ({"nodes": {"n1": node(free_bytes=2**31)}}, "error n1: 2.0 GiB free until the kubelet evicts pods"),
+    "full disk": (
+        {"nodes": {"n1": node(free_bytes=2**31, disk_bytes=0)}},
+        "error n1: 2.0 GiB free until the kubelet evicts pods",
+    ),
     "disk near DiskPressure": (
         {"nodes": {"n1": node(free_bytes=16 * 2**30, disk_bytes=100 * 2**30, files={"a.conf": EVICTION})}},
+        "error n1: 1.0 GiB free until the kubelet evicts pods",
+    ),
+    "default eviction threshold": (
+        {"nodes": {"n1": node(free_bytes=16 * 2**30, disk_bytes=100 * 2**30)}},
+        "error n1: 1.0 GiB free until the kubelet evicts pods",
+    ),
+    "threshold of the last drop-in": (
+        {"nodes": {"n1": node(free_bytes=2 * 2**30, disk_bytes=100 * 2**30, files=DROP_INS)}},
         "error n1: 1.0 GiB free until the kubelet evicts pods",
     ),
     "stacked etcd 3.5": (
