@@ -22,8 +22,9 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 # Long groups come first, so that all labs finish at about the same time.
 SCENARIO_GROUPS = (
     ("failover",),
-    ("operate",),
     ("cluster",),
+    # Not earlier: the servers of the check `kubernetes` run in their own sessions, so its niceness does not slow them.
+    ("operate",),
     ("cluster_external",),
     ("site", "chaos"),
     ("external_lb",),
@@ -41,7 +42,7 @@ SCENARIO_GROUPS = (
 # These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
 EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
 # Minutes that a group takes on two slow cores. The key is its first scenario. A group starts only if it can finish.
-MINUTES = {"operate": 38, "cluster": 28, "site": 16, "cluster_external": 13, "external_lb": 13}
+MINUTES = {"operate": 35, "cluster": 28, "site": 16, "cluster_external": 13, "external_lb": 13}
 USUAL_MINUTES = 7
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
