@@ -177,6 +177,9 @@ def kill_under_load(victim, until_not_ready):
     outages = {target: Outage.of(requests) for target, requests in results.items()}
     down = [target for target, requests in results.items() if not all(ok for start, end, ok in sorted(requests)[-10:])]
     assert not down, outages
+    # Such an entry sends a new connection with the same source port to the dead pod (kubernetes#101607).
+    unanswered = "conntrack --dump --proto tcp --state SYN_SENT --dport 80"
+    wait_for("conntrack to forget the dead pod", lambda: not on(node, unanswered), 10)
     return outages
 
 

@@ -71,13 +71,14 @@ container_runtime_image_archives: []
 container_runtime_bundle_archives: []
 
 # Kernel modules to load, now and at boot.
-container_runtime_kernel_modules: [overlay, br_netfilter]
+container_runtime_kernel_modules: [overlay, br_netfilter, nf_conntrack]
 
 # Sysctls to set, now and at boot.
 container_runtime_kernel_settings:
   net.bridge.bridge-nf-call-iptables: 1
   net.bridge.bridge-nf-call-ip6tables: 1
   net.ipv4.ip_forward: 1
+  net.netfilter.nf_conntrack_tcp_timeout_syn_sent: 5
 
 # Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
 container_runtime_ipv6: false

@@ -113,7 +113,7 @@ argument_specs:
       container_runtime_kernel_modules:
         description: Kernel modules to load, now and at boot.
         type: list
-        default: [overlay, br_netfilter]
+        default: [overlay, br_netfilter, nf_conntrack]
         elements: str
       container_runtime_kernel_settings:
         description: Sysctls to set, now and at boot.
@@ -122,6 +122,7 @@ argument_specs:
           net.bridge.bridge-nf-call-iptables: 1
           net.bridge.bridge-nf-call-ip6tables: 1
           net.ipv4.ip_forward: 1
+          net.netfilter.nf_conntrack_tcp_timeout_syn_sent: 5
       container_runtime_ipv6:
         description: Whether to forward IPv6 for pods. Interfaces with accept_ra=1 then ignore router advertisements.
         type: bool
