@@ -55,5 +55,3 @@
         - name: Configure Git to ignore the backups
           quorum.kube.git_ignore:
             paths: ["{{ __topology.backup_dir }}/{{ __topology.cluster_name }}-*Z.vault"]
-          delegate_to: localhost
-          become: false

@@ -85,7 +85,7 @@
       when: __incomplete | length > 0
       tags: [kubeadm, kubeadm_join]
 
-    # In check mode, clean hosts have no API server.
+    # In check mode, clean hosts have no API server. The topology and the role's main part have validated the variables.
     - name: Configure the running cluster
       when: __topology.bootstrap == 'kubeadm' and kubeadm_control_plane_host | length > 0
       block:
@@ -93,6 +93,7 @@
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: nodes
+            rolespec_validate: false
             apply:
               tags: kubeadm
           run_once: true
@@ -103,6 +104,7 @@
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: kubelet_certificates
+            rolespec_validate: false
             apply:
               tags: [kubeadm, kubeadm_join, kubeadm_run]
           run_once: true
@@ -112,6 +114,7 @@
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: kubeconfig
+            rolespec_validate: false
             apply:
               tags: kubeadm
           run_once: true
@@ -121,6 +124,7 @@
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: network
+            rolespec_validate: false
             apply:
               tags: kubeadm
           tags: [kubeadm, kubeadm_network]
@@ -129,6 +133,7 @@
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: metrics_server
+            rolespec_validate: false
             apply:
               tags: [kubeadm, kubeadm_network]
           run_once: true
@@ -138,6 +143,7 @@
           ansible.builtin.include_role:
             name: quorum.kube.kubeadm
             tasks_from: security
+            rolespec_validate: false
             apply:
               tags: [kubeadm, kubeadm_security]
           tags: [kubeadm, kubeadm_security]

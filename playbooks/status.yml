@@ -78,6 +78,7 @@
         - name: Get the state of the etcd backups
           quorum.kube.etcd_backup_info:
           register: __status_backup
+          when: __etcd_backup.due | default(true)
           failed_when: false
 
     - name: Show the status
@@ -86,6 +87,6 @@
         haproxy: [haproxy_state, __status_haproxy]
         endpoint: [__status_endpoint]
         etcd: [__status_etcd]
-        backup: [__status_backup]
+        backup: [__status_backup, __etcd_backup]
         logins: [ssh_trust_logins, __status_logins]
       run_once: true

@@ -46,6 +46,7 @@ install: {type: dict, returned: with O(version), description: Arguments of the i
 flags: {type: list, elements: str, returned: with O(version), description: Flags of etcd. Empty for invalid settings.}
 managed: {type: bool, returned: with O(version), description: Whether the role has configured a member here.}
 has_user: {type: bool, returned: with O(version), description: Whether the user etcd exists.}
+has_directories: {type: bool, returned: with O(version), description: Whether only etcd can access its directories.}
 has_data: {type: bool, returned: with O(version), description: Whether O(data_dir) contains the data of a member.}
 restoring: {type: bool, returned: with O(version), description: Whether a restore has staged a snapshot here.}
 data_owner: {type: str, returned: with O(version), description: Member and cluster that wrote the data.}
@@ -53,6 +54,8 @@ data_owner: {type: str, returned: with O(version), description: Member and clust
 
 import os
 import re
+import stat
+from pathlib import Path
 
 from ..module_utils._cluster.backup import RESTORE_SNAPSHOT
 from ..module_utils._etcd.declared import member_problems, version_problems
@@ -81,6 +84,14 @@ ARGUMENT_SPEC = {
 }
 
 
+def is_private(host: Host, directory: str) -> bool:
+    path = Path(host.path(directory))
+    try:
+        return (path.owner(), path.group(), path.stat().st_mode) == ("etcd", "etcd", stat.S_IFDIR | 0o700)
+    except (OSError, KeyError):  # KeyError: the ID has no name
+        return False
+
+
 def work(host: Host, params: Params) -> Result:
     present = {
         "member": any(map(host.exists, (PKI_DIR, PACKAGE_RECORD, UNIT, INITIAL_ENV))),
@@ -103,6 +114,7 @@ def work(host: Host, params: Params) -> Result:
     paths = {binary: os.path.join(params["bin_dir"], binary) for binary in BINARIES}
     binaries = {binary: read_version(host, path) for binary, path in paths.items() if host.which(path)}
     state = read_state(host, desired, binaries.get("etcd", ""), paths["etcd"] == PACKAGED, params["ca_cert"])
+    directories = filter(None, (desired.data_dir, os.path.dirname(desired.wal_dir)))
     return {
         **installation,
         "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
@@ -112,6 +124,7 @@ def work(host: Host, params: Params) -> Result:
         "flags": [] if problems else build_flags(members[name], settings, version),
         "managed": state.managed,
         "has_user": bool(re.search("^etcd:", host.read("/etc/passwd"), re.MULTILINE)),
+        "has_directories": all(is_private(host, path) for path in directories),
         "has_data": "member" in state.data,
         "restoring": host.exists(RESTORE_SNAPSHOT),
         "data_owner": state.data_owner,

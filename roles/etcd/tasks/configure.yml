@@ -7,7 +7,9 @@
     group: etcd
     mode: "0700"
   loop: "{{ __etcd_data_dirs }}"
-  when: not ansible_check_mode or __etcd_host.managed
+  when:
+    - not ansible_check_mode or __etcd_host.managed
+    - not (__etcd_host.has_directories and __etcd_cluster.member_state == 'member')
 
 - name: Write the initial cluster settings
   quorum.kube.config_files:

@@ -7,5 +7,3 @@
     __etcd_key_files: "{{ [etcd_ca_key_dir] | product(['ca.key', 'next.key'] if etcd_ca_host == 'localhost' else []) }}"
     __etcd_snapshots: "{{ [etcd_backup_copy_dir] | select | product(['etcd-*.db', 'etcd-*.db.json']) }}"
   run_once: true
-  delegate_to: localhost
-  become: false

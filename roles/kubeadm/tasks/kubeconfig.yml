@@ -35,7 +35,5 @@
 - name: Configure Git to ignore the admin kubeconfig
   quorum.kube.git_ignore:
     paths: ["{{ kubeadm_kubeconfig }}"]
-  delegate_to: localhost
-  become: false
   run_once: true
   tags: [kubeadm, kubeadm_kubeconfig]

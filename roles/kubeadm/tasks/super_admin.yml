@@ -21,8 +21,6 @@
 - name: Configure Git to ignore super-admin.conf
   quorum.kube.git_ignore:
     paths: ["{{ kubeadm_super_admin_kubeconfig }}"]
-  delegate_to: localhost
-  become: false
   when: __kubeadm_super_admin.content is defined
 
 - name: Remove super-admin.conf from the node
