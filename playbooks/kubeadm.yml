@@ -85,65 +85,13 @@
       when: __incomplete | length > 0
       tags: [kubeadm, kubeadm_join]
 
-    # In check mode, clean hosts have no API server. The topology and the role's main part have validated the variables.
+    # In check mode, clean hosts have no API server.
     - name: Configure the running cluster
-      when: __topology.bootstrap == 'kubeadm' and kubeadm_control_plane_host | length > 0
-      block:
-        - name: Get the nodes and run CoreDNS on each
-          ansible.builtin.include_role:
-            name: quorum.kube.kubeadm
-            tasks_from: nodes
-            rolespec_validate: false
-            apply:
-              tags: kubeadm
-          run_once: true
-          tags: [kubeadm, kubeadm_network]
-
-        # Before the pod network, whose logs you need if it fails.
-        - name: Sign the serving certificates of the kubelets
-          ansible.builtin.include_role:
-            name: quorum.kube.kubeadm
-            tasks_from: kubelet_certificates
-            rolespec_validate: false
-            apply:
-              tags: [kubeadm, kubeadm_join, kubeadm_run]
-          run_once: true
-          tags: [kubeadm, kubeadm_join, kubeadm_run]
-
-        - name: Save the admin kubeconfig on the controller
-          ansible.builtin.include_role:
-            name: quorum.kube.kubeadm
-            tasks_from: kubeconfig
-            rolespec_validate: false
-            apply:
-              tags: kubeadm
-          run_once: true
-          tags: [kubeadm, kubeadm_kubeconfig]
-
-        - name: Set up the pod network
-          ansible.builtin.include_role:
-            name: quorum.kube.kubeadm
-            tasks_from: network
-            rolespec_validate: false
-            apply:
-              tags: kubeadm
-          tags: [kubeadm, kubeadm_network]
-
-        - name: Set up metrics-server
-          ansible.builtin.include_role:
-            name: quorum.kube.kubeadm
-            tasks_from: metrics_server
-            rolespec_validate: false
-            apply:
-              tags: [kubeadm, kubeadm_network]
-          run_once: true
-          tags: [kubeadm, kubeadm_network]
-
-        - name: Update encryption, audit log and Pod Security
-          ansible.builtin.include_role:
-            name: quorum.kube.kubeadm
-            tasks_from: security
-            rolespec_validate: false
-            apply:
-              tags: [kubeadm, kubeadm_security]
-          tags: [kubeadm, kubeadm_security]
+      ansible.builtin.include_role:
+        name: quorum.kube.kubeadm
+        tasks_from: cluster
+        rolespec_validate: false  # The topology and the entry point main have validated the variables.
+        apply:
+          tags: kubeadm
+      when: __topology.bootstrap == 'kubeadm' and kubeadm_state is defined and kubeadm_control_plane_host | length > 0
+      tags: always

@@ -82,7 +82,7 @@ def _offline_bundle(host: Host, values: Values) -> Values:
     if text := host.read(values["path"]) if values["remote"] else values["index"]:
         system = system_name(host.read("/etc/os-release"))
         needed_files(parse_index(text), values["versions"], os.uname().machine, system)
-    return {}
+    return {"absent": values["remote"] and not host.exists(values["path"])}
 
 
 def _kubeadm(host: Host, values: Values) -> Values:

@@ -44,7 +44,7 @@ argument_specs:
         description: IP address of the node. Required.
         type: str
         default: ""
-      kubeadm_control_plane: &control_plane
+      kubeadm_control_plane:
         description: Control plane nodes. The first one initializes the cluster. Required.
         type: list
         elements: dict
@@ -119,7 +119,7 @@ argument_specs:
         description: Fields of the KubeProxyConfiguration of a new cluster.
         type: dict
         default: {}
-      kubeadm_security: &security
+      kubeadm_security:
         description: >-
           The variables C(kube_encryption_at_rest), C(kube_encryption_key_version), C(kube_audit_log) and
           C(kube_pod_security), without the prefix. Without a key, a new cluster gets the secure default,
@@ -214,20 +214,18 @@ argument_specs:
         description: Server URL to write into the admin kubeconfig. Required.
         type: str
         default: ""
-  kubelet_certificates:
-    short_description: Approve the serving certificates of the kubelets
-    description: Approves only the name and the addresses that the inventory lists for a node.
+  cluster:
+    short_description: Configure the running cluster
+    description:
+      - Runs the entry points C(nodes), C(kubeconfig) and C(network), and takes their options and those of C(main).
+      - Approves the serving certificates of the kubelets, for the names and addresses that the inventory lists.
+      - Installs or removes metrics-server, unless the cluster has another one.
+      - Changes encryption at rest, the audit log and Pod Security, if all control plane nodes are in the play.
     author: [The quorum.kube authors]
     options:
       kubeadm_control_plane_host: *control_plane_host
       kubeadm_expected_nodes: *expected_nodes
       kubeadm_inventory_nodes: *inventory_nodes
-  metrics_server:
-    short_description: Install or remove metrics-server
-    description: Changes nothing if the cluster has another metrics-server.
-    author: [The quorum.kube authors]
-    options:
-      kubeadm_control_plane_host: *control_plane_host
       kubeadm_metrics_server:
         description: Whether metrics-server runs.
         type: bool
@@ -262,14 +260,6 @@ argument_specs:
         description: Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
         type: bool
         default: true
-  security:
-    short_description: Change encryption at rest, the audit log and Pod Security on a running cluster
-    description: Restarts one API server at a time. Changes nothing unless all control plane nodes are in the play.
-    author: [The quorum.kube authors]
-    options:
-      kubeadm_security: *security
-      kubeadm_control_plane: *control_plane
-      kubeadm_node_name: *node_name
   stage:
     short_description: Stage the binaries of an upgrade
     description: Downloads or copies them to the host, and installs nothing.

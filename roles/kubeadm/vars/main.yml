@@ -84,7 +84,7 @@ __kubeadm_node_role: "{{ 'control_plane' if __kubeadm_is_control_plane else 'wor
 __kubeadm_missing_binaries: >-
   {{ kubeadm_state.binaries | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key') }}
 
-# For the entry point security.
+# For security.yml.
 __kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_server_states: >-
   {{ __kubeadm_control_plane_hosts | map('extract', hostvars) | map(attribute='__kubeadm_server.state', default={}) }}

@@ -145,6 +145,17 @@ def preflight(host, role, variables):
     return [" ".join(finding) for finding in run_checks(site, {"m1": info}) if finding.severity == "error"]
 
 
+def test_only_a_bundle_on_the_host_can_be_absent(host):
+    values = {"path": "/b/bundle.json", "index": "", "versions": []}
+
+    def absent():
+        return [check_role(host, "offline_bundle", {**values, "remote": remote})["absent"] for remote in (True, False)]
+
+    assert [True, False] == absent()
+    host.write("/b/bundle.json", json.dumps(EMPTY_BUNDLE))
+    assert [False, False] == absent()
+
+
 @pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case[0]}: {case[1]}")
 def test_f6_preflight_reports_what_the_role_rejects(host, case):
     role, text, files, variables, module, options = case

@@ -1,0 +1,30 @@
+---
+- name: Get the nodes and run CoreDNS on each
+  ansible.builtin.import_tasks: nodes.yml
+
+# Before the pod network, whose logs you need if it fails.
+- name: Sign the serving certificates of the kubelets
+  quorum.kube.kubelet_certificates:
+    nodes: "{{ kubeadm_inventory_nodes }}"
+    expected_nodes: "{{ kubeadm_expected_nodes }}"
+  delegate_to: "{{ kubeadm_control_plane_host }}"
+  run_once: true
+  tags: [kubeadm_join, kubeadm_run]
+
+- name: Save the admin kubeconfig on the controller
+  ansible.builtin.import_tasks: kubeconfig.yml
+
+- name: Set up the pod network
+  ansible.builtin.import_tasks: network.yml
+
+- name: Set up metrics-server
+  quorum.kube.metrics_server:
+    enabled: "{{ kubeadm_metrics_server }}"
+    cluster_configuration: "{{ kubeadm_cluster_configuration }}"
+  delegate_to: "{{ kubeadm_control_plane_host }}"
+  run_once: true
+  tags: kubeadm_network
+
+- name: Update encryption, audit log and Pod Security
+  ansible.builtin.import_tasks: security.yml
+  tags: kubeadm_security
