@@ -48,7 +48,6 @@
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"
     kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
     kubeadm_metrics_server: "{{ __topology.metrics_server }}"
-    kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
     kubeadm_api_url: "{{ __topology.url }}"
     kubeadm_network: "{{ __topology.network }}"

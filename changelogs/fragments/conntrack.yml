@@ -1,3 +1,3 @@
 ---
 bugfixes:
-  - container_runtime - conntrack forgets unanswered connections after 5 s. For two minutes, new connections to a Service could go to the pod of a dead node.
+  - container_runtime - conntrack removes unanswered connections after 5 s. For two minutes, new connections to a Service could go to the pod of a dead node.

@@ -13,6 +13,8 @@
          if __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane + __topology.nodes
          else [] }}
   when:
-    - __topology.source == 'local' and (offline_bundle_archives is not defined or __bundle_versions is defined)
-    - not __preflight_probe.roles.offline_bundle.absent | default(false)
+    - __topology.source == 'local'
+    - >-
+      __bundle_versions is defined
+      or not (offline_bundle_archives is defined or __preflight_probe.roles.offline_bundle.absent | default(false))
   tags: [container_runtime, offline_bundle]

@@ -179,7 +179,7 @@ def kill_under_load(victim, until_not_ready):
     assert not down, outages
     # Such an entry sends a new connection with the same source port to the dead pod (kubernetes#101607).
     unanswered = "conntrack --dump --proto tcp --state SYN_SENT --dport 80"
-    wait_for("conntrack to forget the dead pod", lambda: not on(node, unanswered), 10)
+    wait_for("conntrack to remove the connections to the dead pod", lambda: not on(node, unanswered), 10)
     return outages
 
 

@@ -162,7 +162,9 @@ def _hosts(context: UpgradeContext, hops: list[Hop]) -> Findings:
 def _usable_bytes(node: NodeState, kubelet: Mapping[str, Any]) -> int:
     """Return the free space above the threshold of DiskPressure, which all nodes would reach at once in staging."""
     signal = "imagefs.available"
-    thresholds = dict(kubelet.get("evictionHard") or {signal: "15%"})  # The default applies only if no signal is set.
+    thresholds = dict(kubelet.get("evictionHard") or {})
+    if not thresholds or kubelet.get("mergeDefaultEvictionSettings"):
+        thresholds.setdefault(signal, "15%")
     for _path, text in sorted(node.files.items()):  # The kubelet merges its drop-ins in this order.
         thresholds.update(load_mapping(text).get("evictionHard") or {})
     reserved = eviction_threshold({"evictionHard": thresholds}, signal, node.disk_bytes * 1000)

@@ -16,6 +16,8 @@
 
 - name: Set up the pod network
   ansible.builtin.import_tasks: network.yml
+  vars:
+    kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
 
 - name: Set up metrics-server
   quorum.kube.metrics_server:

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from ansible_collections.quorum.kube.plugins.modules import etcd_host_info
 
@@ -21,6 +23,21 @@ def test_an_incomplete_installation_is_present(host):
     assert {"member": True, "unit": False, "backup": False, "client": False} == host.run_module(etcd_host_info)[
         "present"
     ]
+
+
+@pytest.mark.parametrize(
+    ("owner", "wal_mode", "expected"), [("etcd", 0o700, True), ("root", 0o700, False), ("etcd", 0o755, False)]
+)
+def test_only_etcd_may_access_its_directories(host, monkeypatch, owner, wal_mode, expected):
+    monkeypatch.setattr(Path, "owner", lambda _path: owner)
+    monkeypatch.setattr(Path, "group", lambda _path: "etcd")
+    options = {"version": "3.6.14", "data_dir": "/data", "wal_dir": "/fast/wal"}
+    host.file("/data").mkdir(0o700)
+    assert not host.run_module(etcd_host_info, **options)["has_directories"]
+    host.file("/fast").mkdir()
+    host.file("/fast").chmod(wal_mode)
+
+    assert expected == host.run_module(etcd_host_info, **options)["has_directories"]
 
 
 def test_reports_problems_of_the_settings_and_of_the_host_together(host):
