@@ -140,6 +140,7 @@
         kubeadm_nodes: "{{ hostvars[__plan.coordinator].kubeadm_node_list.stdout | from_json }}"
         kubeadm_node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
         kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
+        kubeadm_service_subnet: "{{ __topology.service_subnet }}"
       when: __topology.network == 'routed' and inventory_hostname in __plan.staying_nodes
 
     - name: Update the member lists of etcd

@@ -9,17 +9,18 @@ name: routed_network
 short_description: "Internal: build the files of the routed pod network"
 author: The quorum.kube authors (@quorum-kube)
 description: Returns the bridge, routes and masquerading rules of a node. Fails if the node has no pod subnet.
-positional: name, pod_subnet
+positional: name, pod_subnet, service_subnet
 options:
   _input: {type: dict, required: true, description: Output of C(kubectl get nodes --output=json).}
   name: {type: str, required: true, description: Name of the node.}
   pod_subnet: {type: str, required: true, description: Subnet of all pods.}
+  service_subnet: {type: str, required: true, description: Subnet of all Services.}
 """
 
 EXAMPLES = r"""
 - name: Show the routes of a host
   ansible.builtin.debug:
-    msg: "{{ (nodes | quorum.kube.routed_network('node-1', '10.244.0.0/16')).routes }}"
+    msg: "{{ (nodes | quorum.kube.routed_network('node-1', '10.244.0.0/16', '10.96.0.0/16')).routes }}"
 """
 
 RETURN = r"""
@@ -32,8 +33,8 @@ from typing import Any
 from ..module_utils._cluster.routed import parse_nodes, routed_network
 
 
-def routed_network_files(node_list: Mapping[str, Any], name: str, pod_subnet: str) -> dict[str, str]:
-    return routed_network(parse_nodes(node_list), name, pod_subnet)
+def routed_network_files(node_list: Mapping[str, Any], name: str, pod_subnet: str, service_subnet: str) -> dict[str, str]:
+    return routed_network(parse_nodes(node_list), name, pod_subnet, service_subnet)
 
 
 class FilterModule:

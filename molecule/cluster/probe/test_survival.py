@@ -80,6 +80,16 @@ def test_f3_x1_status_shows_what_the_kernel_has_lost_or_drops():
     wait_for_pod_network("node-1")
 
 
+def test_no_packet_to_a_service_leaves_a_node_without_the_rules_of_kube_proxy():
+    address = get("services", "--field-selector=metadata.name=web")[0]["spec"]["clusterIP"]
+    on("node-1", f"systemctl stop {WATCH}; nft delete table ip kube-proxy; curl --max-time 1 {address}:81 || true")
+    sent = on("node-1", f"conntrack --dump --proto tcp --dport 81 --reply-src {address}")
+    on("node-1", f"systemctl start {WATCH}")
+
+    assert not sent
+    wait_for_pod_network("node-1")
+
+
 @pytest.mark.parametrize(
     "fault",
     [

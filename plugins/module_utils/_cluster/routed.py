@@ -37,7 +37,7 @@ def parse_nodes(node_list: Mapping[str, Any]) -> list[Node]:
     return sorted(nodes)
 
 
-def routed_network(nodes: Sequence[Node], name: str, pod_subnet: str) -> dict[str, str]:
+def routed_network(nodes: Sequence[Node], name: str, pod_subnet: str, service_subnet: str) -> dict[str, str]:
     """Return the files of a node: `conflist` for CNI, `routes` for `ip -batch`, and `rules` for nft.
 
     Raise InputError if the node does not exist or has no pod subnet.
@@ -54,7 +54,7 @@ def routed_network(nodes: Sequence[Node], name: str, pod_subnet: str) -> dict[st
     return {
         "conflist": _conflist(local[0].pod_cidr),
         "routes": "".join(f"{line}\n" for line in routes),
-        "rules": _rules(pod_subnet, [node.address for node in nodes if node.address]),
+        "rules": _rules(pod_subnet, service_subnet, [node.address for node in nodes if node.address]),
     }
 
 
@@ -72,9 +72,17 @@ def _conflist(pod_cidr: str) -> str:
     return json.dumps(content, indent=2) + "\n"
 
 
-def _rules(pod_subnet: str, addresses: Sequence[str]) -> str:
-    """Masquerade only the traffic that leaves the cluster. Drop the VRRP packets of pods to hosts."""
-    family = "ip6" if ipaddress.ip_network(pod_subnet).version == 6 else "ip"
+def _family(subnet: str) -> str:
+    return "ip6" if ipaddress.ip_network(subnet).version == 6 else "ip"
+
+
+def _rules(pod_subnet: str, service_subnet: str, addresses: Sequence[str]) -> str:
+    """Masquerade only the traffic that leaves the cluster. Drop the VRRP packets of pods to hosts.
+
+    Until kube-proxy has its rules, a connection to a Service would take the default route, where a proxy can accept it.
+    A dropped packet leaves no conntrack entry, so kube-proxy's rules apply to its retransmission.
+    """
+    family = _family(pod_subnet)
     internal = ", ".join([pod_subnet, *dict.fromkeys(addresses)])
     return (
         f"table inet {TABLE}\n"
@@ -86,6 +94,7 @@ def _rules(pod_subnet: str, addresses: Sequence[str]) -> str:
         "    }\n"
         "    chain postrouting {\n"
         "        type nat hook postrouting priority srcnat;\n"
+        f'        {_family(service_subnet)} daddr {service_subnet} oifname != "lo" drop\n'
         f"        {family} saddr {pod_subnet} {family} daddr != {{ {internal} }} masquerade\n"
         "    }\n"
         "}\n"

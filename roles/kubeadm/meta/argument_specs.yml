@@ -93,7 +93,7 @@ argument_specs:
         description: Subnet of all pods.
         type: str
         default: 10.244.0.0/16
-      kubeadm_service_subnet:
+      kubeadm_service_subnet: &service_subnet
         description: Subnet of all Services.
         type: str
         default: 10.96.0.0/16
@@ -255,6 +255,7 @@ argument_specs:
         default: {}
       kubeadm_node_name: *node_name
       kubeadm_pod_subnet: *pod_subnet
+      kubeadm_service_subnet: *service_subnet
       kubeadm_excluded_hosts: *excluded_hosts
       kubeadm_update_excluded_hosts:
         description: Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.

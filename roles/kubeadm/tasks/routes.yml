@@ -24,5 +24,6 @@
       - "{{ __kubeadm_routes_unit }}"
     apply: reload
   vars:
-    __kubeadm_network: "{{ kubeadm_nodes | quorum.kube.routed_network(kubeadm_node_name, kubeadm_pod_subnet) }}"
+    __kubeadm_network: >-
+      {{ kubeadm_nodes | quorum.kube.routed_network(kubeadm_node_name, kubeadm_pod_subnet, kubeadm_service_subnet) }}
   tags: [kubeadm, kubeadm_network]

@@ -11,6 +11,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.routed import Node, parse_nodes, routed_network
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
+SUBNETS = ("10.244.0.0/16", "10.96.0.0/16")
 NODES = [
     Node("master-1", "172.19.170.183", "10.244.0.0/24"),
     Node("node-1", "172.19.170.186", "10.244.1.0/24"),
@@ -37,11 +38,11 @@ def test_nodes_are_read_by_name_also_before_they_have_a_subnet():
 def test_a_host_routes_to_the_pods_of_every_other():
     expected = "route replace 10.244.1.0/24 via 172.19.170.186 proto 117\n"
 
-    assert expected == routed_network(NODES, "master-1", "10.244.0.0/16")["routes"]
+    assert expected == routed_network(NODES, "master-1", *SUBNETS)["routes"]
 
 
 def test_the_bridge_has_the_hosts_own_subnet():
-    plugins = json.loads(routed_network(NODES, "node-1", "10.244.0.0/16")["conflist"])["plugins"]
+    plugins = json.loads(routed_network(NODES, "node-1", *SUBNETS)["conflist"])["plugins"]
 
     assert [[{"subnet": "10.244.1.0/24"}]] == plugins[0]["ipam"]["ranges"]
 
@@ -52,13 +53,13 @@ def test_pods_keep_their_address_inside_the_cluster_alone():
         "{ 10.244.0.0/16, 172.19.170.183, 172.19.170.186, 172.19.170.187 } masquerade"
     )
 
-    assert rule in routed_network(NODES, "node-1", "10.244.0.0/16")["rules"]
+    assert rule in routed_network(NODES, "node-1", *SUBNETS)["rules"]
 
 
 def test_rules_of_ipv6_name_their_family():
     nodes = [Node("master-1", "fd77::183", "fd88::/64")]
 
-    assert "ip6 saddr fd88::/56 ip6 daddr" in routed_network(nodes, "master-1", "fd88::/56")["rules"]
+    assert "ip6 saddr fd88::/56 ip6 daddr" in routed_network(nodes, "master-1", "fd88::/56", "fd99::/112")["rules"]
 
 
 @pytest.mark.parametrize(
@@ -70,6 +71,6 @@ def test_rules_of_ipv6_name_their_family():
 )
 def test_a_node_without_a_subnet_has_no_network(name, expected):
     with pytest.raises(InputError) as raised:
-        routed_network(NODES, name, "10.244.0.0/16")
+        routed_network(NODES, name, *SUBNETS)
 
     assert expected == str(raised.value)
