@@ -37,6 +37,16 @@ BOTH_REPLICAS = """
 from urllib.request import urlopen
 print(len({urlopen("http://web.default.svc.cluster.local.", timeout=2).read() for count in range(30)}))
 """
+FIXED_PORTS = """
+import socket, struct
+for port in range(20000, 20006):
+    with socket.socket() as client:
+        client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))  # no TIME_WAIT
+        client.settimeout(0.9)
+        client.bind(("", port))
+        if client.connect_ex(("web.default.svc.cluster.local.", 80)):
+            print(port)
+"""
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -82,11 +92,12 @@ def test_f3_x1_status_shows_what_the_kernel_has_lost_or_drops():
 
 def test_no_packet_to_a_service_leaves_a_node_without_the_rules_of_kube_proxy():
     address = get("services", "--field-selector=metadata.name=web")[0]["spec"]["clusterIP"]
-    on("node-1", f"systemctl stop {WATCH}; nft delete table ip kube-proxy; curl --max-time 1 {address}:81 || true")
-    sent = on("node-1", f"conntrack --dump --proto tcp --dport 81 --reply-src {address}")
+    chain = f"chain x {{ type filter hook postrouting priority 200; ip daddr {address} counter; }}"
+    on("node-1", f"systemctl stop {WATCH}; nft delete table ip kube-proxy; nft 'table ip x {{ {chain}; }}'")
+    counted = on("node-1", f"curl --max-time 1 {address} || true; nft list table ip x; nft delete table ip x")
     on("node-1", f"systemctl start {WATCH}")
 
-    assert not sent
+    assert "counter packets 0 " in counted
     wait_for_pod_network("node-1")
 
 
@@ -173,10 +184,12 @@ def kill_under_load(victim, until_not_ready):
     """Return the outage of each target, as a pod on another node sees it."""
     node, server = (next(host for host in group if host != victim) for group in (WORKERS, CONTROL_PLANE))
     command = python_in_pod(node, (HERE / "client.py").read_text(), VIP, SETTINGS["port"], through=server)
+    from_fixed_ports = python_in_pod(node, FIXED_PORTS, through=server)
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
         assert client.stdout.readline() == "started\n"
         lab("kill", victim)
-        time.sleep(8)
+        with subprocess.Popen(from_fixed_ports, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL):
+            time.sleep(8)
         kubectl("create", "service", "clusterip", f"without-{victim}", "--tcp=80")
         # With its defaults, kube-proxy stays on a dead connection for 30 to 45 s.
         wait_for("kube-proxy", lambda: f"without-{victim}" in on(node, "nft list table ip kube-proxy"), 17)
@@ -187,9 +200,7 @@ def kill_under_load(victim, until_not_ready):
     outages = {target: Outage.of(requests) for target, requests in results.items()}
     down = [target for target, requests in results.items() if not all(ok for start, end, ok in sorted(requests)[-10:])]
     assert not down, outages
-    # Such an entry sends a new connection with the same source port to the dead pod (kubernetes#101607).
-    unanswered = "conntrack --dump --proto tcp --state SYN_SENT --dport 80"
-    wait_for("conntrack to remove the connections to the dead pod", lambda: not on(node, unanswered), 10)
+    assert "" == run(*from_fixed_ports), "conntrack still leads these source ports to the dead pod (kubernetes#101607)"
     return outages
 
 
