@@ -26,25 +26,24 @@ class ActionModule(ActionBase):
         patterns: dict[Path, list[str]] = {}
         for path in (Path(self._loader.path_dwim(text)) for text in options["paths"]):
             patterns.setdefault(path.parent / ".gitignore", []).append(path.name)
-        written = []
-        for path, names in patterns.items():
-            try:
-                if path.parent.exists() and add_rules(path, names, self._task.check_mode):
-                    written.append(str(path))
-            except OSError as error:  # secrets are often mounted read-only
-                advice = "make sure that Git ignores the secrets next to it"
-                self._display.warning(f"cannot write {path}: {error.strerror}; {advice}")
+        written = [str(path) for path, names in patterns.items() if self._add_rules(path, names)]
         return {**result, "changed": bool(written), "written": written}
 
-
-def add_rules(path: Path, patterns: list[str], check_mode: bool) -> bool:
-    """Append the missing rules to a `.gitignore`. Return whether any was missing."""
-    text = path.read_text(encoding="utf-8", errors="replace") if path.exists() else ""
-    rules = missing_rules(patterns, [entry.name for entry in path.parent.iterdir()], text.splitlines())
-    if rules and not check_mode:
-        with path.open("a", encoding="utf-8") as file:
-            file.write(("\n" if text and not text.endswith("\n") else "") + "\n".join(rules) + "\n")
-    return bool(rules)
+    def _add_rules(self, path: Path, patterns: list[str]) -> bool:
+        """Append the missing rules to a `.gitignore`. Return whether it changes."""
+        try:
+            if not path.parent.exists():
+                return False
+            text = path.read_text(encoding="utf-8", errors="replace") if path.exists() else ""
+            rules = missing_rules(patterns, [entry.name for entry in path.parent.iterdir()], text.splitlines())
+            if rules and not self._task.check_mode:
+                with path.open("a", encoding="utf-8") as file:
+                    file.write(("\n" if text and not text.endswith("\n") else "") + "\n".join(rules) + "\n")
+        except OSError as error:  # secrets are often mounted read-only
+            advice = "make sure that Git ignores the secrets next to it"
+            self._display.warning(f"cannot write {path}: {error.strerror}; {advice}")
+            return False
+        return bool(rules)
 
 
 def missing_rules(patterns: list[str], entries: list[str], rules: list[str]) -> list[str]:

@@ -33,7 +33,9 @@ from typing import Any
 from ..module_utils._cluster.routed import parse_nodes, routed_network
 
 
-def routed_network_files(node_list: Mapping[str, Any], name: str, pod_subnet: str, service_subnet: str) -> dict[str, str]:
+def routed_network_files(
+    node_list: Mapping[str, Any], name: str, pod_subnet: str, service_subnet: str
+) -> dict[str, str]:
     return routed_network(parse_nodes(node_list), name, pod_subnet, service_subnet)
 
 
