@@ -38,6 +38,7 @@ present: {type: list, elements: str, returned: success, description: Images that
 
 import json
 import tarfile
+from concurrent.futures import ThreadPoolExecutor, wait
 from typing import Any
 
 from ..module_utils._host.host import Host
@@ -48,6 +49,7 @@ ARGUMENT_SPEC = {
     "archives": {"type": "list", "elements": "str", "required": True},
     "ctr": {"type": "path", "default": "ctr"},
 }
+FLUSH_SECONDS = 0.1
 
 
 def oci_images(index: dict[str, Any]) -> dict[str, str]:
@@ -94,6 +96,19 @@ def find_archives(host: Host, patterns: list[str]) -> list[str]:
     return list(dict.fromkeys(path for pattern in patterns for path in host.glob(pattern)))
 
 
+def run_flushed(host: Host, argv: list[str]) -> str:
+    """Run a command, and flush containerd's disk meanwhile and afterward. Return the error of the command.
+
+    containerd does not flush unpacked files (containerd#5854), and one large flush would stall etcd.
+    """
+    with ThreadPoolExecutor(1) as pool:
+        command, is_done = pool.submit(host.run, argv), False
+        while not is_done:
+            is_done = bool(wait([command], FLUSH_SECONDS).done)
+            host.run(["sync", "--file-system", "/var/lib/containerd"])
+    return command.result().error
+
+
 def work(host: Host, params: Params) -> Result:
     ctr_images = [params["ctr"], "--namespace", "k8s.io", "images"]
     paths = find_archives(host, params["archives"])
@@ -107,11 +122,9 @@ def work(host: Host, params: Params) -> Result:
         present += [name for name in images if name not in missing]
         imported += missing
         if missing and not host.check_mode:
-            error = host.run([*ctr_images, "import", "--local", host.path(path)]).error
+            error = run_flushed(host, [*ctr_images, "import", "--local", host.path(path)])
             if error:
                 raise InputError([Problem(path, error, "an archive that ctr can import")])
-            # containerd does not flush unpacked files (containerd#5854), and one large flush later would stall etcd.
-            host.run(["sync", "--file-system", "/var/lib/containerd"])
     return {"changed": bool(imported), "imported": imported, "present": present}
 
 

@@ -52,7 +52,7 @@ import tempfile
 import zlib
 
 from ..module_utils._host.distribution import has_selinux
-from ..module_utils._host.host import Host
+from ..module_utils._host.host import Host, copy_flushed
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
@@ -108,7 +108,7 @@ def work(host: Host, params: Params) -> Result:
         if not host.check_mode:
             for dest, source in copies.items():
                 with open(source, "rb") as content, host.open_atomic(dest, 0o755) as file:
-                    shutil.copyfileobj(content, file)
+                    copy_flushed(content, file)
                 if has_selinux(host):  # The file has the label of its directory, but the policy has one for containerd.
                     host.run(["restorecon", host.path(dest)])
     return {"changed": bool(copies), "installed": [os.path.basename(dest) for dest in copies]}

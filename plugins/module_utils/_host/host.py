@@ -213,6 +213,14 @@ class Host:
         return [self.path(binary), *argv[1:]]
 
 
+def copy_flushed(source: IO[bytes], dest: IO[bytes]) -> None:
+    """Copy a large file. etcd's writes would wait for one flush of the whole file, so flush it in small parts."""
+    while part := source.read(4 * 2**20):
+        dest.write(part)
+        dest.flush()
+        os.fsync(dest.fileno())
+
+
 def _login_options(user: pwd.struct_passwd) -> dict[str, Any]:
     """Return the Popen options for another user, who must not inherit variables such as SSH_AUTH_SOCK."""
     return {

@@ -7,14 +7,13 @@ from __future__ import annotations
 
 import json
 import os
-import shutil
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ..._cluster.kubeadm_config import KUBEADM, Config, deep_merge
 from ..._kube.api.errors import InputError, Problem
 from ..control_plane import local_api_server
-from ..host import Host
+from ..host import Host, copy_flushed
 from ..packages import uses_apt
 from ..runtime import KUBERNETES_BINARIES, kubernetes_versions
 
@@ -40,7 +39,7 @@ def node_configuration(host: Host, node_name: str) -> dict[str, Any]:
 def copy_file(host: Host, source: str, dest: str) -> None:
     """Replace `dest` atomically, with the mode of `source`."""
     with open(host.path(source), "rb") as old, host.open_atomic(dest, os.fstat(old.fileno()).st_mode & 0o777) as new:
-        shutil.copyfileobj(old, new)
+        copy_flushed(old, new)
 
 
 class Release(NamedTuple):

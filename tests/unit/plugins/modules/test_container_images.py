@@ -47,7 +47,8 @@ def layout(*names: str, digest: str = DIGEST) -> dict[str, Any]:
         pytest.param(f"registry.test/other:1 type {DIGEST} 1\n", [PAUSE], [], id="containerd has it by another name"),
     ],
 )
-def test_an_archive_is_imported_unless_containerd_has_its_images(host, current, imported, present):
+def test_an_archive_is_imported_unless_containerd_has_its_images(host, monkeypatch, current, imported, present):
+    monkeypatch.setattr(container_images, "FLUSH_SECONDS", None)
     path = archive(host, "/pause.tar", index_json=layout(PAUSE))
     add_ctr(host, current)
     host.add_script("sync", "true")
@@ -57,6 +58,14 @@ def test_an_archive_is_imported_unless_containerd_has_its_images(host, current, 
     imports = [f"ctr --namespace k8s.io images import --local {path}", "sync --file-system /var/lib/containerd"]
     assert {"changed": bool(imported), "imported": imported, "present": present} == result
     assert ["ctr --namespace k8s.io images list", *(imports if imported else [])] == host.calls
+
+
+def test_the_disk_is_flushed_while_an_import_runs(host):
+    path, flushed = archive(host, "/pause.tar", index_json=layout(PAUSE)), host.path("/flushed")
+    add_ctr(host, on_import=f"/usr/bin/timeout 30 /bin/sh -c 'until [ -e {flushed} ]; do /bin/sleep 0.1; done'")
+    host.add_script("sync", f": >{flushed}")
+
+    assert [PAUSE] == host.run_module(container_images, archives=[path])["imported"]
 
 
 def test_check_mode_on_a_host_without_containerd_counts_everything_as_missing(host):
