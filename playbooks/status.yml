@@ -31,7 +31,9 @@
         backends: [kube_api]
       register: __status_haproxy
       when:
-        - __reachable and haproxy_state is not defined
+        # A backend that was down when the role ran may have joined since.
+        - haproxy_state.servers is not defined or haproxy_state.servers | rejectattr('up') | length > 0
+        - __reachable
         - inventory_hostname in __topology.load_balancers or __topology.mode == 'external'
       failed_when: false
 
@@ -84,7 +86,7 @@
     - name: Show the status
       quorum.kube.status:
         host: [__status_host]
-        haproxy: [haproxy_state, __status_haproxy]
+        haproxy: [__status_haproxy, haproxy_state]
         endpoint: [__status_endpoint]
         etcd: [__status_etcd]
         backup: [__status_backup, __etcd_backup]
