@@ -23,7 +23,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 SCENARIO_GROUPS = (
     ("failover",),
     ("cluster",),
-    # Not earlier: the servers of the check `kubernetes` run in their own sessions, so its niceness does not slow them.
+    # After the check `kubernetes`, whose servers escape its niceness and would compete for the CPU.
     ("operate",),
     ("cluster_external",),
     ("site", "chaos"),

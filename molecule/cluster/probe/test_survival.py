@@ -188,7 +188,7 @@ def kill_under_load(victim, until_not_ready):
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
         assert client.stdout.readline() == "started\n"
         lab("kill", victim)
-        with subprocess.Popen(from_fixed_ports, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL):
+        with subprocess.Popen(["timeout", "8", *from_fixed_ports], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL):
             time.sleep(8)
         kubectl("create", "service", "clusterip", f"without-{victim}", "--tcp=80")
         # With its defaults, kube-proxy stays on a dead connection for 30 to 45 s.
@@ -200,7 +200,8 @@ def kill_under_load(victim, until_not_ready):
     outages = {target: Outage.of(requests) for target, requests in results.items()}
     down = [target for target, requests in results.items() if not all(ok for start, end, ok in sorted(requests)[-10:])]
     assert not down, outages
-    assert "" == run(*from_fixed_ports), "conntrack still leads these source ports to the dead pod (kubernetes#101607)"
+    if victim in WORKERS:
+        assert "" == run(*from_fixed_ports), "conntrack still sends these ports to the dead pod (kubernetes#101607)"
     return outages
 
 

@@ -217,7 +217,8 @@ argument_specs:
   cluster:
     short_description: Configure the running cluster
     description:
-      - Runs the entry points C(nodes), C(kubeconfig) and C(network), and takes their options and those of C(main).
+      - Runs the entry points C(nodes), C(kubeconfig) and C(network).
+      - Takes their options, except C(kubeadm_nodes), and those of C(main).
       - Approves the serving certificates of the kubelets, for the names and addresses that the inventory lists.
       - Installs or removes metrics-server, unless the cluster has another one.
       - Changes encryption at rest, the audit log and Pod Security, if all control plane nodes are in the play.
