@@ -41,7 +41,7 @@ def service_error(host: Host, service_subnet: str) -> str:
     address, errors = str(ipaddress.ip_network(service_subnet, strict=False)[1]), list[OSError]()
     while len(errors) < _ATTEMPTS:
         try:
-            # Without the rules, the connection leaves the cluster, where a transparent proxy may accept it.
+            # Without the rules, the connection can leave the cluster, where a transparent proxy may accept it.
             HttpClient(address, 443, tls_context(host.path(_CA))).request("/version", timeout=2)
         except OSError as error:  # noqa: PERF203
             errors.append(error)
