@@ -11,9 +11,6 @@ unset PYTHONDONTWRITEBYTECODE
 say() { printf '%s  %s\n' "$(date +%H:%M:%S)" "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
-# has_time MINUTES succeeds unless that many minutes from now are past the time limit that .ci/run sets.
-has_time() { [ -z "${QUORUM_TEST_DEADLINE:-}" ] || ((EPOCHSECONDS + $1 * 60 <= QUORUM_TEST_DEADLINE)); }
-
 # need_packages NAME… installs missing Debian packages. On other distributions, it reports what to install.
 need_packages() {
     local missing=() package

@@ -111,13 +111,11 @@ TEST_ALL = (
     check("docs", ".ci/docs --check"),
     # The longest come next, so that none of them runs alone at the end.
     check("sanity", ".ci/sanity"),
-    check("unit", ".ci/unit --main"),
+    check("unit", ".ci/unit"),
     check("lint", ".ci/lint"),
     check("integration", ".ci/integration"),
     check("package", ".ci/package"),
     Step("offline", ".ci/offline", ["python", "programs"], CHECKS),
-    # Last, because it is the only check that a time limit can skip.
-    check("unit-other", ".ci/unit --other"),
 )
 
 PLANS = {

@@ -16,3 +16,9 @@ except ImportError:
 
 if AnsibleCollectionConfig and AnsibleCollectionConfig.collection_finder is None:
     init_plugin_loader()
+
+
+def pytest_configure(config):
+    """Run the tests without ansible-test's fork for each of them, which discards all caches and shared fixtures."""
+    if config.pluginmanager.has_plugin("ansible_forked"):
+        config.pluginmanager.unregister(name="ansible_forked")
