@@ -48,7 +48,7 @@ def balancer_up(settings: Settings) -> None:
         masters = [host for host in running_hosts(engine, settings) if host.is_master]
         if not masters:
             raise LabError(f"lab {settings.name} has no running master (start it with `lab up`)")
-        if engine.states(settings.name).get(_container(settings)) != "running":
+        if engine.state(_container(settings)) != "running":
             _start(engine, settings, engine.container_image(masters[0].container))
         unit = ROUTE_UNIT.format(subnet=settings.subnet, gateway=settings.address(GATEWAY_BYTE))
         script = f"cat > /etc/systemd/system/{UNIT} <<'END'\n{unit}END\nsystemctl daemon-reload\n"

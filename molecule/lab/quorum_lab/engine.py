@@ -73,6 +73,13 @@ class Engine:
         said = self.run("container", "inspect", "--format", columns, *listed, check=False).stdout if listed else ""
         return {name.lstrip("/"): state for name, state in (line.split("\t") for line in said.splitlines())}
 
+    def state(self, container: str) -> str | None:
+        """Return the state of one container, or None if it does not exist."""
+        done = self.run("container", "inspect", "--format", "{{.State.Status}}", container, check=False)
+        if done.returncode and "no such" not in done.stderr.lower():
+            raise LabError(f"{self.kind} cannot inspect {container}: {done.stderr.strip()}")
+        return done.stdout.strip() or None
+
     def is_idle(self) -> bool:
         """Return whether no lab has a host."""
         return not self.run("ps", "--all", "--quiet", "--filter", f"label={LABEL}").stdout.strip()

@@ -80,16 +80,18 @@ def kill(settings: Settings, name: str) -> None:
 def start(settings: Settings, name: str) -> None:
     """Boot a killed host with its previous disk."""
     engine = open_engine(settings)
-    host = existing_host(engine, settings, name)
-    if engine.states(settings.name)[host.container] != "running":
+    host = settings.host(name)
+    if _existing_state(engine, settings, host) != "running":
         engine.run("start", host.container)
-    _await_boot(engine, settings, host)
+    _await_boot(engine, host)
 
 
 def wipe(settings: Settings, name: str) -> None:
     """Remove the host with its disk. The inventory lists it until the next `up`."""
     engine = open_engine(settings)
-    engine.remove(existing_host(engine, settings, name).container)
+    host = settings.host(name)
+    _existing_state(engine, settings, host)
+    engine.remove(host.container)
 
 
 def unplug(settings: Settings, name: str) -> None:
@@ -113,17 +115,10 @@ def status(settings: Settings) -> list[HostStatus]:
     ]
 
 
-def existing_host(engine: Engine, settings: Settings, name: str) -> Host:
-    host = settings.host(name)
-    if host.container not in engine.states(settings.name):
-        raise LabError(f"lab {settings.name} has no {name} (start it with `lab up --hosts {name}`)")
-    return host
-
-
 def running_host(settings: Settings, name: str) -> tuple[Engine, Host]:
     engine = open_engine(settings)
-    host = existing_host(engine, settings, name)
-    state = engine.states(settings.name)[host.container]
+    host = settings.host(name)
+    state = _existing_state(engine, settings, host)
     if state != "running":
         raise LabError(f"{name} does not run: {state} (boot it with `lab start {name}`)")
     return engine, host
@@ -132,6 +127,13 @@ def running_host(settings: Settings, name: str) -> tuple[Engine, Host]:
 def running_hosts(engine: Engine, settings: Settings) -> list[Host]:
     states = engine.states(settings.name)
     return [host for host in settings.hosts.values() if states.get(host.container) == "running"]
+
+
+def _existing_state(engine: Engine, settings: Settings, host: Host) -> str:
+    state = engine.state(host.container)
+    if state is None:
+        raise LabError(f"lab {settings.name} has no {host.name} (start it with `lab up --hosts {host.name}`)")
+    return state
 
 
 def _refuse_clashes(engine: Engine, settings: Settings) -> None:
@@ -170,7 +172,7 @@ def _distro(settings: Settings, wanted: str | None) -> str:
 
 
 def _boot(engine: Engine, settings: Settings, host: Host, image: str) -> None:
-    state = engine.states(settings.name).get(host.container)
+    state = engine.state(host.container)
     if state == "running":
         return
     say(f"starting {host.name} ({host.address})")
@@ -185,14 +187,14 @@ def _boot(engine: Engine, settings: Settings, host: Host, image: str) -> None:
 def _open(engine: Engine, settings: Settings, access: Access, wanted: Sequence[Host]) -> None:
     """Set up SSH access to the requested and the running hosts. Killed hosts stay in the inventory."""
     for host in dict.fromkeys([*wanted, *running_hosts(engine, settings)]):
-        _await_boot(engine, settings, host)
+        _await_boot(engine, host)
         script = f"{containers.host_script(settings, host)}\n{access.host_script()}"
         access.remember(host, engine.execute(host.container, script))
     states = engine.states(settings.name)
     access.publish(host for host in settings.hosts.values() if host.container in states)
 
 
-def _await_boot(engine: Engine, settings: Settings, host: Host) -> None:
+def _await_boot(engine: Engine, host: Host) -> None:
     """Wait up to BOOT_SECONDS until systemd has booted the host, and report failed units."""
     deadline = time.monotonic() + BOOT_SECONDS
     while True:
@@ -200,7 +202,7 @@ def _await_boot(engine: Engine, settings: Settings, host: Host) -> None:
         said = done.stdout.strip() or done.stderr.strip()
         if said in ("running", "degraded"):
             break
-        ended = done.returncode and engine.states(settings.name).get(host.container) != "running"
+        ended = done.returncode and engine.state(host.container) != "running"
         if ended or time.monotonic() > deadline:
             problem = "ended at once" if ended else f"did not boot within {BOOT_SECONDS} s ({said})"
             logs = engine.run("logs", host.container, check=False)
