@@ -60,6 +60,12 @@ SHARED_DISK = {
     "evictionHard": {"memory.available": "100Mi", "imagefs.available": "1Gi", "nodefs.available": "1Gi"},
 }
 
+# Worker nodes skip the images of etcd and kube-*, except for kube-proxy.
+IMAGE_ARCHIVES = [
+    "{{ kube_source_dir }}/images-v{{ kube_version }}/" + name + ".tar"
+    for name in ("kube-proxy", "{{ '*' if 'kube_control_plane' in group_names else '[!ek]*' }}")
+]
+
 # No absolute path, because packages and release archives install into different directories.
 KUBELET = "kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS"
 
@@ -93,7 +99,7 @@ def variables() -> dict[str, Any]:
         "kube_source": "local",
         "kube_source_dir": PROGRAMS_MOUNT,
         "kube_source_remote": True,
-        "container_runtime_image_archives": ["{{ kube_source_dir }}/images-v{{ kube_version }}/*.tar"],
+        "container_runtime_image_archives": IMAGE_ARCHIVES,
         # The host's network namespace does not have this setting.
         "kubeadm_kube_proxy_configuration": {"conntrack": {"maxPerCore": 0, "min": 0}},
         "kubeadm_kubelet_configuration": SHARED_DISK,
