@@ -4,7 +4,8 @@
 """How long each step of `make demo` and `make test` takes, and the longest time without output.
 
 Runs against a lab of its own, which it removes afterward. The limits are for a machine with two cores.
-With QUORUM_BENCH_FIRST_RUN=yes, each command starts with an empty cache and without host images.
+Every run starts with blank hosts. With QUORUM_BENCH_FIRST_RUN=yes, each command runs twice: first with an empty cache
+and without host images, and then with what the first run has cached.
 """
 
 from __future__ import annotations
@@ -21,12 +22,13 @@ from pathlib import Path
 CHECKOUT = Path(__file__).resolve().parents[2]
 LAB = CHECKOUT / "molecule" / "lab" / "lab"
 FIRST_RUN = os.environ.get("QUORUM_BENCH_FIRST_RUN") == "yes"
-LIMIT_MINUTES = {"demo": 8, "test": 20} if FIRST_RUN else {"demo": 4, "test": 12}
+RUNS = ("first", "second") if FIRST_RUN else ("second",)
+LIMIT_MINUTES = {"demo": {"first": 8, "second": 4}, "test": {"first": 20, "second": 12}}
 LIMIT_SILENCE_SECONDS = 10
 CHART_COLUMNS = 50
 
 
-def measure(target: str, env: dict[str, str]) -> tuple[list[str], bool]:
+def measure(target: str, run: str, env: dict[str, str]) -> tuple[list[str], bool]:
     """Run `make TARGET`. Return the lines of its report, and whether it stayed within the limits."""
     started = last = time.monotonic()
     silence, logs = 0.0, Path()
@@ -39,13 +41,21 @@ def measure(target: str, env: dict[str, str]) -> tuple[list[str], bool]:
             if match := re.match(rf"{target}: \d+ steps, logs in (.+)", line):
                 logs = Path(match[1])
     if make.returncode:
-        return [f"make {target} failed"], False
-    total, limit = last - started, LIMIT_MINUTES[target] * 60
-    report = [f"make {target}: {total:.0f} s (limit {limit}), silence {silence:.1f} s (limit {LIMIT_SILENCE_SECONDS})"]
+        return [f"make {target}, {run} run: failed"], False
+    total, limit = last - started, LIMIT_MINUTES[target][run] * 60
+    figures = f"{total:.0f} s (limit {limit}), silence {silence:.1f} s (limit {LIMIT_SILENCE_SECONDS})"
+    report = [f"make {target}, {run} run: {figures}"]
     for name, step in json.loads((logs / "times.json").read_text()).items():
         offset, length = (round(step[key] / total * CHART_COLUMNS) for key in ("start", "seconds"))
         report.append(f"  {name:16} {step['seconds']:4.0f} s  {' ' * offset}{'#' * max(length, 1)}")
     return report, total <= limit and silence <= LIMIT_SILENCE_SECONDS
+
+
+def measure_and_clean_up(target: str, run: str, env: dict[str, str]) -> tuple[list[str], bool]:
+    try:
+        return measure(target, run, env)
+    finally:
+        subprocess.run([LAB, "down"], env=env, check=False)
 
 
 def main() -> int:
@@ -56,10 +66,7 @@ def main() -> int:
             if FIRST_RUN:
                 env["QUORUM_KUBE_CACHE"] = empty
                 subprocess.run([LAB, "prune"], env=env, check=False)
-            try:
-                results.append(measure(target, env))
-            finally:
-                subprocess.run([LAB, "down"], env=env, check=False)
+            results += [measure_and_clean_up(target, run, env) for run in RUNS]
     for report, _within_limits in results:
         print("", *report, sep="\n")
     return 0 if all(within_limits for _report, within_limits in results) else 1
