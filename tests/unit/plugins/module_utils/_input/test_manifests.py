@@ -7,8 +7,8 @@ from __future__ import annotations
 import json
 import os
 import random
-import resource
 import string
+import tracemalloc
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -318,10 +318,15 @@ def test_a_bomb_of_aliases_is_rejected_in_bounded_memory():
     bomb = "kind: Pod\na: &a [x,x,x,x,x,x,x,x,x]\n" + "".join(
         f"{name}: &{name} [{','.join(['*' + before] * 9)}]\n" for before, name in zip("abcdefgh", "bcdefghi")
     )
-    before = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+    tracemalloc.start()
+    try:
+        unreadable = load(definition=bomb).unreadable
+        peak = tracemalloc.get_traced_memory()[1]
+    finally:
+        tracemalloc.stop()
 
-    assert ["document contains excessive aliasing"] == [each["message"] for each in load(definition=bomb).unreadable]
-    assert resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - before < 50_000
+    assert ["document contains excessive aliasing"] == [each["message"] for each in unreadable]
+    assert peak < 50_000_000
 
 
 def test_a_long_text_is_read():
