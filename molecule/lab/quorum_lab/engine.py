@@ -74,9 +74,10 @@ class Engine:
         return {name.lstrip("/"): state for name, state in (line.split("\t") for line in said.splitlines())}
 
     def state(self, container: str) -> str | None:
-        """Return the state of one container, or None if it does not exist."""
-        done = self.run("container", "inspect", "--format", "{{.State.Status}}", container, check=False)
-        if done.returncode and "no such" not in done.stderr.lower():
+        """Return the state of one container, or None if no lab has it."""
+        template = '{{if index .Config.Labels "' + LABEL + '"}}{{.State.Status}}{{end}}'
+        done = self.run("container", "inspect", "--format", template, container, check=False)
+        if done.returncode and "no such container" not in done.stderr.lower():
             raise LabError(f"{self.kind} cannot inspect {container}: {done.stderr.strip()}")
         return done.stdout.strip() or None
 
