@@ -17,7 +17,6 @@ STATUSES = (
     (re.compile(r"(?:collected|\d+ workers? \[) ?(\d+) items"), r"running \1 tests"),
     (re.compile(r".*\[ *(\d+%)\]$"), r"\1 of the tests done"),
     (re.compile(r'Running sanity test "(\S+)"(.*)'), r"sanity test \1\2"),
-    (re.compile(r"Installing requirements for (Python \S+)"), r"installing requirements for \1"),
     (re.compile(r"Resolved (\d+) packages"), r"installing \1 packages"),
     (re.compile(r"Downloading (\S+) \(([\d.]+)MiB\)"), r"downloading \1 (\2 MB)"),
 )
@@ -46,11 +45,13 @@ class Output:
             for number, outcome in re.findall(rf"(\d+) ({'|'.join(OUTCOMES)})", line):
                 self.counts[outcome] += int(number)
         elif match := MESSAGE.match(line):
+            self.status = match[1].removeprefix("note: ")
             if match[1].startswith("note: "):
-                return match[1].removeprefix("note: ")
-            self.status = match[1]
+                return self.status
+        elif match := re.match(r"Unit test (\w+) with (Python \S+)", line):
+            self._phase = f"{match[1]} on {match[2]}, "
         else:
-            known = (found.expand(status) for pattern, status in STATUSES if (found := pattern.match(line)))
+            known = (self._phase + found.expand(text) for pattern, text in STATUSES if (found := pattern.match(line)))
             self.status = self._ansible_status(line) or self._apt_status(line) or next(known, self.status)
         return None
 
@@ -70,5 +71,7 @@ class Output:
         elif self._packages and (match := re.match(r"(Get):\d+ |(Unpacking|Setting up) \S+ \(", line)):
             verb = "downloading" if match[1] else match[2].lower()
             self._apt[verb] += 1
+            if self._apt["setting up"] >= self._packages:
+                return f"finishing the installation of {self._packages} Debian packages"
             return f"{verb} Debian package {min(self._apt[verb], self._packages)} of {self._packages}"
         return None

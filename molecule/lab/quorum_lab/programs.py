@@ -46,7 +46,7 @@ def provide(settings: Settings) -> None:
     found = dict(directory.name.rsplit("-v", 1) for directory in directories)
     variables = {variable: found[project] for project, variable in VERSION_VARIABLES.items()}
     if not any((directory / "metrics-server.tar").exists() for directory in directories):
-        say("note: the cluster gets no metrics-server, because it needs a build: tests/assets/fetch metrics-server")
+        say("note: skipping the optional metrics-server; to build it, run tests/assets/fetch metrics-server")
         variables["kube_metrics_server"] = "false"
     with locked(settings.lock, f"another command changes the lab {settings.name}"):
         access.save_versions(variables)

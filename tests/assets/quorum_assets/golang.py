@@ -87,6 +87,7 @@ def build_cache(cache: Path) -> Iterator[None]:
         with suppress(BlockingIOError):
             if _BUILT.is_set():
                 fcntl.flock(users, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                say("removing Go's build cache")
                 shutil.rmtree(cache.parent / "build", ignore_errors=True)
 
 

@@ -103,7 +103,11 @@ def test_the_closing_line_sums_the_tests_and_counts_a_step_that_fails_without_an
         ("building etcd: 3 of 9 packages", "10:00:00  building etcd: 3 of 9 packages\nnoise"),
         ("45% of the tests done", "\x1b[32m....\x1b[0m\x1b[32m [ 45%]\x1b[0m"),
         ("running 4000 tests", "2 workers [4000 items]"),
+        ("modules on Python 3.9, 5% of the tests done", "Unit test modules with Python 3.9\n.... [  5%]"),
         ("sanity test import on Python 3.9", 'Running sanity test "import" on Python 3.9'),
+        ("sanity test pylint", 'Running sanity test "pylint"\nInstalling requirements for Python 3.13 [venv]'),
+        ("master-1 boots", "10:00:00  note: master-1 boots"),
+        ("finishing the installation of 2 Debian packages", "0 upgraded, 2 newly installed" + "\nSetting up a (1)" * 2),
         (
             "converge, task 2: etcd : Start etcd",
             "INFO     smoke \u279c converge: Executing\nTASK [a] ***\nTASK [quorum.kube.etcd : Start etcd] ***\nok",
