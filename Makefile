@@ -19,7 +19,7 @@ demo: ## Create a cluster on five hosts in containers, show a failover and the g
 test: ## Run the tests for every change, from lint to a cluster with a failover (STEPS="lint unit" selects steps)
 	@.ci/pipeline test $(STEPS)
 
-test-all: ## Run all tests, as in CI: every scenario, Python and ansible-core, and the long comparisons
+test-all: ## Run all tests: every scenario, Python and ansible-core, and the long comparisons
 	@.ci/pipeline test-all $(STEPS)
 
 docs: ## Build the documentation site in build/docs (ARGS=--check also tests it in a browser)
