@@ -163,6 +163,8 @@
     - name: Remove the staged files
       quorum.kube.kubeadm_upgrade:
         step: clean
+      # Freeing large files delays the writes of etcd on a disk with online discard, and VMs often share their disks.
+      throttle: 1
 
     - name: Show the result
       ansible.builtin.debug:
