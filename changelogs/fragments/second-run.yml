@@ -1,6 +1,7 @@
 ---
 bugfixes:
   - container_runtime - CNI plugins that report no version, such as Debian's, are no longer installed and verified again in each run.
+  - container_runtime - a containerd whose version has build metadata, such as Debian's ``2.1.9+unknown``, is no longer verified again in each run.
   - kubeadm - ``site --check`` no longer fails for a host that is new to a running cluster with the routed network.
   - container_runtime - imported images are flushed to the disk, so that a power failure leaves no empty files in them.
   - upgrade - etcd members unpack images one at a time, because busy disks on all of them delayed API requests.

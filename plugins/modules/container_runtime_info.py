@@ -72,6 +72,11 @@ ARGUMENT_SPEC = {
 }
 
 
+def binary_version(host: Host, path: str) -> str:
+    """Return the version without build metadata (SemVer 2.0.0, item 10). Debian's build prints 2.1.9+unknown."""
+    return read_version(host, path, "-v").partition("+")[0]
+
+
 def plugin_version(host: Host, name: str, params: Params) -> str:
     version = read_version(host, f"{params['cni_bin_dir']}/{name}", pattern=PLUGIN_VERSION)
     if version == "unknown" and params["cni_record"]:
@@ -86,7 +91,7 @@ def work(host: Host, params: Params) -> Result:
     ):
         raise InputError(problems)
     return {
-        "binaries": {name: read_version(host, f"{params['bin_dir']}/{name}", "-v") for name in BINARIES},
+        "binaries": {name: binary_version(host, f"{params['bin_dir']}/{name}") for name in BINARIES},
         "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
         "oci_name": state.oci_runtime,
         "oci_runtime": find_oci_runtime(host, state.oci_runtime),

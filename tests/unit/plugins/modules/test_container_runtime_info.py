@@ -42,6 +42,12 @@ def test_the_version_format_of_each_binary_is_parsed(host):
     } == result
 
 
+def test_the_version_of_containerd_has_no_build_metadata(host):
+    host.add_script("/bin/containerd", "echo containerd github.com/containerd/containerd/v2 2.1.9+unknown")
+
+    assert "2.1.9" == host.run_module(container_runtime_info, bin_dir="/bin")["binaries"]["containerd"]
+
+
 def test_all_versions_are_empty_on_a_clean_host(host):
     result = host.run_module(container_runtime_info, cni_plugins=["bridge"])
 
