@@ -163,7 +163,7 @@
     - name: Remove the staged files
       quorum.kube.kubeadm_upgrade:
         step: clean
-      # Freeing large files delays the writes of etcd on a disk with online discard, and VMs often share their disks.
+      # With online discard, removing large files delays etcd's writes. Workers count too: VMs often share a disk.
       throttle: 1
 
     - name: Show the result

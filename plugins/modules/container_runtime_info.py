@@ -32,7 +32,10 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-binaries: {type: dict, returned: always, description: Version of each containerd binary by name.}
+binaries:
+  type: dict
+  returned: always
+  description: Version of each containerd binary by name. It has build metadata only if O(version) has.
 plugins: {type: dict, returned: always, description: Version of each CNI plugin by name.}
 oci_name: {type: str, returned: always, description: "O(oci_runtime), or crun where runc is not available."}
 oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
@@ -72,9 +75,10 @@ ARGUMENT_SPEC = {
 }
 
 
-def binary_version(host: Host, path: str) -> str:
-    """Return the version without build metadata (SemVer 2.0.0, item 10). Debian's build prints 2.1.9+unknown."""
-    return read_version(host, path, "-v").partition("+")[0]
+def binary_version(host: Host, name: str, params: Params) -> str:
+    """Omit build metadata (SemVer 2.0.0, item 10), as in Debian's 2.1.9+unknown, unless the request has some."""
+    version = read_version(host, f"{params['bin_dir']}/{name}", "-v")
+    return version if "+" in (params["version"] or "") else version.partition("+")[0]
 
 
 def plugin_version(host: Host, name: str, params: Params) -> str:
@@ -91,7 +95,7 @@ def work(host: Host, params: Params) -> Result:
     ):
         raise InputError(problems)
     return {
-        "binaries": {name: binary_version(host, f"{params['bin_dir']}/{name}") for name in BINARIES},
+        "binaries": {name: binary_version(host, name, params) for name in BINARIES},
         "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
         "oci_name": state.oci_runtime,
         "oci_runtime": find_oci_runtime(host, state.oci_runtime),

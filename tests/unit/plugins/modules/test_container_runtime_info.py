@@ -42,10 +42,13 @@ def test_the_version_format_of_each_binary_is_parsed(host):
     } == result
 
 
-def test_the_version_of_containerd_has_no_build_metadata(host):
+@pytest.mark.parametrize(("requested", "expected"), [("2.1.9", "2.1.9"), ("2.1.9+patched", "2.1.9+unknown")])
+def test_build_metadata_counts_only_if_the_requested_version_has_some(host, requested, expected):
     host.add_script("/bin/containerd", "echo containerd github.com/containerd/containerd/v2 2.1.9+unknown")
 
-    assert "2.1.9" == host.run_module(container_runtime_info, bin_dir="/bin")["binaries"]["containerd"]
+    result = host.run_module(container_runtime_info, bin_dir="/bin", version=requested)
+
+    assert expected == result["binaries"]["containerd"]
 
 
 def test_all_versions_are_empty_on_a_clean_host(host):
