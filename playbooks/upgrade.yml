@@ -163,7 +163,8 @@
     - name: Remove the staged files
       quorum.kube.kubeadm_upgrade:
         step: clean
-      # With online discard, removing large files delays etcd's writes. Workers count too: VMs often share a disk.
+      # With online discard, removing large files delays etcd's writes.
+      # Worker nodes also take turns, because their VMs can share a disk with etcd.
       throttle: 1
 
     - name: Show the result

@@ -35,7 +35,9 @@ RETURN = r"""
 binaries:
   type: dict
   returned: always
-  description: Version of each containerd binary by name. It has build metadata only if O(version) has.
+  description:
+    - Version of each containerd binary by name.
+    - A suffix such as V(+unknown) is omitted unless O(version) has one.
 plugins: {type: dict, returned: always, description: Version of each CNI plugin by name.}
 oci_name: {type: str, returned: always, description: "O(oci_runtime), or crun where runc is not available."}
 oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
@@ -76,7 +78,7 @@ ARGUMENT_SPEC = {
 
 
 def binary_version(host: Host, name: str, params: Params) -> str:
-    """Omit build metadata (SemVer 2.0.0, item 10), as in Debian's 2.1.9+unknown, unless the request has some."""
+    """Return 2.1.9 for 2.1.9+unknown (SemVer 2.0.0, item 10), unless the option `version` also has a suffix."""
     version = read_version(host, f"{params['bin_dir']}/{name}", "-v")
     return version if "+" in (params["version"] or "") else version.partition("+")[0]
 
