@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from quorum_assets.console import AssetError, say
-from quorum_assets.downloads import agreed, arch, download, install
+from quorum_assets.downloads import agreed, arch, download, install, with_retries
 
 PLATFORMS = {"amd64": "linux-64", "arm64": "linux-aarch64"}
 INDEX_TIMEOUT_SECONDS = 60
@@ -54,12 +54,12 @@ class CondaPackages:
 
         say(f"reading the package index of {self.channel}")
         names = sorted(set(self.packages.values()))
-        with tempfile.TemporaryDirectory() as scratch:
-            query = Gateway(Path(scratch)).query([self.channel], [PLATFORMS[arch()]], names, recursive=False)
-            try:
-                indexes = asyncio.run(asyncio.wait_for(query, INDEX_TIMEOUT_SECONDS))
-            except (GatewayError, TimeoutError):
-                say(f"{self.channel} is unreachable, trying the next source")
-                return {}
+
+        def read_index() -> Any:
+            with tempfile.TemporaryDirectory() as scratch:
+                query = Gateway(Path(scratch)).query([self.channel], [PLATFORMS[arch()]], names, recursive=False)
+                return asyncio.run(asyncio.wait_for(query, INDEX_TIMEOUT_SECONDS))
+
+        indexes = with_retries(self.channel, read_index, (GatewayError, TimeoutError)) or []
         records = sorted((each for index in indexes for each in index), key=lambda each: each.build_number)
         return {(each.name.normalized, f"v{each.version}"): each for each in records}

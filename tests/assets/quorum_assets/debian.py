@@ -18,7 +18,7 @@ from functools import cache
 from pathlib import Path
 
 from quorum_assets.console import AssetError, say, watch
-from quorum_assets.downloads import install
+from quorum_assets.downloads import install, with_retries
 
 SUITE = "forky"
 KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
@@ -87,6 +87,7 @@ class _Apt:
         settings: Mapping[str, object] = {
             "APT::Sandbox::User": "root",
             "Acquire::GzipIndexes": "false",
+            "Acquire::Retries": 3,
             "Dir::Cache": directory,
             "Dir::Cache::pkgcache": "pkgcache.bin",
             "Dir::Etc::SourceList": directory / "sources.list",
@@ -132,12 +133,12 @@ def _updated_apt(suite: str) -> _Apt | None:
     directory = Path(tempfile.mkdtemp(prefix="quorum.kube.apt."))
     atexit.register(shutil.rmtree, directory, ignore_errors=True)
     apt = _Apt(directory, mirror[1], suite)
-    try:
+
+    def update() -> _Apt:
         apt.get(["update", "--error-on=any"], directory, f"the package index of Debian {suite}")
-    except AssetError:
-        say(f"Debian {suite} is unreachable, trying the next source")
-        return None
-    return apt
+        return apt
+
+    return with_retries(f"Debian {suite}", update, (AssetError,))
 
 
 def _output(command: Sequence[str]) -> str:

@@ -6,16 +6,20 @@ import hashlib
 import os
 import platform
 import shutil
+import socket
 import tarfile
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
+from typing import TypeVar
 
 from quorum_assets.console import PROGRESS_SECONDS, AssetError, say
 
 PROBE_SECONDS = 8
+ATTEMPTS = 3
+T = TypeVar("T")
 ARCH = {"x86_64": "amd64", "aarch64": "arm64"}
 
 
@@ -25,6 +29,22 @@ def arch() -> str:
     if machine not in ARCH:
         raise AssetError(f"no programs for {machine} (expected {' or '.join(ARCH)})")
     return ARCH[machine]
+
+
+def with_retries(source: str, request: Callable[[], T], errors: tuple[type[Exception], ...]) -> T | None:
+    """Return the result of the request; None after ATTEMPTS failures, an unknown server name, or a denial."""
+    for attempt in range(1, ATTEMPTS + 1):
+        try:
+            return request()
+        except errors as error:  # noqa: PERF203
+            reason = getattr(error, "reason", error)
+            is_final = getattr(reason, "errno", 0) == socket.EAI_NONAME or getattr(error, "code", 0) in (401, 403)
+            if is_final or attempt == ATTEMPTS:
+                say(f"{source} is unreachable ({' '.join(str(reason).split())}), trying the next source")
+                break
+            say(f"{source}: attempt {attempt} of {ATTEMPTS} failed")
+            time.sleep(attempt)
+    return None
 
 
 def can_download(url: str) -> bool:
@@ -92,30 +112,32 @@ def agreed(url: str, published: str) -> str:
 
 def read_url(url: str) -> str | None:
     """Return the text at the URL; None if its server is unreachable or blocked. A missing file is an error."""
-    try:
-        with urllib.request.urlopen(url, timeout=PROBE_SECONDS) as answer:
-            return str(answer.read(1 << 20).decode())
-    except OSError as error:
-        if isinstance(error, urllib.error.HTTPError):
+
+    def read() -> str:
+        try:
+            with urllib.request.urlopen(url, timeout=PROBE_SECONDS) as answer:
+                return str(answer.read(1 << 20).decode())
+        except urllib.error.HTTPError as error:
             error.close()
             if error.code == 404:
                 raise AssetError(f"{url}: HTTP 404") from None
-        say(f"{url.split('/')[2]} is unreachable ({getattr(error, 'reason', error)}), trying the next source")
-        return None
+            raise
+
+    return with_retries(url.split("/")[2], read, (OSError,))
 
 
 def download(url: str, partial: Path, sha256: str) -> None:
     """Download the file to `partial` and verify its checksum. Resume an interrupted download."""
-    for attempt in range(1, 4):
+    for attempt in range(1, ATTEMPTS + 1):
         try:
             _receive(url, partial)
         except OSError as error:
-            say(f"{partial.name}: {error}; attempt {attempt} of 3")
+            say(f"{partial.name}: {error}; attempt {attempt} of {ATTEMPTS}")
             time.sleep(attempt)
             continue
         if hashlib.sha256(partial.read_bytes()).hexdigest() == sha256:
             return
-        say(f"{partial.name}: the sum differs from the published one; attempt {attempt} of 3")
+        say(f"{partial.name}: the sum differs from the published one; attempt {attempt} of {ATTEMPTS}")
         partial.unlink()
     raise AssetError(f"{url} could not be downloaded with the sum {sha256}")
 

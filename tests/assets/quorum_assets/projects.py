@@ -48,7 +48,8 @@ class Project:
         if self.packages and version in self.packages.versions():
             self.packages.install(version, programs, folder)
             return
-        say(f"note: building {self.name} {version[1:]} from source once, because it cannot be downloaded")
+        duration = "; allow 20 minutes" if self is KUBERNETES else ""
+        say(f"note: building {self.name} {version[1:]} from source once, because it cannot be downloaded{duration}")
         with BUILDS:
             build(programs, folder, toolchain(cache), partial(self.prepare, version), partial(self.command, version))
 

@@ -23,7 +23,7 @@ def default_version(project: Project, cache: Path) -> str:
     if project is KUBERNETES and version:
         say(f"note: using Kubernetes {version[1:]}, the newest supported version that needs no build")
     elif project is KUBERNETES:
-        say(f"note: using Kubernetes {project.version[1:]}; no prebuilt version is reachable, so allow 15 minutes")
+        say(f"note: using Kubernetes {project.version[1:]}; no prebuilt version is reachable, so allow 20 minutes")
     return version or project.version
 
 

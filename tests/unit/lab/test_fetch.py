@@ -19,10 +19,14 @@ CONTENT = b"\x7fELF" + bytes(range(256)) * 64
 class Files(http.server.BaseHTTPRequestHandler):
     files: dict[str, bytes] = {}
     asked: list[tuple[str, str | None]] = []
+    failures = 0
 
     def do_GET(self):
         asked_range = self.headers.get("Range")
         self.asked.append((self.path, asked_range))
+        if len(self.asked) <= self.failures:
+            self.send_error(503)
+            return
         if self.path not in self.files:
             self.send_error(404)
             return
@@ -157,7 +161,16 @@ def test_a_version_that_is_not_published_is_an_error_and_no_build(fetch):
         fetch.main(["kubectl"])
 
 
-def test_an_unreachable_server_causes_a_build(fetch, monkeypatch):
+def test_g9_a_failed_request_is_repeated_instead_of_a_build(fetch, monkeypatch, tmp_path):
+    serve(CONTENT)
+    monkeypatch.setattr(Files, "failures", 2)
+
+    fetch.main(["kubectl@1.34.3"])
+
+    assert CONTENT == (tmp_path / "programs/kubernetes-v1.34.3/kubectl").read_bytes()
+
+
+def test_an_unreachable_server_causes_an_announced_build(fetch, monkeypatch, capsys):
     built = []
     monkeypatch.setattr(projects, "KUBERNETES_URL", "http://127.0.0.1:9/{program}")
     monkeypatch.setattr(projects, "build", lambda programs, *_arguments: built.append(programs))
@@ -165,6 +178,7 @@ def test_an_unreachable_server_causes_a_build(fetch, monkeypatch):
     fetch.main(["kubectl"])
 
     assert [["kubectl"]] == built
+    assert "note: building kubernetes" in capsys.readouterr().err
 
 
 @pytest.fixture(name="package")
@@ -190,6 +204,18 @@ def test_a_conda_package_comes_before_a_build(fetch, package, tmp_path):
 
     files = (tmp_path / "programs" / "kubernetes-v1.34.3").iterdir()
     assert {"kubectl": CONTENT} == {path.name: path.read_bytes() for path in files}
+
+
+def test_g9_a_missing_conda_index_is_requested_again_instead_of_a_build(fetch, package, monkeypatch, tmp_path):
+    index = package.with_name("repodata.json")
+    text = index.read_text()
+    index.write_text("the server is busy")
+    monkeypatch.setitem(vars(projects.KUBERNETES), "download", lambda *_arguments: False)
+    monkeypatch.setattr(downloads.time, "sleep", lambda _seconds: index.write_text(text))
+
+    fetch.main(["kubectl@1.34.3"])
+
+    assert CONTENT == (tmp_path / "programs/kubernetes-v1.34.3/kubectl").read_bytes()
 
 
 def test_a_conda_package_with_a_wrong_checksum_is_rejected(fetch, package):

@@ -6,13 +6,18 @@ import dataclasses
 from types import SimpleNamespace
 
 import pytest
-from quorum_assets import debian, versions
+from quorum_assets import debian, downloads, versions
 from quorum_assets.console import AssetError
 from quorum_assets.projects import KUBERNETES
 from quorum_lab import programs
 from quorum_lab.access import Access
 from quorum_lab.errors import LabError
 from quorum_lab.settings import read_settings
+
+
+@pytest.fixture(autouse=True)
+def no_pause_between_attempts(monkeypatch):
+    monkeypatch.setattr(downloads.time, "sleep", lambda _seconds: None)
 
 
 def packaged(*found):
