@@ -43,7 +43,7 @@
       vars:
         script: |
           sleep 10
-          {{ kubectl }} wait pods --all --for=condition=Ready --timeout=60s
+          {{ kubectl }} wait pods --all --for=condition=Ready --timeout=300s
       changed_when: false
 
     - name: Start the load
@@ -58,6 +58,7 @@
       ansible.builtin.include_tasks: steps/figures.yml
       vars:
         step: the renewal
+        restarts: [0, 0, 0]
 
     - name: "O15, O16: etcd, the control plane and the kubelets use new certificates"
       ansible.builtin.command: *served
@@ -119,7 +120,7 @@
       vars:
         script: |
           {{ kubectl }} get --raw=/api/v1/nodes/{{ worker }}/proxy/healthz
-          {{ kubectl }} wait nodes,pods --all --for=condition=Ready --timeout=60s
+          {{ kubectl }} wait nodes,pods --all --for=condition=Ready --timeout=300s
       changed_when: false
       # When an API server loads its new client certificate, it closes its connections to the kubelets.
       retries: 6

@@ -12,6 +12,7 @@
         src: "{{ playbook_dir }}/steps/web.yml"
         wait: true
         wait_sleep: 1
+        wait_timeout: 300
 
     - name: Create a Secret
       kubernetes.core.k8s:

@@ -20,7 +20,7 @@
             stdin: "{{ lookup('ansible.builtin.template', 'steps/database.yml') }}"
           loop:
             - apply --filename=-
-            - rollout status statefulset/database --timeout=90s
+            - rollout status statefulset/database --timeout=300s
             - wait pod/database-0 --for=jsonpath={.spec.nodeName}={{ dead }}
           changed_when: true
 
@@ -48,7 +48,9 @@
         - name: Verify that the StatefulSet runs again, and delete it
           ansible.builtin.command:
             cmd: "{{ kubectl }} {{ item }}"
-          loop: [wait pod/database-0 --for=condition=Ready, delete statefulset/database --cascade=foreground]
+          loop:
+            - wait pod/database-0 --for=condition=Ready --timeout=300s
+            - delete statefulset/database --cascade=foreground
           changed_when: true
 
         - name: Verify that no other host refers to the removed ones
@@ -71,7 +73,8 @@
         - name: Verify what the clients have seen
           ansible.builtin.import_tasks: steps/figures.yml
           vars:
-            step: removal
+            step: the removal
+            restarts: [0, 1, 1]  # The API servers that stay get other etcd endpoints.
 
     - name: Replace the nodes
       tags: replace
@@ -99,7 +102,8 @@
         - name: Verify what the clients have seen
           ansible.builtin.import_tasks: steps/figures.yml
           vars:
-            step: replacement
+            step: the replacement
+            restarts: [0, 1, 1]
 
     - name: Maintain a control plane node
       tags: maintain
@@ -113,11 +117,11 @@
         - name: Start the host again as soon as it is off
           ansible.builtin.shell:
             cmd: >-
-              {{ operate_lab }} exec {{ maintained }} -- sleep 600;
+              {{ operate_lab }} exec {{ maintained }} -- sleep 1800;
               until grep -e '{{ maintained }} .*exited' -e '{{ maintained }} .*stopped' <({{ operate_lab }} status); do sleep 1; done;
               {{ operate_lab }} start {{ maintained }}
             executable: /bin/bash
-          async: 600
+          async: 1900
           poll: 0
           changed_when: false
 
@@ -142,4 +146,5 @@
         - name: Verify what the clients have seen
           ansible.builtin.import_tasks: steps/figures.yml
           vars:
-            step: maintenance
+            step: the maintenance
+            restarts: [0, 1, 0]

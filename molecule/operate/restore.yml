@@ -39,7 +39,9 @@
       ansible.builtin.assert:
         that: "'pods are not ready' not in ran.stderr"
         fail_msg: "{{ ran.stderr }}"
-        success_msg: "figures of the restore on blank hosts: {{ ran.delta }}"
+        success_msg: "[duration of the restore: {{ ((ran.end | to_datetime(clock)) - (ran.start | to_datetime(clock))).seconds }} s]"
+      vars:
+        clock: "%Y-%m-%d %H:%M:%S.%f"
 
     - name: Start the load
       ansible.builtin.include_tasks: steps/load.yml
@@ -95,6 +97,7 @@
       ansible.builtin.include_tasks: steps/figures.yml
       vars:
         step: site after the restore
+        restarts: [0, 0, 0]
 
     - name: Stop the load
       ansible.builtin.command:

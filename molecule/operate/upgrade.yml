@@ -31,7 +31,9 @@
     - name: "O13: verify that the clients were served"
       ansible.builtin.include_tasks: steps/figures.yml
       vars:
-        step: upgrade
+        step: the upgrade
+        # Once for the new static pod, and once for the new kubelet.
+        restarts: [2, 2, 2]
 
     - name: Get the nodes, the system pods and their configuration
       ansible.builtin.command:

@@ -71,7 +71,8 @@ class Cluster:
         """Start the load, and wait until each client has a response."""
         files = ("--kubeconfig", self._state / "admin.conf", "--etcd-ca", self._state / "etcd-ca")
         members = (LAB.host(name).address for name in CONTROL_PLANE)
-        self.load("start", *files, "--members", *members, "--nodes", *(host.address for host in LAB.hosts.values()))
+        nodes = (host.address for host in LAB.hosts.values())
+        self.load("start", *files, "--timeout=1", "--members", *members, "--nodes", *nodes)
 
 
 def expand(event: Event, text: str) -> str:

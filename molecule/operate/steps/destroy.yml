@@ -37,7 +37,8 @@
 - name: Verify the figures
   ansible.builtin.include_tasks: figures.yml
   vars:
-    step: backup
+    step: the backup
+    restarts: [0, 0, 0]
 
 # No backup contains what is written after it.
 - name: Stop the load

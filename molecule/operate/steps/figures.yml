@@ -1,7 +1,6 @@
 ---
-# Prints and verifies what the clients have seen since load.yml, under the title `step`.
-# Slow responses count as downtime, so a busy machine needs a higher QUORUM_GAP_LIMIT (seconds).
-# An API that rejects requests for more than 1 s, which is 10 requests, fails on any machine.
+# Verifies what the clients have seen since load.yml, and prints its seconds under the title `step`.
+# `restarts` is how often each API server must have restarted, in the order of the inventory.
 - name: Get the figures of the load
   ansible.builtin.command:
     cmd: "{{ operate_load }} report"
@@ -12,14 +11,17 @@
   ansible.builtin.assert:
     that:
       - figures.lost_writes == 0
-      - figures.etcd.succeeded > 0 and figures.web.succeeded > 0
-      - figures.api.downtime <= (lookup('env', 'QUORUM_GAP_LIMIT') or 1) | float
-      - figures.api.failed_in_a_row <= 10
+      - figures.etcd.succeeded > 0 and figures.api.succeeded > 0 and figures.web.succeeded > 0
+      - figures.api.failed == 0
       - figures.web.failed == 0
+      - figures.overlaps == []
+      - figures.restarts == restarts
     fail_msg: "{{ step }}: {{ load_report.stdout }}"
     success_msg: >-
-      figures of {{ step }}: {{ figures.seconds }} s; {{ figures.lost_writes }} of {{ figures.acknowledged_writes }}
-      acknowledged writes lost; longest API downtime {{ figures.api.downtime }} s;
-      {{ figures.web.failed }} of {{ figures.web.failed + figures.web.succeeded }} web requests failed
+      {{ figures.acknowledged_writes }} writes, {{ figures.api.succeeded }} API requests and
+      {{ figures.web.succeeded }} web requests succeeded.
+      [duration of {{ step }}: {{ figures.seconds }} s]
+      [API downtime during {{ step }}: {{ figures.api.downtime }} s]
+      [web downtime during {{ step }}: {{ figures.web.downtime }} s]
   vars:
     figures: "{{ load_report.stdout | from_json }}"

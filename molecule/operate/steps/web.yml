@@ -24,7 +24,7 @@ items:
       template:
         metadata: {labels: {app: web}}
         spec:
-          terminationGracePeriodSeconds: 6
+          terminationGracePeriodSeconds: 12
           topologySpreadConstraints:
             - maxSkew: 1
               topologyKey: kubernetes.io/hostname
@@ -36,7 +36,8 @@ items:
               imagePullPolicy: IfNotPresent
               ports: [{containerPort: 8080}]
               # The pod serves until every kube-proxy has removed it.
-              lifecycle: {preStop: {sleep: {seconds: 4}}}
+              lifecycle: {preStop: {sleep: {seconds: 10}}}
               readinessProbe:
                 httpGet: {path: /, port: 8080}
                 periodSeconds: 1
+                timeoutSeconds: 30
