@@ -42,7 +42,7 @@ HANG_SECONDS = 30
 NODE_PORT, KUBE_PROXY_PORT = 30080, 10256
 ERRORS = (OSError, HTTPException)
 CLOSED_BY_PEER = (ConnectionResetError, BrokenPipeError, ssl.SSLEOFError, ssl.SSLZeroReturnError)
-# client-go repeats a GET that often if its connection is closed (rest/request.go, 1.34).
+# client-go repeats a GET that often (rest/with_retry.go, 1.34).
 RETRIES = 10
 STOPPED, NOT_READY = "stopped", "not ready"
 
@@ -66,6 +66,10 @@ class StatusError(HTTPException):
     """A response other than 200."""
 
 
+class RetryLaterError(StatusError):
+    """A response with the header Retry-After, which an API server sends on open connections while it shuts down."""
+
+
 class Connection(HTTPSConnection):
     """With TCP keepalive, as in Go: without it, a client never learns that the VIP has moved during its request."""
 
@@ -87,7 +91,9 @@ def get(connection, path):
         connection.close()
         raise
     if response.status != 200:
-        raise StatusError(f"status {response.status} from {connection.host}: {body[:200]}")
+        connection.close()
+        error = RetryLaterError if response.getheader("Retry-After") else StatusError
+        raise error(f"status {response.status} from {connection.host}: {body[:200]}")
 
 
 class Etcd:
@@ -109,7 +115,7 @@ class Etcd:
 class Api:
     """Reconnects every second with the current kubeconfig, so it reaches all API servers.
 
-    Like client-go, it repeats a request whose connection was closed, but none that was refused or rejected.
+    Like client-go, it repeats a request if the connection is closed or the server asks for that, and no other.
     """
 
     interval, path = 0.1, "/api/v1/namespaces/default"
@@ -122,7 +128,7 @@ class Api:
         if time.monotonic() > self.reconnect_at:
             self.reconnect()
         for attempt in range(RETRIES):
-            with suppress(*CLOSED_BY_PEER):
+            with suppress(RetryLaterError, *CLOSED_BY_PEER):
                 return get(self.connection, self.path)
             time.sleep(self.interval * attempt)
         return get(self.connection, self.path)
