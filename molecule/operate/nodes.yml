@@ -74,7 +74,7 @@
           ansible.builtin.import_tasks: steps/figures.yml
           vars:
             step: the removal
-            restarts: [0, 1, 1]  # The API servers that stay get other etcd endpoints.
+            restarts: [0, 0, 0]  # Each API server uses only the etcd member on its own host.
 
     - name: Replace the nodes
       tags: replace
@@ -103,7 +103,7 @@
           ansible.builtin.import_tasks: steps/figures.yml
           vars:
             step: the replacement
-            restarts: [0, 1, 1]
+            restarts: [0, 0, 0]
 
     - name: Maintain a control plane node
       tags: maintain
