@@ -31,7 +31,7 @@
       kubernetes.core.k8s:
         src: steps/web.yml
         wait: true
-        wait_timeout: 60
+        wait_timeout: 300
 
     - name: Get the prediction for an unschedulable pod
       quorum.kube.schedule_info:
@@ -49,7 +49,7 @@
         namespace: default
       register: pending
       until: pending.resources[0].status.conditions is defined
-      retries: 20
+      retries: 120
       delay: 1
 
     - name: Verify that the gate predicted the exact message
@@ -79,7 +79,7 @@
         return_content: true
       register: response
       until: response.content is search('^web-')
-      retries: 15
+      retries: 120
       delay: 1
 
 - name: Verify the protections of a node

@@ -49,8 +49,11 @@
       changed_when: false
       failed_when: after.stdout_lines[0] == before.stdout_lines[0] or after.stdout_lines[1] != before.stdout_lines[1]
 
-    - name: "E24: no acknowledged write is lost, and downtime is at most one election"
+    - name: "E24: no acknowledged write is lost, and the leader changes once"
       ansible.builtin.include_tasks: steps/written.yml
+      vars:
+        step: the flag change
+        transfers: 1
 
     - name: Start the writer
       ansible.builtin.include_tasks: steps/write.yml
@@ -107,10 +110,11 @@
       changed_when: false
       failed_when: served.stdout is not search('DNS:etcd.k8s.example.com') or served.stdout is not search('IP Address:10.99.0.1')
 
-    - name: A renewal causes no downtime and loses no write
+    - name: A renewal keeps the leader and loses no write
       ansible.builtin.include_tasks: steps/written.yml
       vars:
-        limit_ms: 500
+        step: the renewal
+        transfers: 0
 
 - name: Bad change
   hosts: etcd

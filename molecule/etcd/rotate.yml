@@ -45,6 +45,9 @@
   tasks:
     - name: No write is lost during the rotation
       ansible.builtin.include_tasks: steps/written.yml
+      vars:
+        step: the rotation
+        transfers: 2
 
     - name: All certificates are from the new CA, the keys stay, and old certificates are rejected
       ansible.builtin.shell:

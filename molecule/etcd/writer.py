@@ -1,10 +1,10 @@
-"""Write to an etcd cluster every 50 ms, through each endpoint in turn, until a stop file appears.
+"""Write to an etcd cluster every 50 ms, through each endpoint in turn: 50 times, and until a stop file appears.
 
     writer.py DIRECTORY ENDPOINT...
 
 Saves `report.json` in DIRECTORY: the numbers of acknowledged and failed writes, the longest time between two
-acknowledged writes in milliseconds, each such time of 200 ms or more with its end, and the acknowledged writes that
-the cluster has lost.
+acknowledged writes in milliseconds, each such time of 200 ms or more with its end, by how much the raft term has
+risen, and the acknowledged writes that the cluster has lost.
 """
 
 from __future__ import annotations
@@ -24,6 +24,8 @@ PAUSE = 0.05
 PATIENCE = 0.5
 PREFIX = "/writer/"
 NOTED = 0.2
+MIN_WRITES = 50
+HANG_SECONDS = 60
 
 
 def context() -> ssl.SSLContext:
@@ -46,6 +48,8 @@ class Client:
                 self._connection = http.client.HTTPSConnection(
                     self._address, 2379, timeout=seconds, context=self._tls()
                 )
+            elif self._connection.sock:
+                self._connection.sock.settimeout(seconds)
             self._connection.request("POST", path, json.dumps(body))
             answer = self._connection.getresponse()
             text = answer.read()
@@ -63,8 +67,10 @@ def coded(text: str) -> str:
     return base64.b64encode(text.encode()).decode()
 
 
-def written(client: Client, number: int) -> bool:
-    return client.call("/v3/kv/put", {"key": coded(f"{PREFIX}{number:08}"), "value": coded(str(number))}) is not None
+def written(client: Client, number: int) -> int:
+    """Return the raft term in which the write was acknowledged, or 0 if it was not."""
+    answer = client.call("/v3/kv/put", {"key": coded(f"{PREFIX}{number:08}"), "value": coded(str(number))})
+    return int(answer["header"]["raft_term"]) if answer else 0  # type: ignore[index]
 
 
 def held(clients: list[Client]) -> set[int]:
@@ -86,27 +92,31 @@ def main() -> None:
     stop = directory / "stop"
     clients = [Client(address) for address in sys.argv[2:]]
     turns = itertools.cycle(clients)
-    acknowledged, failed, longest = set(), 0, 0.0
+    acknowledged, terms, failed, longest = set(), set(), 0, 0.0
     gaps: list[dict[str, float]] = []
     last = time.monotonic()
     for number in itertools.count():
         begun = time.monotonic()
-        while not written(next(turns), number) and not stop.exists():
+        while not (term := written(next(turns), number)):
+            if time.monotonic() > last + HANG_SECONDS:
+                raise SystemExit(f"no write was acknowledged for {HANG_SECONDS} s")
             failed += 1
             time.sleep(0.01)
         now = time.monotonic()
         if now - last >= NOTED:
             gaps.append({"end": time.time(), "ms": round((now - last) * 1000)})
         longest, last = max(longest, now - last), now
-        if stop.exists():
-            break
         acknowledged.add(number)
+        terms.add(term)
+        if stop.exists() and len(acknowledged) >= MIN_WRITES:
+            break
         time.sleep(max(0.0, PAUSE - (now - begun)))
     report = {
         "acknowledged": len(acknowledged),
         "failed_attempts": failed,
         "longest_gap_ms": round(longest * 1000),
         "gaps": gaps,
+        "elections": max(terms) - min(terms),
         "lost": sorted(acknowledged - held(clients)),
     }
     (directory / "report.json").write_text(json.dumps(report))

@@ -1,4 +1,5 @@
 ---
+# Upgrades and downgrades three members, then adds two from a download server, and removes them again.
 ansible:
   executor:
     args:
@@ -16,4 +17,5 @@ scenario:
     - prepare
     - converge
     - verify
+    - verify scale.yml
     - destroy

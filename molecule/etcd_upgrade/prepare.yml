@@ -1,5 +1,55 @@
 ---
-- name: Prepare as for a restore, with all minor versions
+- name: Binaries
   ansible.builtin.import_playbook: ../etcd_restore/steps/programs.yml
   vars:
     etcd_versions: [3.5.33, 3.6.14, 3.7.3]
+
+- name: Download server
+  hosts: node-2
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Serve a complete and a truncated archive
+      ansible.builtin.shell:
+        cmd: |
+          set -e -o pipefail
+          mkdir -p /srv/etcd/v3.6.14 /srv/etcd/cut /run/pack
+          ln -sfn /opt/lab/programs/etcd-v3.6.14 /run/pack/{{ release }}
+          tar -C /run/pack -h -c {{ release }} | gzip -1 > /srv/etcd/v3.6.14/{{ release }}.tar.gz
+          cd /srv/etcd/v3.6.14
+          sha256sum {{ release }}.tar.gz > SHA256SUMS
+          cp SHA256SUMS ../cut/
+          head -c 1000000 {{ release }}.tar.gz > ../cut/{{ release }}.tar.gz
+          systemd-run --quiet --unit=releases --working-directory=/srv/etcd python3 -m http.server 8080
+        executable: /bin/bash
+      changed_when: true
+      vars:
+        release: etcd-v3.6.14-linux-amd64
+
+- name: Invalid archives
+  hosts: kube_control_plane
+  gather_facts: false
+  become: true
+  tasks:
+    - name: A forged archive fails the pinned checksum, a truncated one the listed checksum
+      ansible.builtin.command:
+        argv: >-
+          {{ ['ansible-playbook', 'quorum.kube.etcd', '--extra-vars=@' ~ directory ~ '/etcd_restore/steps/values.yml']
+          + ['--extra-vars=@' ~ directory ~ '/etcd_upgrade/steps/urls.yml', item]
+          + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
+      delegate_to: localhost
+      become: false
+      run_once: true
+      register: rejected
+      changed_when: false
+      failed_when: rejected.rc == 0 or (rejected.stdout ~ rejected.stderr) is not search('The checksum for .* did not match')
+      loop: ["--extra-vars=etcd_archive_checksum=", "--extra-vars=etcd_release_directory=cut"]
+      vars:
+        directory: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule"
+
+    - name: Nothing was installed or created
+      ansible.builtin.shell:
+        cmd: ls -d /usr/local/bin/etcd* /etc/etcd /var/lib/etcd
+      register: left
+      changed_when: false
+      failed_when: left.stdout | length > 0

@@ -66,8 +66,11 @@
       become: false
       changed_when: true
 
-    - name: No acknowledged write is lost, and downtime is at most one election
+    - name: No acknowledged write is lost, and each version changes the leader once
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
+      vars:
+        step: the upgrades
+        transfers: 3
 
     - name: Every member runs 3.6 again
       quorum.kube.etcd_cluster_info:

@@ -49,12 +49,13 @@
         host: "{{ ansible_host }}"
         port: 8443
         path: /version
-        timeout: 5
+        timeout: 30
         interval: 0.005
-        seconds: 60
+        seconds: 300
+        min_connections: 50
         stop_file: /run/reloaded
       register: client
-      failed_when: client.failed_count > 0 or client.connections < 50
+      failed_when: client.failed_count > 0
 
     - name: Show the measurement
       ansible.builtin.debug:

@@ -36,9 +36,5 @@
         cmd: ping -6 -c 1 -W 2 {{ site.address }}
       changed_when: false
 
-# This limit allows for a busy machine. To measure, run `make bench NAME=failover` with QUORUM_LAB_IPV6=yes.
 - name: Kill keepalived and haproxy on the active host
-  ansible.builtin.import_playbook: quorum.kube.failover_test
-  vars:
-    kube_failover_test_hard: true
-    kube_failover_test_limit_seconds: 2.0
+  ansible.builtin.import_playbook: ../failover/kill.yml

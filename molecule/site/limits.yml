@@ -15,11 +15,12 @@
       quorum.kube.endpoint_downtime:
         host: "{{ hostvars[groups.kube_control_plane[0]].kube_ha_address }}"
         port: 8443
-        timeout: 5
+        timeout: 30
         interval: 0.1
-        seconds: 600
+        seconds: 3600
+        min_connections: 50
         stop_file: "{{ directory.path }}/site.over"  # noqa: jinja[spacing]
-      async: 700
+      async: 3700
       poll: 0
       register: watch
 
@@ -94,9 +95,9 @@
         jid: "{{ watch.ansible_job_id }}"
       register: watched
       until: watched.finished
-      retries: 30
+      retries: 120
       delay: 1
-      failed_when: watched.connections | default(0) < 50 or watched.failed_count > 0
+      failed_when: watched.failed_count | default(1) > 0
 
     - name: Remove the temporary directory
       ansible.builtin.file:

@@ -1,5 +1,6 @@
 ---
 # The scenario of `make test`: from blank hosts to a cluster that survives a failover. It is the main path of the scenario cluster.
+# It runs on the newest ansible-core, without the lab's patches (see .ci/scenarios and prepare.yml).
 ansible:
   executor:
     args:
@@ -9,7 +10,6 @@ ansible:
         - --inventory=${MOLECULE_PROJECT_DIRECTORY}/molecule/lab/inventory
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/molecule/cluster/variables.json
   playbooks:
-    prepare: ../default/programs.yml
     converge: ../cluster/converge.yml
     verify: ../cluster/verify.yml
 scenario:
@@ -18,6 +18,7 @@ scenario:
     - create
     - prepare
     - converge
+    - idempotence
     - verify
     - side_effect
     - destroy

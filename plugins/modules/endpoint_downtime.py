@@ -20,6 +20,7 @@ options:
   path: {type: str, default: /readyz, description: Path of the GET request.}
   seconds: {type: float, default: 10, description: Duration of the measurement.}
   stop_file: {type: path, description: File on the host. The measurement ends early once it exists.}
+  min_connections: {type: int, default: 0, description: Number of connections before O(stop_file) takes effect.}
   timeout: {type: float, default: 0.15, description: Seconds from the first packet to the status line of the response.}
   interval: {type: float, default: 0.02, description: Seconds between two connections.}
 extends_documentation_fragment: [quorum.kube.attributes, quorum.kube.attributes.info_module]
@@ -65,6 +66,7 @@ ARGUMENT_SPEC = {
     "path": {"type": "str", "default": "/readyz"},
     "seconds": {"type": "float", "default": 10},
     "stop_file": {"type": "path"},
+    "min_connections": {"type": "int", "default": 0},
     "timeout": {"type": "float", "default": 0.15},
     "interval": {"type": "float", "default": 0.02},
 }
@@ -72,12 +74,12 @@ RANGES = {"port": PORTS, "seconds": (0.1, 86400), "timeout": (0.01, 60), "interv
 
 
 def measure_downtime(
-    clock: Clock, clients: list[HttpClient], path: str, *, timeout: float, interval: float, done: Callable[[], bool]
+    clock: Clock, clients: list[HttpClient], path: str, *, timeout: float, interval: float, done: Callable[[int], bool]
 ) -> Result:
-    """Probe until `done` returns true. After each failure, switch to the next client."""
+    """Probe until `done(connections)` returns true. After each failure, switch to the next client."""
     start, times, statuses = clock.monotonic(), [], []
     errors: list[str] = []
-    while not done():
+    while not done(len(errors) + len(times)):
         try:
             status = clients[len(errors) % len(clients)].probe(path, timeout)[0]
             if status is None:
@@ -105,13 +107,18 @@ def work(host: Host, params: Params) -> Result:
     context = tls_context(host.path(params["ca_cert"]) if params["ca_cert"] else None)
     ports = [params["port"], *params["fallback_ports"]]
     deadline, stop_file = host.clock.monotonic() + params["seconds"], params["stop_file"]
+
+    def done(connections: int) -> bool:
+        is_stopped = bool(stop_file and connections >= params["min_connections"] and host.exists(stop_file))
+        return is_stopped or host.clock.monotonic() >= deadline
+
     return measure_downtime(
         host.clock,
         [HttpClient(params["host"], port, context, params["server_name"]) for port in ports],
         params["path"],
         timeout=params["timeout"],
         interval=params["interval"],
-        done=lambda: host.clock.monotonic() >= deadline or bool(stop_file and host.exists(stop_file)),
+        done=done,
     )
 
 

@@ -416,14 +416,13 @@ def test_a_node_that_joins_meanwhile_is_waited_for(plane: ControlPlane, client: 
     assert {"a": "1"} == labels(client, "late")
 
 
-def test_a_wrong_name_is_not_waited_for(plane: ControlPlane, client: Client) -> None:
+def test_a_wrong_name_is_not_waited_for(plane: ControlPlane, client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     create(client, "node-1.example.com")
-    start = time.monotonic()
+    monkeypatch.setattr(time, "sleep", lambda _seconds: pytest.fail("the module waits"))
 
     found = problems(plane, nodes=[{"name": "node-1"}, {"name": "late"}], wait=60)
 
     assert 2 == len(found)
-    assert time.monotonic() - start < 30
 
 
 def test_an_empty_list_selects_no_node(plane: ControlPlane, client: Client) -> None:

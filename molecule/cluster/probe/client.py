@@ -14,7 +14,8 @@ from contextlib import closing
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 
 NAME = "web.default.svc.cluster.local."
-MAX_REQUESTS = 1500
+MAX_REQUESTS = 6000
+HANG_SECONDS = 10
 
 
 def get(connection, path):
@@ -37,9 +38,9 @@ def main():
     service = socket.gethostbyname(NAME)
     context = ssl.create_default_context(cafile="/var/run/secrets/kubernetes.io/serviceaccount/ca.crt")
     targets = {
-        "API": lambda: get(HTTPSConnection(vip, int(port), timeout=2, context=context), "/version"),
+        "API": lambda: get(HTTPSConnection(vip, int(port), timeout=HANG_SECONDS, context=context), "/version"),
         "DNS": lambda: socket.gethostbyname(NAME) == service,
-        "Service": lambda: get(HTTPConnection(service, timeout=2), "/"),
+        "Service": lambda: get(HTTPConnection(service, timeout=HANG_SECONDS), "/"),
     }
     results, threads = {name: [] for name in targets}, []
     print("started", flush=True)

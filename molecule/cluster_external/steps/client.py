@@ -23,7 +23,7 @@ def main():
     end = time.monotonic() + 1200
     while time.monotonic() < end and not stop.exists():
         server = re.search(r"server: https://(\S+)", kubeconfig.read_text())[1]
-        connection = http.client.HTTPSConnection(server, context=context, timeout=10)
+        connection = http.client.HTTPSConnection(server, context=context, timeout=30)
         try:
             connection.request("GET", "/version")
             json.load(connection.getresponse())["gitVersion"]

@@ -8,7 +8,7 @@
     lab: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab"
     run: >-
       {{ ['ansible-playbook', '--extra-vars=@' ~ directory ~ '/../etcd_restore/steps/values.yml', '--extra-vars=@' ~ directory ~ '/steps/urls.yml']
-      + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
+      + ['--extra-vars=etcd_quota_bytes=33554432'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}
     five: "{{ run + ['--inventory=' ~ directory ~ '/steps/five.yml'] }}"
     addresses: "{{ groups.kube_control_plane | map('extract', hostvars, 'ansible_host') }}"
     members: "{{ dict(groups.kube_control_plane | zip(addresses)) | dict2items('name', 'address') }}"
@@ -81,8 +81,11 @@
       become: false
       changed_when: true
 
-    - name: No acknowledged write is lost, and downtime is at most one election
+    - name: No acknowledged write is lost, and the leader changes once
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
+      vars:
+        step: the growth
+        transfers: 1
 
     - name: "F5: the removed member votes again, with another ID"
       quorum.kube.etcd_cluster_info:
@@ -142,5 +145,8 @@
       loop: [node-1, node-2]
       changed_when: false
 
-    - name: No acknowledged write is lost, and downtime is at most one election
+    - name: No acknowledged write is lost, and the leader stays
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
+      vars:
+        step: the removal
+        transfers: 0

@@ -1,6 +1,3 @@
-# Copyright: (c) 2026, The quorum.kube authors
-# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-# SPDX-License-Identifier: GPL-3.0-or-later
 """Record which VRRP router is active, from the traffic on the lab's bridge."""
 
 from __future__ import annotations
@@ -13,7 +10,8 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from itertools import combinations, product
+from itertools import combinations, groupby, product
+from typing import NamedTuple
 
 from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp import PROTOCOL, parse_packet
 from ansible_collections.quorum.kube.plugins.modules.vrrp_info import ETHERTYPES, PROTOCOL_OFFSETS
@@ -23,13 +21,21 @@ ATTACH_FILTER = 26
 Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 
+class Advertisement(NamedTuple):
+    """Only an active host sends these. The priority 0 means that it gives up the VIP (RFC 5798, 5.2.4)."""
+
+    time: float
+    source: str
+    priority: int
+
+
 class Advertisements:
-    """When each host was active: from its first advertisement to its last before it fell silent."""
+    """All advertisements of a network, in the order of their arrival."""
 
     def __init__(self, network: Network, interval: float) -> None:
         self.network = network
         self.silence = 3 * interval
-        self.spans: dict[str, list[list[float]]] = {}
+        self.seen: list[Advertisement] = []
 
     def listen(self, done: threading.Event) -> None:
         version = self.network.version
@@ -52,24 +58,24 @@ class Advertisements:
                     result = parse_packet(raw.recv(128), version)
                 except TimeoutError:
                     continue
-                # A priority of 0 means that the sender has stopped.
-                if result and result.priority and ipaddress.ip_address(result.source) in self.network:
-                    self.note(result.source, time.monotonic())
+                if result and ipaddress.ip_address(result.source) in self.network:
+                    self.seen.append(Advertisement(time.monotonic(), result.source, result.priority))
 
-    def note(self, source: str, now: float) -> None:
-        spans = self.spans.setdefault(source, [])
-        if not spans or now - spans[-1][1] > self.silence:
-            spans.append([now, now])
-        spans[-1][1] = now
-
-    def active_hosts(self, since: float) -> set[str]:
-        """Return the hosts that were active then or have been since."""
-        return {source for source, spans in self.spans.items() if spans and spans[-1][1] >= since}
+    def claims(self, start: int) -> list[tuple[str, int]]:
+        """Return the senders since that index of `seen`, each with its number of advertisements in a row."""
+        sources = [each.source for each in self.seen[start:] if each.priority]
+        return [(source, len(list(row))) for source, row in groupby(sources)]
 
     def overlap(self) -> float:
-        """Return the longest time during which two hosts were active."""
-        pairs = combinations(self.spans.values(), 2)
-        result = (min(one[1], other[1]) - max(one[0], other[0]) for spans in pairs for one, other in product(*spans))
+        """Return the longest time in seconds during which two hosts were active."""
+        spans: dict[str, list[list[float]]] = {}
+        for now, source, _priority in (each for each in self.seen if each.priority):
+            own = spans.setdefault(source, [])
+            if not own or now - own[-1][1] > self.silence:
+                own.append([now, now])
+            own[-1][1] = now
+        pairs = combinations(spans.values(), 2)
+        result = (min(one[1], other[1]) - max(one[0], other[0]) for both in pairs for one, other in product(*both))
         return max((0.0, *result))
 
     @contextmanager
