@@ -3,11 +3,12 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .PHONY: help demo docs defaults test test-all lint unit integration sanity dist package offline reports kubernetes fidelity fuzz scenario scenarios chaos conformance bench assets lab-up lab-down clean
 
-# Only from the command line: the environment may have VERSION or STEPS for other purposes.
+# Only from the command line: the environment may have VERSION, STEPS or BASE for other purposes.
 ifeq ($(origin VERSION),command line)
 export QUORUM_KUBE_VERSION := $(VERSION)
 endif
 STEPS :=
+BASE :=
 WITH_PROGRESS := .ci/pipeline exec
 
 help: ## List the commands
@@ -37,7 +38,7 @@ unit: ## Run the unit tests on every installed Python (ARGS=… goes to ansible-
 integration: ## Test modules, filters and their documented examples in plays (ARGS=… goes to ansible-test integration)
 	@$(WITH_PROGRESS) .ci/integration $(ARGS)
 
-sanity: ## Run ansible-test sanity on ansible-core 2.19, 2.20 and 2.21 (CORES="2.19 2.20" runs every check on these versions)
+sanity: ## Run ansible-test sanity on ansible-core 2.19 to 2.22 (CORES="2.19 2.20" runs every check on these versions)
 	@$(WITH_PROGRESS) .ci/sanity
 
 dist: ## Build the tarball and the wheel into dist/, reproducibly
@@ -64,8 +65,8 @@ fuzz: ## Test the gate with malformed input: make fuzz N=100000
 scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (another system: DISTRO=trixie, ubuntu24, rocky9)
 	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME)
 
-scenarios: ## Run all molecule scenarios, several labs in parallel
-	@.ci/pipeline scenarios $(STEPS)
+scenarios: ## Run the scenarios that your changes affect, and show why (BASE=HEAD~3; the default is origin/main)
+	@.ci/pipeline $(if $(BASE),--base='$(BASE)') scenarios $(STEPS)
 
 chaos: ## Inject random faults into the demo's cluster, under load (SEED=7 repeats a run, FAULTS=3 shortens it)
 	@.ci/pipeline chaos

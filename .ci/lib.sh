@@ -9,6 +9,8 @@ mkdir -p "$CACHE"
 unset PYTHONDONTWRITEBYTECODE
 
 say() { printf '%s  %s\n' "$(date +%H:%M:%S)" "$*" >&2; }
+# skipped TEXT names a check that cannot run on this machine. The closing summary repeats it.
+skipped() { say "skipped: $*"; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
 # need_packages NAME… installs missing Debian packages. On other distributions, it reports what to install.
@@ -35,12 +37,20 @@ need_chromium() {
 # The distribution's Python comes first: profile-guided optimization saves a fifth of a playbook's run time.
 python_for() {
     local candidate
-    for candidate in /usr/bin/python"$1" /usr/local/bin/python"$1" "$HOME"/.pyenv/versions/"$1".*/bin/python"$1"; do
+    for candidate in /usr/bin/python"$1" /usr/local/bin/python"$1" "$CACHE/python/$1/bin/python$1" "$HOME"/.pyenv/versions/"$1".*/bin/python"$1"; do
         if [ -x "$candidate" ]; then echo "$candidate"; return; fi
     done
     candidate=$(type -P "python$1" || true)
     case $candidate in ''|*/shims/*) ;; *) echo "$candidate" ;; esac
 }
+
+# need_python 3.13 installs that Python from conda-forge into the cache, unless this machine has it.
+need_python() (
+    exec 8>"$CACHE/.lock-python"
+    flock 8
+    [ -z "$(python_for "$1")" ] || exit 0
+    "$(tools_venv)/bin/python" "$CHECKOUT/tests/assets/install_python.py" "$1" "$CACHE/python/$1" >&2
+)
 
 # python_of_core 2.21 prints the interpreter that runs this ansible-core as controller, or nothing.
 python_of_core() {
@@ -49,7 +59,8 @@ python_of_core() {
         2.19) set -- 3.11 3.12 3.13 ;;
         2.20) set -- 3.12 3.13 3.14 ;;
         2.21) set -- 3.13 3.12 3.14 ;;
-        *) die "no such ansible-core: $1 (expected 2.19, 2.20 or 2.21)" ;;
+        2.22) set -- 3.13 3.14 ;;
+        *) die "no such ansible-core: $1 (expected 2.19 to 2.22)" ;;
     esac
     for version; do
         found=$(python_for "$version")
@@ -69,7 +80,12 @@ first_core() {
     die "no Python 3.11 or newer was found; install one (Debian 12: apt-get install python3 python3-venv)"
 }
 
-newest_core() { first_core 2.21 2.19; }
+newest_core() {
+    [ -n "$(python_of_core 2.22)" ] || need_python 3.13 \
+        || skipped "ansible-core 2.22, because Python 3.13 cannot be installed; an older ansible-core runs instead"
+    first_core 2.22 2.19
+}
+
 oldest_core() { first_core 2.19 2.20 2.21; }
 
 # cached_venv NAME PYTHON INSTALLER prints the directory of a virtual environment with tests/requirements/NAME.txt.

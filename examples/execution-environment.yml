@@ -9,7 +9,7 @@ dependencies:
     package_system: python3.13
     python_path: /usr/bin/python3.13
   ansible_core:
-    package_pip: ansible-core~=2.21.0
+    package_pip: ansible-core~=2.22.0
   ansible_runner:
     package_pip: ansible-runner
   galaxy:

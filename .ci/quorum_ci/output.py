@@ -9,6 +9,8 @@ ESCAPE_SEQUENCE = re.compile(r"\x1b\[[0-9;?]*[A-Za-z]")
 # What `say` prints in the scripts of this repository.
 MESSAGE = re.compile(r"\d\d:\d\d:\d\d  (.+)")
 CLOSING_LINE = re.compile(r"=+ .*\b(?:passed|failed|errors?|skipped)\b.* in [\d.]+s.* =+$")
+# A line of pytest's short summary, such as "SKIPPED [4] tests/test_a.py:9: needs root".
+SKIPPED_TESTS = re.compile(r"SKIPPED \[(\d+)\] (?:\S*/)?(\S+?)(?::\d+)?: (.+)")
 OUTCOMES = ("failed", "error", "passed", "skipped", "xfailed")
 
 # Lines of pytest, ansible-test and uv, and the status that each stands for.
@@ -28,11 +30,13 @@ class Output:
     Attributes:
         status: What the step is doing now, in a few words.
         counts: The number of tests by outcome, summed over all closing lines in pytest's format.
+        skipped: Each check that could not run, with the reason.
     """
 
     def __init__(self) -> None:
         self.status = "running"
         self.counts: Counter[str] = Counter()
+        self.skipped: list[str] = []
         self._phase = ""
         self._tasks = 0
         self._packages = 0
@@ -44,7 +48,11 @@ class Output:
         if CLOSING_LINE.match(line):
             for number, outcome in re.findall(rf"(\d+) ({'|'.join(OUTCOMES)})", line):
                 self.counts[outcome] += int(number)
-        elif match := MESSAGE.match(line):
+        elif match := SKIPPED_TESTS.match(line):
+            self.skipped.append(match.expand(r"\1 of the tests in \2: \3"))
+        elif (match := MESSAGE.match(line)) and match[1].startswith("skipped: "):
+            self.skipped.append(match[1].removeprefix("skipped: "))
+        elif match:
             self.status = match[1].removeprefix("note: ")
             if match[1].startswith("note: "):
                 return self.status

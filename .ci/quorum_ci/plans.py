@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Sequence
 
-from quorum_ci.runner import Pool, Step, select
+from quorum_ci.runner import Pool, Step
 
 CORES = len(os.sched_getaffinity(0))
 # Scenarios can time out on a busy CPU, so checks run at a lower priority.
@@ -21,53 +22,48 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 # The scenarios of a group share their hosts and API servers: each leaves them as the next one needs them.
 # Long groups come first, so that all labs finish at about the same time.
 SCENARIO_GROUPS = (
-    ("failover",),
     ("cluster",),
-    # After the check `kubernetes`, whose servers escape its niceness and would compete for the CPU.
     ("operate",),
     ("cluster_external",),
     ("site", "chaos"),
+    ("etcd_upgrade",),
     ("external_lb",),
+    ("smoke",),
     ("etcd",),
+    ("preflight", "ssh_trust", "hosts"),
     ("node_labels", "haproxy"),
-    ("ssh_trust",),
     ("etcd_restore",),
     ("keepalived",),
-    ("etcd_upgrade",),
     ("ip6",),
-    ("etcd_scale",),
-    ("preflight",),
-    ("hosts",),
+    ("failover",),
 )
-# These measure interruptions, so no other lab may run at the same time. The checks use the CPU time that is left.
-EXCLUSIVE = {"failover", "operate", "cluster", "cluster_external"}
-# Minutes that a group takes on two slow cores. The key is its first scenario. A group starts only if it can finish.
-MINUTES = {"operate": 35, "cluster": 28, "site": 16, "cluster_external": 13, "external_lb": 13}
-USUAL_MINUTES = 7
+# These count changes of the active host, and keepalived takes a host that is silent for 0.4 s for dead.
+# So no other lab runs at the same time.
+EXCLUSIVE = {"failover", "cluster"}
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
 HOST_IMAGE = Step("host-image", "molecule/lab/lab image")
+PREBUILT_PROGRAMS = Step("programs", "tests/assets/fetch cluster", env=PREBUILT)
 
 
 def check(name: str, command: str) -> Step:
     return Step(name, command, ["python"], CHECKS)
 
 
+def step_name(group: Sequence[str]) -> str:
+    return f"scenario-{'+'.join(group)}"
+
+
 def scenarios(number: int, *names: str, **env: str) -> Step:
     """Return the step that runs these scenarios in a lab of their own."""
     subnet = re.sub(r"\d+(?=\.0/24$)", lambda third: str((int(third[0]) + number) % 256), FIRST_SUBNET)
     return Step(
-        f"scenario-{'+'.join(names)}",
+        step_name(names),
         f".ci/scenarios {' '.join(names)}",
         ["python", "host-image", "programs"],
         LABS,
         exclusive=not EXCLUSIVE.isdisjoint(names),
-        env={
-            "QUORUM_LAB_NAME": f"{LAB_NAME}-{number}",
-            "QUORUM_LAB_SUBNET": subnet,
-            "QUORUM_SCENARIO_MINUTES": str(MINUTES.get(names[0], USUAL_MINUTES)),
-            **env,
-        },
+        env={"QUORUM_LAB_NAME": f"{LAB_NAME}-{number}", "QUORUM_LAB_SUBNET": subnet, **env},
     )
 
 
@@ -89,7 +85,7 @@ DEMO = (
 TEST = (
     PYTHON,
     HOST_IMAGE,
-    Step("programs", "tests/assets/fetch cluster", env=PREBUILT),
+    PREBUILT_PROGRAMS,
     scenarios(0, "smoke", **PREBUILT),
     check("lint", ".ci/lint --quick"),
     check("sanity", ".ci/sanity --quick"),
@@ -99,7 +95,6 @@ TEST = (
     check("reports", ".ci/reports"),
 )
 
-# The smoke scenario is omitted, because the cluster scenario covers it.
 TEST_ALL = (
     PYTHON,
     HOST_IMAGE,
@@ -131,5 +126,10 @@ PLANS = {
     "demo": DEMO,
     "test": TEST,
     "test-all": TEST_ALL,
-    "scenarios": tuple(select(TEST_ALL, [step.name for step in TEST_ALL if step.name.startswith("scenario-")])),
+    "scenarios": (
+        PYTHON,
+        HOST_IMAGE,
+        PREBUILT_PROGRAMS,
+        *(scenarios(number, *group, **CHAOS, **PREBUILT) for number, group in enumerate(SCENARIO_GROUPS, 1)),
+    ),
 }

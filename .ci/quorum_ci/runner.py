@@ -155,6 +155,11 @@ def run(jobs: Sequence[Job], display: Display, *, keep_going: bool) -> None:
         _stop(_in_state(jobs, State.RUNNING), display)
 
 
+def skipped_lines(jobs: Sequence[Job]) -> list[str]:
+    """Return one line for each check that could not run."""
+    return [f"Skipped in {job.step.name}: {text}" for job in jobs for text in dict.fromkeys(job.output.skipped)]
+
+
 def closing_line(jobs: Sequence[Job], seconds: float) -> str:
     """Return the sum of all tests in pytest's format. A step that does not pass counts as at least one failure."""
     total: Counter[str] = Counter()

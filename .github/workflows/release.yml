@@ -8,7 +8,7 @@ permissions:
   contents: read
 jobs:
   test:
-    uses: ./.github/workflows/test.yml
+    uses: ./.github/workflows/nightly.yml
   release:
     needs: test
     runs-on: ubuntu-24.04

@@ -23,7 +23,7 @@ def validator() -> Any:
     """What knows the schema."""
     path = os.environ.get("SARIF_SCHEMA")
     if not path:
-        pytest.skip("SARIF_SCHEMA names no schema of SARIF 2.1.0 (`make reports` fetches one where there is npm)")
+        pytest.skip("SARIF_SCHEMA names no schema of SARIF 2.1.0 (`make reports` downloads it with npm)")
     schema = json.loads(Path(path).read_text(encoding="utf-8"))
     return jsonschema.Draft4Validator(schema, format_checker=jsonschema.Draft4Validator.FORMAT_CHECKER)
 

@@ -11,6 +11,7 @@ from quorum_ci.output import Output
 from quorum_ci.runner import Job, Pool, Step
 
 MOLECULE = Path(__file__).resolve().parents[3] / "molecule"
+SCENARIOS = sorted({path.parent.name for path in MOLECULE.glob("*/molecule.yml")} - {"default"})
 
 
 class Recorder:
@@ -97,6 +98,16 @@ def test_the_closing_line_sums_the_tests_and_counts_a_step_that_fails_without_an
     assert expected == runner.closing_line(jobs, 75)
 
 
+def test_c6_the_summary_names_each_skipped_check_once(run):
+    jobs, _display = run(
+        Step("a", "echo '10:00:00  skipped: shellcheck, because'; echo '10:00:01  skipped: shellcheck, because'"),
+        Step("b", "echo 'SKIPPED [4] tests/unit/test_x.py:9: needs root'"),
+    )
+
+    expected = ["Skipped in a: shellcheck, because", "Skipped in b: 4 of the tests in test_x.py: needs root"]
+    assert expected == runner.skipped_lines(jobs)
+
+
 @pytest.mark.parametrize(
     ("expected", "text"),
     [
@@ -141,14 +152,20 @@ def test_each_step_comes_after_the_steps_that_it_needs(name):
 
 
 def test_test_all_runs_every_scenario_and_every_check_of_test():
-    scenarios = {path.parent.name for path in MOLECULE.glob("*/molecule.yml")} - {"default", "smoke"}
+    assert SCENARIOS == sorted(name for group in plans.SCENARIO_GROUPS for name in group)
+    assert {step.name for step in plans.TEST} <= {step.name for step in plans.TEST_ALL}
 
-    assert sorted(scenarios) == sorted(name for group in plans.SCENARIO_GROUPS for name in group)
-    assert {"scenario-smoke"} == {step.name for step in plans.TEST} - {step.name for step in plans.TEST_ALL}
+
+def test_the_nightly_workflow_runs_every_scenario_and_every_check_of_test_all():
+    jobs = yaml.safe_load((MOLECULE.parent / ".github/workflows/nightly.yml").read_text())["jobs"]
+    checks = [step.name for step in plans.TEST_ALL if step.pool == plans.CHECKS]
+
+    assert SCENARIOS == jobs["scenario"]["strategy"]["matrix"]["scenario"]
+    assert checks == jobs["checks"]["env"]["STEPS"].split()
 
 
 def test_smoke_has_only_playbooks_of_the_scenario_cluster():
     playbooks = yaml.safe_load((MOLECULE / "smoke/molecule.yml").read_text())["ansible"]["playbooks"]
     paths = [(MOLECULE / "smoke" / path).resolve(strict=True) for path in playbooks.values()]
 
-    assert {"cluster", "default"} == {path.parent.name for path in paths}
+    assert {"cluster"} == {path.parent.name for path in paths}

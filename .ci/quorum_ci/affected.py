@@ -1,0 +1,81 @@
+"""Finds the scenarios that a change affects, by following what each one names: playbooks, roles, plugins and files."""
+
+from __future__ import annotations
+
+import functools
+import os
+import re
+import subprocess
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+# Every scenario runs on these.
+SHARED = (
+    *(".ci/env", ".ci/lib.sh", ".ci/scenarios", "examples/private-cloud/", "examples/public-cloud/", "meta/"),
+    *("molecule/config.yml", "molecule/default/", "molecule/lab/", "plugins/callback/"),
+    *("tests/assets/", "tests/requirements/core-"),
+)
+# Where `quorum.kube.NAME` can be defined, apart from playbooks/.
+NAMED = ("roles/{}", *(f"plugins/{kind}/{{}}.py" for kind in ("action", "filter", "modules", "test")))
+FULL_NAME = re.compile(r"\bquorum\.kube\.(\w+)")
+IMPORTED_PLAYBOOK = re.compile(rf"import_playbook: {FULL_NAME.pattern}")
+PATH = re.compile(r"[\w./-]+\.(?:yml|py|sh|json)\b|\.\./[\w./-]+")
+IMPORT = re.compile(r"^ *from (\.+|ansible_collections\.quorum\.kube\.)([\w.]*) import (\([^)]*|.*)", re.MULTILINE)
+
+
+def changed_files(base: str) -> list[str]:
+    """Return the files that differ from the last commit that HEAD shares with `base`, uncommitted ones included.
+
+    Raises:
+        subprocess.CalledProcessError: Git does not know `base`.
+    """
+    commands = (
+        ["diff", "--name-only", "--no-renames", "--merge-base", base, "--"],
+        ["ls-files", "-o", "--exclude-standard"],
+    )
+    run = functools.partial(subprocess.run, cwd=ROOT, capture_output=True, text=True, check=True)
+    return sorted({name for command in commands for name in run(["git", *command]).stdout.splitlines()})
+
+
+def affecting(scenario: str, changed: Sequence[str]) -> list[str]:
+    """Return the changed files that the scenario uses. A deleted file counts for the role or scenario that had it."""
+    used = _used_by(scenario)
+    code = [name for name in changed if not name.endswith(".md")]
+    return [name for name in code if name.startswith(SHARED) or used & {ROOT / name, *(ROOT / name).parents}]
+
+
+def _used_by(scenario: str) -> set[Path]:
+    used, waiting = set(), [ROOT / "molecule" / scenario]
+    while waiting:
+        if (path := waiting.pop()) not in used:
+            used.add(path)
+            waiting += _references(path)
+    return used
+
+
+@functools.cache
+def _references(path: Path) -> list[Path]:
+    """Return the entries of a directory, or the files and directories that a file names."""
+    if path.is_dir():
+        return [entry for entry in path.iterdir() if entry.name != "__pycache__"]
+    text = path.read_text(errors="replace")
+    candidates = list(_imports(path, text)) if path.suffix == ".py" else []
+    # Of the plugins, only actions call others by name.
+    if path.suffix != ".md" and (ROOT / "plugins" not in path.parents or path.parent.name == "action"):
+        code = re.sub(r"^ *#.*", "", text, flags=re.MULTILINE)
+        candidates += [ROOT / place.format(name) for name in FULL_NAME.findall(code) for place in NAMED]
+        # Only scenarios run playbooks as commands. Elsewhere, such a name is part of a message.
+        playbooks = FULL_NAME if ROOT / "molecule" in path.parents else IMPORTED_PLAYBOOK
+        candidates += [ROOT / f"playbooks/{name}.yml" for name in playbooks.findall(code)]
+        for name in PATH.findall(code):
+            candidates += [start / name.lstrip("/") for start in (path.parent, path.parent.parent, ROOT)]
+    found = {Path(os.path.normpath(each)) for each in candidates}
+    return [each for each in found if ROOT in each.parents and each not in path.parents and each.exists()]
+
+
+def _imports(path: Path, text: str) -> Iterator[Path]:
+    for start, module, names in IMPORT.findall(text):
+        package = (path.parents[len(start) - 1] if start.startswith(".") else ROOT).joinpath(*module.split("."))
+        for target in (package, *(package / name for name in re.findall(r"\w+", names))):
+            yield from (target.with_suffix(".py"), target / "__init__.py")

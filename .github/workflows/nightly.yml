@@ -1,0 +1,63 @@
+---
+# Everything in `make test-all`: one job for each scenario, and one for the other checks.
+name: Nightly
+"on":
+  schedule:
+    - cron: 17 3 * * *
+  workflow_call:
+  workflow_dispatch:
+permissions:
+  contents: read
+env:
+  QUORUM_KUBE_CACHE: /var/tmp/quorum.kube
+jobs:
+  scenario:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        scenario:
+          - chaos
+          - cluster
+          - cluster_external
+          - etcd
+          - etcd_restore
+          - etcd_upgrade
+          - external_lb
+          - failover
+          - haproxy
+          - hosts
+          - ip6
+          - keepalived
+          - node_labels
+          - operate
+          - preflight
+          - site
+          - smoke
+          - ssh_trust
+    env:
+      SCENARIO: ${{ matrix.scenario }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Run the scenario as root, which the lab needs
+        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE make scenario "NAME=$SCENARIO"
+  checks:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    env:
+      STEPS: kubernetes reports docs sanity unit lint integration package offline
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: |
+            3.9
+            3.11
+            3.13
+      - name: Run the checks as root, which some of them need
+        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE env "PATH=$PATH" make test-all "STEPS=$STEPS"
