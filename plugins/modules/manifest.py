@@ -53,6 +53,12 @@ options:
       - Required to apply or delete a kustomization. Without it, the gate checks only the manifests beside it.
     type: bool
     default: false
+  server_side:
+    description:
+      - Whether the manifests are applied with server-side apply, which has conflicts but no limit of 256 KiB.
+      - Implies O(apply). The field manager is V(kubectl), unless O(server_side_apply) names another.
+    type: bool
+    default: false
   pod_network:
     description:
       - The cluster's C(kube_network), or V(routed-without-policy) if C(kube_network_policy) is false.

@@ -51,6 +51,7 @@ def build_parser() -> ArgumentParser:
     add = parser.add_argument_group("checks").add_argument
     add("--policy", metavar="FILE", help="check your own rules, too")
     add("--policy-test", action="store_true", help="run the test cases of the policy")
+    add("--server-side", action="store_true", help="the release is applied with server-side apply")
     add("--rollout", action="store_true", help="simulate the next rollout of new workloads")
     add("--survive", type=int, metavar="N", help="simulate the loss of N nodes")
     add("--survive-key", metavar="LABEL", help="lose domains of this node label instead, such as zones")

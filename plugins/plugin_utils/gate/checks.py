@@ -71,6 +71,7 @@ def _builtin_checks(request: Request) -> GateResult:
             request.options.pod_network,
             catalog,
             is_applied=request.options.state != GATED,
+            apply_method=request.options.apply_method,
         )
     )
     findings = [

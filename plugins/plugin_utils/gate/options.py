@@ -12,6 +12,7 @@ from ...module_utils._clients.access import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options
 from ...module_utils._input.snapshot import ClusterOptions
+from ...module_utils._kube.api.apply_methods import CLIENT_SIDE, PATCH, SERVER_SIDE, ApplyMethod
 from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.results.schedule import ScheduleOptions
 
@@ -42,6 +43,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "policy_test": {"type": "bool", "default": False},
     "report": {"type": "list", "elements": "raw", "default": []},
     "return_values": {"type": "list", "elements": "str", "choices": DETAILS, "default": DETAILS},
+    "server_side": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": [ABSENT, GATED, PRESENT], "default": GATED},
     "wait": {"type": "bool", "default": True},
 }
@@ -65,15 +67,30 @@ class GateOptions(NamedTuple):
     wait: bool
     wait_sleep: int
     wait_timeout: int
+    apply_method: ApplyMethod | None = None  # None if only the objects can show how they are applied.
     processes: int = 1  # Only kubectl-gate forks. Ansible's workers have threads.
 
     @classmethod
     def from_params(cls, params: Mapping[str, Any]) -> GateOptions:
         passed_through = ("namespace", "state", *ACCESS_ARGUMENT_SPEC, *_K8S_ARGUMENT_SPEC)
+        if params["server_side"]:
+            settings = {"field_manager": SERVER_SIDE.manager, **(params["server_side_apply"] or {})}
+            params = {**params, "apply": True, "server_side_apply": settings}
         return cls(
             manifests=ManifestOptions.from_params(params),
             cluster=ClusterOptions.from_params(params, live_by_default=params["state"] == PRESENT),
             schedule=read_schedule_options(params),
             k8s_arguments={name: params[name] for name in passed_through if params[name] is not None},
+            apply_method=_apply_method(params),
             **{name: params[name] for name in cls._fields if name in GATE_ARGUMENT_SPEC},
         )
+
+
+def _apply_method(params: Mapping[str, Any]) -> ApplyMethod | None:
+    """Return how kubernetes.core.k8s sends the objects with these options. Without `apply`, it patches them."""
+    if params["apply"] and (settings := params["server_side_apply"]):
+        manager, forces = str(settings.get("field_manager")), bool(settings.get("force_conflicts"))
+        return SERVER_SIDE._replace(manager=manager, forces_conflicts=forces)
+    if params["apply"]:
+        return CLIENT_SIDE
+    return PATCH if params["state"] == PRESENT else None

@@ -9,6 +9,7 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Optional
 
+from ...api.apply_methods import ApplyMethod
 from ...api.documents import Document
 from ...api.errors import InputError
 from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
@@ -46,6 +47,7 @@ class CheckContext:
     `decoded` are the documents that kube-apiserver can decode: it serves their version, and all field types are right.
     `rollouts` and `survival` are the results of the simulations, if they ran.
     `pod_network` is the value of `kube_network`, if it is known. With `is_applied`, the gate applies the manifests.
+    `apply_method` is the way in which they are applied, if the caller knows it.
     """
 
     def __init__(
@@ -62,6 +64,7 @@ class CheckContext:
         pod_network: Optional[str] = None,
         catalog: Optional[Catalog] = None,
         is_applied: bool = False,
+        apply_method: Optional[ApplyMethod] = None,
     ) -> None:
         self.snapshot = snapshot
         self.gates = gates or default_feature_gates()
@@ -71,6 +74,7 @@ class CheckContext:
         self.survival = survival
         self.pod_network = pod_network
         self.is_applied = is_applied
+        self.apply_method = apply_method
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
         self.decoded_objects: list[InputObject] = []
