@@ -14,7 +14,6 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.color import ANSIBLE_COLOR
 
-from ..module_utils._input.manifest_options import REQUIRED_ONE_OF
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._kube.api.log_text import one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
@@ -54,7 +53,7 @@ class ActionModule(ActionBase):
         defaults = {each.place: GATE_ARGUMENT_SPEC[each.place].get("default") for each in problems}
         dummy, params = self.validate_argument_spec(
             {**GATE_ARGUMENT_SPEC, **{name: {"type": "raw"} for name in defaults}},
-            required_one_of=REQUIRED_ONE_OF,
+            required_one_of=[("src", "definition", "chart")],
             required_by={"node_swap": "node_memory"},
         )
         params = {**plain(params), **defaults}

@@ -59,6 +59,20 @@ options:
       - Implies O(apply). The field manager is V(kubectl), unless O(server_side_apply) names another.
     type: bool
     default: false
+  chart:
+    description:
+      - Directory or archive of a Helm chart. C(helm) renders it for the cluster's version, APIs and O(namespace).
+      - Requires O(state=gated), because only Helm can install a chart.
+    type: path
+  values:
+    description: Values files of O(chart). Later files win.
+    type: list
+    elements: path
+    default: []
+  create_namespace:
+    description: Whether O(namespace) is created first if neither the cluster nor the manifests have it.
+    type: bool
+    default: false
   pod_network:
     description:
       - The cluster's C(kube_network), or V(routed-without-policy) if C(kube_network_policy) is false.

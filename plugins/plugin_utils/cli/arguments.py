@@ -10,7 +10,7 @@ from argparse import ArgumentParser, ArgumentTypeError, RawDescriptionHelpFormat
 
 from ..reports import FORMATS
 
-USAGE = "kubectl gate (-f PATH | -k DIR) [options]"
+USAGE = "kubectl gate (-f PATH | -k DIR | --chart DIR) [options]"
 DESCRIPTION = """\
 Predict what Kubernetes does with manifests. All of them are checked together,
 as one release. The command never changes a cluster.
@@ -34,6 +34,9 @@ def build_parser() -> ArgumentParser:
     add("-f", "--filename", action="extend", nargs="+", metavar="PATH", help="file, directory, glob, or - for stdin")
     add("-R", "--recursive", action="store_true", help="also read the subdirectories of -f")
     add("-k", "--kustomize", action="append", metavar="DIR", help="build a kustomization with kustomize or kubectl")
+    add("--chart", metavar="DIR", help="render a chart with helm, for the cluster's version and APIs")
+    add("--values", action="append", metavar="FILE", help="values of --chart")
+    add("--create-namespace", action="store_true", help="the namespace is created first, as by Helm or Argo CD")
     add("-n", "--namespace", metavar="NAME", help="namespace of objects that have none")
     add("--pod-template-paths", action="append", type=_pair, metavar="KIND=PATH", help="pods in a custom resource")
 

@@ -39,8 +39,8 @@ def run(argv: Sequence[str]) -> int:
     if flags.version:
         _write(sys.stdout, f"kubectl-gate {_version()}\n")
         return ACCEPTED
-    if not (flags.filename or flags.kustomize or flags.policy_test):
-        parser.error("no manifests (expected -f PATH, -f - or -k DIR; see --help)")
+    if not (flags.filename or flags.kustomize or flags.chart or flags.policy_test):
+        parser.error("no manifests (expected -f PATH, -f -, -k DIR or --chart DIR; see --help)")
     try:
         problems: list[Problem] = []
         options = _options(flags, problems)

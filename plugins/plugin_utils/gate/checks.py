@@ -127,6 +127,8 @@ def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterato
         manifests=options.manifests._replace(src=[], definition=case.objects),
         cluster=cluster if case.cluster else cluster._replace(snapshot_complete=False, scheduler_config=None),
         schedule=options.schedule if case.cluster else ScheduleOptions(),
+        chart=None,
+        values=[],
         policy=None,
         policy_test=False,
         report=[],

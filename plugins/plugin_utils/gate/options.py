@@ -34,6 +34,8 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     **ARGUMENT_SPEC,
     **SCHEDULE_ARGUMENT_SPEC,
     **_K8S_ARGUMENT_SPEC,
+    "chart": {"type": "path"},
+    "create_namespace": {"type": "bool", "default": False},
     "kustomize": {"type": "bool", "default": False},
     "mode": {"type": "str", "choices": ["each", "sequence"], "default": "sequence"},
     "node_memory": {"type": "str"},
@@ -45,6 +47,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "return_values": {"type": "list", "elements": "str", "choices": DETAILS, "default": DETAILS},
     "server_side": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": [ABSENT, GATED, PRESENT], "default": GATED},
+    "values": {"type": "list", "elements": "path", "default": []},
     "wait": {"type": "bool", "default": True},
 }
 
@@ -56,6 +59,8 @@ class GateOptions(NamedTuple):
     cluster: ClusterOptions
     schedule: ScheduleOptions
     k8s_arguments: Mapping[str, Any]
+    chart: str | None
+    create_namespace: bool
     kustomize: bool
     node_memory: str | None
     node_swap: str | None
@@ -64,6 +69,7 @@ class GateOptions(NamedTuple):
     policy_test: bool
     report: Sequence[Any]
     state: str
+    values: Sequence[str]
     wait: bool
     wait_sleep: int
     wait_timeout: int

@@ -14,13 +14,13 @@ from typing import Any, NamedTuple
 
 from ...module_utils._input.manifest_options import ManifestInput, parse_bytes
 from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster
-from ...module_utils._kube.api.documents import Documents
+from ...module_utils._kube.api.documents import DEFINITION, Document, Documents
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
 from ...module_utils._kube.kubelet.cgroups import NodeMemory
 from ...module_utils._kube.results.gate import ABSENT, GATED
 from ...module_utils._kube.scheduling.cluster.owners import without_replaced_pods
-from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ..policy.model import Policy
 from .kustomize import HOW_TO_BUILD, Kustomization, approximate, build, find_kustomizations
 from .options import GateOptions
@@ -64,15 +64,42 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     cluster = None if options.state == ABSENT else _read_cluster(options, collector)
     manifests, unbuilt = collector.collect(lambda: _read_manifests(options, cluster), _NO_MANIFESTS)
     reports = parse_reports(options.report, _input_files(options, manifests.documents), collector)
+    collector.problems += _chart_problems(options)
     collector.raise_if_any()
 
     if cluster:
         cluster = fetch_live(cluster)
         version = options.manifests.kubernetes_version or _known_version(cluster)
         manifests = manifests._replace(gates=parse_feature_gates(version, options.manifests.feature_gates))
+    if options.chart:
+        from ..releases.helm import render
+
+        snapshot = cluster.snapshot if cluster else Snapshot(())
+        built = render(options.chart, options.values, manifests.namespace, manifests.gates, snapshot)
+        manifests.documents.documents.extend(built.documents)
+        manifests.documents.unreadable.extend(built.unreadable)
+    if cluster:
+        if options.create_namespace:
+            manifests.documents.documents.extend(_new_namespace(manifests, cluster.snapshot))
         objects = (document.value for document in manifests.documents.documents)
         cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
     return Request(options, manifests, cluster, NodeMemory(memory, swap), policy or Policy(), reports, unbuilt)
+
+
+def _chart_problems(options: GateOptions) -> Iterator[Problem]:
+    if options.values and not options.chart:
+        yield Problem("values", "requires a chart", "chart")
+    if options.chart and options.state != GATED:
+        yield Problem("chart", f"state is {options.state}", "gated, because only Helm can install a chart")
+
+
+def _new_namespace(manifests: ManifestInput, snapshot: Snapshot) -> list[Document]:
+    """Return the Namespace of the release, unless the cluster or the manifests have it."""
+    name, values = manifests.namespace, (each.value for each in manifests.documents.documents)
+    known = [*snapshot.of("Namespace"), *(each for each in values if each["kind"] == "Namespace")]
+    if any(namespaced_name(each)[1] == name for each in known):
+        return []
+    return [Document({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}, DEFINITION, 1, None)]
 
 
 def _read_policy(source: Any) -> Policy:
@@ -118,7 +145,7 @@ def _read_manifests(options: GateOptions, cluster: ClusterInput | None) -> _Mani
     if unbuilt and (options.state != GATED or not manifests.documents.documents):  # Never apply an approximation.
         problems += (Problem(str(each.file), "the kustomization is not built", HOW_TO_BUILD) for each in unbuilt)
     # An empty input usually means that an earlier step of the pipeline has failed.
-    elif not (manifests.documents.documents or manifests.documents.unreadable or options.policy_test):
+    elif not (manifests.documents.documents or manifests.documents.unreadable or options.policy_test or options.chart):
         option = "src" if source.definition is None else "definition"
         problems.append(Problem(option, "no object", "at least one manifest"))
     if problems:

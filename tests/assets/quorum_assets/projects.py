@@ -144,15 +144,21 @@ def coredns_command(_version: str, _program: str) -> list[str]:
     return [UNOPTIMIZED, *linker_flags({}), "."]
 
 
-def program_of_module(name: str, version: str, module: str) -> Project:
-    """Return a project that is always built. The module's own go.sum verifies its dependencies."""
+def program_of_module(
+    name: str, version: str, module: str, main: str = "/cmd/{program}", package: str | None = None
+) -> Project:
+    """Return a project that is built, unless conda-forge has its `package`.
+
+    The module's own go.sum verifies its dependencies.
+    """
     return Project(
         name,
         version,
         (name,),
         lambda _version, _programs, _folder: False,
         lambda wanted, source, go: scratch_module(source, go, module, wanted),
-        lambda _version, program: [*linker_flags({}), f"{module}/cmd/{program}"],
+        lambda _version, program: [*linker_flags({}), module + main.format(program=program)],
+        CondaPackages({name: package}) if package else None,
     )
 
 
@@ -210,6 +216,11 @@ CNI_PLUGINS = Project(
 COREDNS_OF = {"v1.33": "v1.12.0", "v1.34": "v1.12.1", "v1.35": "v1.13.1", "v1.36": "v1.14.2", "v1.37": "v1.14.6"}
 COREDNS = Project("coredns", COREDNS_OF["v1.37"], ("coredns",), download_coredns, prepare_coredns, coredns_command)
 METRICS_SERVER = program_of_module("metrics-server", "v0.8.1", "sigs.k8s.io/metrics-server")
+# The gate builds releases with these.
+BUILDERS = (
+    program_of_module("helm", "v4.2.0", "helm.sh/helm/v4", package="kubernetes-helm"),
+    program_of_module("kustomize", "v5.8.1", "sigs.k8s.io/kustomize/kustomize/v5", main="", package="kustomize"),
+)
 # The tools with which the benchmark compares the gate.
 OTHER_TOOLS = (
     program_of_module("kube-linter", "v0.8.3", "golang.stackrox.io/kube-linter"),
@@ -217,4 +228,4 @@ OTHER_TOOLS = (
     program_of_module("kubeconform", "v0.8.0", "github.com/yannh/kubeconform"),
 )
 
-PROJECTS = (CNI_PLUGINS, CONTAINERD, COREDNS, ETCD, KUBERNETES, METRICS_SERVER, *OTHER_TOOLS)
+PROJECTS = (CNI_PLUGINS, CONTAINERD, COREDNS, ETCD, KUBERNETES, METRICS_SERVER, *BUILDERS, *OTHER_TOOLS)

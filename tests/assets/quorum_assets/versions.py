@@ -50,7 +50,7 @@ def newest_prebuilt(project: Project, cache: Path) -> str | None:
     if project.version in cached or (record.exists() and record.read_text() in cached):
         return _newest(project, cached)
     probe = project.probe_url.format(version=project.version, number=project.version[1:], arch=arch())
-    if project.packages is None or can_download(probe):
+    if project.packages is None or not probe or can_download(probe):
         return project.version
     version = _newest(project, [*cached, *project.packages.versions()])
     record.write_text(version or "")

@@ -108,6 +108,11 @@ def is_enabled_by_default(version: str) -> bool:
     return version.rpartition("v")[2].isdigit() or version.startswith("flowcontrol.")
 
 
+def served_by_default(gates: FeatureGates) -> list[tuple[str, str]]:
+    """Return the API version and kind of everything that this Kubernetes version serves without configuration."""
+    return [key for key in _SINCE if is_built_in(*key, gates) and is_enabled_by_default(key[0])]
+
+
 def not_served_hint(version: str, kind: str, gates: FeatureGates) -> str:
     """Return what to use instead of a kind that is not served in this API version, or an empty string."""
     if hint := removal_hint(version, kind, gates):

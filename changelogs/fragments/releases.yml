@@ -1,0 +1,3 @@
+---
+minor_changes:
+  - manifest - the new options ``chart``, ``values`` and ``create_namespace`` check a Helm chart as ``helm install`` renders it.
