@@ -40,8 +40,12 @@ def test_a_chart_gets_the_version_apis_and_namespace_of_the_cluster(kubectl_gate
         **CHART,
         "app/templates/pod.yaml": POD.replace("web", name, 1),
         "cluster.json": json.dumps({"kind": "CustomResourceDefinition", "spec": crd}),
+        "nodes.json": json.dumps({"kind": "Node", "metadata": {"name": "a"}}),
     }
 
-    output = kubectl_gate("--chart app -n shop --kubernetes-version 1.33 --snapshot cluster.json -o json", files)[1]
+    _code, output, errors = kubectl_gate(
+        "--chart app -n shop --kubernetes-version 1.33 --snapshot *.json -o json", files
+    )
 
+    assert "" == errors
     assert ["shop-33-true-false-true"] == [each["name"] for each in json.loads(output)["objects"]]
