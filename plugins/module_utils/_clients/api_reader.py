@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.interning import Interner
+from .._kube.api.node_groups import API_VERSION, NODE_GROUP, STATUS_NAME, STATUS_NAMESPACE, node_groups
 from .._kube.api.objects import text
 from .._kube.api.snapshot_fields import prune_object, server_version
 
@@ -49,9 +50,12 @@ KINDS = (
     ("storage.k8s.io/v1", "VolumeAttachment"),
     ("storage.k8s.io/v1", "VolumeAttributesClass"),
     ("resource.k8s.io/v1", "DeviceClass"),
+    ("resource.k8s.io/v1", "ResourceClaim"),
     ("resource.k8s.io/v1", "ResourceClaimTemplate"),
+    ("resource.k8s.io/v1", "ResourceSlice"),
 )
 """The kinds in a cluster snapshot: those that validation, scheduling and the lint rules read."""
+AUTOSCALER_KINDS = (("karpenter.sh/v1", "NodePool"),)
 
 PAGE_SIZE = 500
 ATTEMPTS = 10
@@ -93,7 +97,7 @@ class ApiReader(NamedTuple):
 
         Skip a kind that is not served. Skip a forbidden kind with a warning, but raise InputError for nodes and pods.
         """
-        for version, kind in KINDS:
+        for version, kind in (*KINDS, *AUTOSCALER_KINDS):
             try:
                 for page in self.pages(f"/{'apis' if '/' in version else 'api'}/{version}/{_plural(kind)}", {}):
                     yield version, kind, [prune_object({"apiVersion": version, "kind": kind, **item}) for item in page]
@@ -103,6 +107,23 @@ class ApiReader(NamedTuple):
                     raise cluster_error(failure) from None
                 if error.status == _FORBIDDEN:
                     warnings.append(f"{failure}; results that depend on them are unknown")
+        if groups := self._node_groups(warnings):
+            yield API_VERSION, NODE_GROUP, groups
+
+    def _node_groups(self, warnings: list[str]) -> Page:
+        """Read the one ConfigMap in which Cluster Autoscaler lists its node groups."""
+        path, query = (
+            f"/api/v1/namespaces/{STATUS_NAMESPACE}/configmaps",
+            {"fieldSelector": f"metadata.name={STATUS_NAME}"},
+        )
+        try:
+            return [group for page in self.pages(path, query) for item in page for group in node_groups(item)]
+        except self.error as error:
+            failure = f"cannot list the ConfigMap {STATUS_NAME}: {error.status} {error.reason}"
+            if error.status != _FORBIDDEN:
+                raise cluster_error(failure) from None
+            warnings.append(f"{failure}; results that depend on Cluster Autoscaler are unknown")
+            return []
 
     def pages(self, path: str, query: Mapping[str, str]) -> Iterator[Page]:
         """Yield the pages of a list.

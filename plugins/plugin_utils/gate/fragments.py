@@ -34,7 +34,7 @@ def with_fragments(
     for workload in (each for each in workloads if each.subject in invalid):
         subject, missing = workload.subject, _missing_parts(workload)
         is_input = not is_final(subject.file) and _is_kustomize_input(workload, missing)
-        if is_input or len(missing) > 1:
+        if is_input or (len(missing) > 1 and _has_kustomize_sign(workload)):
             role = "patch" if {"image", "pod spec"} & set(missing) else "base or patch"
             parts = " or ".join(filter(None, [", ".join(missing[:-1]), missing[-1]]))
             finding = Finding(
@@ -53,8 +53,13 @@ def _is_kustomize_input(workload: WorkloadReport, missing: Sequence[str]) -> boo
     path = PurePath(workload.subject.file)
     if PATCH in workload.template.owner or path.parent.name == "patches":
         return bool(missing)
-    has_sign = "patch" in re.split(r"[-_.]", path.stem) or not _DIRECTORIES.isdisjoint(path.parts)
-    return has_sign and len(missing) > 1
+    return _has_kustomize_sign(workload) and len(missing) > 1
+
+
+def _has_kustomize_sign(workload: WorkloadReport) -> bool:
+    path = PurePath(workload.subject.file)
+    is_named = "patch" in re.split(r"[-_.]", path.stem) or not _DIRECTORIES.isdisjoint(path.parts)
+    return is_named or PATCH in workload.template.owner
 
 
 def _invalid_values(workload: WorkloadReport) -> Iterator[str]:
@@ -83,16 +88,18 @@ def _missing_parts(workload: WorkloadReport) -> list[str]:
 
 
 def _explain_fragments(findings: Sequence[Finding], workloads: Sequence[WorkloadReport]) -> Iterator[Finding]:
-    """Kustomize may add a missing selector or pod spec. Say so, and keep only the independent errors."""
+    """Kustomize may add a missing selector or pod spec. Say so if it may be near, and keep the independent errors."""
+    near = {each.subject for each in workloads if _has_kustomize_sign(each)}
     unset = {each.subject for each in workloads if mapping(each.template.owner.get("spec")).get("selector") is None}
     fragments = unset & {each.object for each in findings if (each.rule, each.field) == ("invalid", "spec.selector")}
     empty = {(each.subject, f"{each.template.spec_path}.containers") for each in workloads if not each.template.spec}
     for each in findings:
+        hint = "; if kustomize adds it, check the kustomization" if each.object in near else ""
         if each.rule == "invalid" and (each.object, each.field) in empty:
-            yield each._replace(fix="add the pod spec; if this is a kustomize patch, check its kustomization")
+            yield each._replace(fix=f"add the pod spec{hint}")
         elif each.object not in fragments:
             yield each
         elif each.field == "spec.selector":
-            yield each._replace(fix="add a selector for the pod labels; if kustomize adds it, check the kustomization")
+            yield each._replace(fix=f"add a selector for the pod labels{hint}")
         elif each.severity == ERROR and each.field != "spec.template.metadata.labels":
             yield each

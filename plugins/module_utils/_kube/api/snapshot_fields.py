@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import json
 import zlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from .applied_fields import APPLIED_FIELDS, LAST_APPLIED, applied_fields
-from .objects import Object, items, mapping, mappings, text
+from .objects import Object, field_at, items, mapping, mappings, text
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
 CHECKSUMS = "snapshot.quorum.kube/template-checksums"
@@ -84,8 +84,8 @@ def prune_object(document: Object) -> dict[str, Any]:
         result["metadata"].setdefault("annotations", {})[APPLIED_FIELDS] = json.dumps(applied, sort_keys=True)
     if kind == "Pod":
         result.update(spec=_pod_spec(spec) if has_owner else _redact(spec), status=_pod_status(status))
-    elif kind == "Node":
-        result["status"] = _pick(status, _KEPT_NODE_STATUS)
+    elif kind in _PRUNED_KINDS:
+        result.update(_PRUNED_KINDS[kind](spec, status))
     elif kind in _TEMPLATE_OWNERS:
         result.update(spec=_workload_spec(spec), status=_short_conditions(status))
         if kind in ("Job", "ReplicaSet") and has_owner:
@@ -111,6 +111,11 @@ def redacted(value: str) -> str:
     One byte of a checksum reveals 255 of 256 changes. A full hash would let a reader verify a guessed password.
     """
     return f"(redacted {_checksum(value)[-2:]})"
+
+
+def redacted_strings(value: Any) -> Any:
+    """Return what a snapshot has in place of any JSON value whose strings may be secret."""
+    return _redact(value, is_secret=True)
 
 
 def template_checksums(template: Object) -> set[str]:
@@ -189,8 +194,13 @@ def _pod_status(status: Object) -> dict[str, Any]:
     kept = _short_conditions(_omit(status, _DROPPED_POD_STATUS))
     for name in ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses"):
         if name in kept:
-            kept[name] = [_pick(each, _KEPT_CONTAINER_STATUS) for each in mappings(kept[name])]
+            kept[name] = list(map(_container_status, mappings(kept[name])))
     return kept
+
+
+def _container_status(status: Object) -> dict[str, Any]:
+    reason = field_at(status, "state.waiting.reason")
+    return {**_pick(status, _KEPT_CONTAINER_STATUS), **({"state": {"waiting": {"reason": reason}}} if reason else {})}
 
 
 def _pick(fields: Object, names: Sequence[str]) -> dict[str, Any]:
@@ -199,6 +209,40 @@ def _pick(fields: Object, names: Sequence[str]) -> dict[str, Any]:
 
 def _omit(fields: Object, names: frozenset[str]) -> dict[str, Any]:
     return {name: value for name, value in fields.items() if name not in names}
+
+
+def _node_pool(spec: Object, status: Object) -> dict[str, Any]:
+    template = mapping(spec.get("template"))
+    kept = {**template, "metadata": _metadata(mapping(template.get("metadata")))}
+    return {"spec": {**spec, "template": kept}, "status": _short_conditions(_pick(status, ("conditions", "resources")))}
+
+
+def _resource_claim(spec: Object, status: Object) -> dict[str, Any]:
+    """Keep the allocated devices, but not their configuration and the data that drivers report."""
+    kept = _pick(status, ["reservedFor"])
+    if allocation := mapping(status.get("allocation")):
+        results = _pick(mapping(allocation.get("devices")), ["results"])
+        kept["allocation"] = {**_pick(allocation, ["nodeSelector"]), "devices": results}
+    return {"spec": _redact_parameters(spec), "status": kept}
+
+
+def _redact_parameters(value: Any) -> Any:
+    """Redact the opaque parameters for device drivers."""
+    if isinstance(value, dict):
+        return {
+            name: redacted_strings(each) if name == "parameters" else _redact_parameters(each)
+            for name, each in value.items()
+        }
+    return list(map(_redact_parameters, value)) if isinstance(value, list) else value
+
+
+_PRUNED_KINDS: dict[object, Callable[[Object, Object], dict[str, Any]]] = {
+    "DeviceClass": lambda spec, _status: {"spec": _redact_parameters(spec)},
+    "Node": lambda _spec, status: {"status": _pick(status, _KEPT_NODE_STATUS)},
+    "NodePool": _node_pool,
+    "ResourceClaim": _resource_claim,
+    "ResourceClaimTemplate": lambda spec, _status: {"spec": _redact_parameters(spec)},
+}
 
 
 def server_version(response: Object) -> str:

@@ -31,7 +31,8 @@ from ..scheduling.simulation.survival import Survival, simulate_losses
 from .qos import decoding_errors
 
 YES, NO, UNKNOWN, WAITING = "yes", "no", "unknown", "waiting"
-STORAGE_KINDS = ("PersistentVolume", "PersistentVolumeClaim", "StorageClass")
+STORAGE_KINDS = ("CSIDriver", "PersistentVolume", "PersistentVolumeClaim", "StorageClass")
+DEVICE_KINDS = ("DeviceClass", "ResourceClaim", "ResourceClaimTemplate")
 OTHER_KINDS = ("LimitRange", "Namespace", "PodDisruptionBudget", "PriorityClass", "RuntimeClass", "Service")
 MAX_DETAILS = 1_000_000  # nodes times pods; above it, the nodes of a pod that fits are only counted
 MAX_PODS = 300_000  # twice what Kubernetes supports in a cluster, so more must be a typo
@@ -139,7 +140,7 @@ def count_outcomes(placements: Iterable[Placement]) -> dict[str, int]:
 
 def affects_scheduling(document: Mapping[str, Any]) -> bool:
     """Return whether an object affects scheduling, although it creates no pods."""
-    return document.get("kind") in STORAGE_KINDS or document.get("kind") in OTHER_KINDS
+    return document.get("kind") in (*STORAGE_KINDS, *DEVICE_KINDS, *OTHER_KINDS)
 
 
 def schedule_report(request: ScheduleRequest) -> ScheduleReport:

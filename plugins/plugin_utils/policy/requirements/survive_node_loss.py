@@ -26,7 +26,11 @@ class SurviveNodeLoss(NamedTuple):
             message = f"the loss of {self.nodes} node{'' if self.nodes == 1 else 's'} was not simulated"
             yield Violation(message, "provide a snapshot or a cluster with more nodes", inconclusive=True)
         elif failed := [loss for loss in workload.failed_losses if len(loss.lost_nodes) == self.nodes]:
-            pod = failed[0].unplaced[0]
+            failed.sort(key=lambda loss: all(pod.is_unknown for pod in loss.unplaced))
+            pod = min(failed[0].unplaced, key=lambda each: each.is_unknown)
             example = f"without {', '.join(failed[0].lost_nodes)}: {pod.pod}: {pod.message}"
             message = f"{len(failed)} of {simulated} losses leave pods without a node; {example}"
-            yield Violation(message, "add capacity on the other nodes, or run fewer replicas")
+            if pod.is_unknown:
+                yield Violation(example, "add it to the input or the snapshot", inconclusive=True)
+            else:
+                yield Violation(message, "add capacity on the other nodes, or run fewer replicas")

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from ...api.findings import BLOCKED, DEAD, FRAGILE
 from ...api.objects import HOSTNAME
-from ...scheduling.cluster.storage import BindingFailure
-from ...scheduling.cluster.volume_controller import binding_failure
+from ...scheduling.cluster.storage import BindingFailure, Claim
+from ...scheduling.cluster.volume_controller import binding_failure, unsupported_mode
 from ...scheduling.results.startup import waits_for_scheduler
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -27,15 +27,22 @@ def check(context: CheckContext) -> Diagnostics:
                 f"class {claim.storage_class} (WaitForFirstConsumer) waits for the scheduler, which nodeName bypasses",
                 f"replace nodeName with nodeSelector: {{{HOSTNAME}: {workload.pod_info.node_name}}}",
             )
+        message = f"claim {claim.name} never binds, so the pod stays Pending"
+        if not (failure or _has_volume(context, claim)) and (failure := unsupported_mode(context.storage, claim)):
+            certainty, message = FRAGILE, f"claim {claim.name} probably never binds, unless the driver is set up for it"
         if failure and (workload, failure) not in reported:
             reported.add((workload, failure))
-            message = f"claim {claim.name} never binds, so the pod stays Pending: {failure.cause}"
+            message += f": {failure.cause}"
             yield Diagnostic(workload, certainty, field, message, failure.fix)
     in_use = {each.claim for each in used}
     for obj in context.of_kind(CLAIM, ""):
         unused = context.storage.claims.get((obj.namespace, obj.name))
         if unused and unused not in in_use and (failure := binding_failure(context.storage, unused)):
             yield Diagnostic(obj, DEAD, "spec", f"the claim never binds: {failure.cause}", failure.fix)
+
+
+def _has_volume(context: CheckContext, claim: Claim) -> bool:
+    return bool(claim.volume) or any(each.satisfies(claim) for each in context.storage.volumes.values())
 
 
 RULE = Rule("claim-never-binds", scope=RELEASE, check=check)

@@ -15,7 +15,7 @@ from ...scheduling.simulation.rollout_limits import deployment_limits
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.claims import claim_references
+from ..support.claims import claim_references, or_shared_claim
 from ..support.domains import eligible_domains, one_per_domain
 from ..support.rollouts import hanging_rollout
 
@@ -35,12 +35,12 @@ def check(context: CheckContext) -> Diagnostics:
 
 def _check_replicas(context: CheckContext, workload: Workload, field: str, claim: Claim) -> Diagnostics:
     pods = "the pods on all nodes" if workload.replicas is None else f"{workload.replicas} replicas"
+    fix = f"use a StatefulSet with volumeClaimTemplates{or_shared_claim(context, claim)}"
     if "ReadWriteOncePod" in claim.access_modes:
         message = f"{pods} share the ReadWriteOncePod claim {claim.name}, so only one of them can run"
-        yield Diagnostic(workload, BLOCKED, field, message, "run one replica, or use a ReadWriteMany claim")
+        yield Diagnostic(workload, BLOCKED, field, message, fix)
     elif not _runs_on_one_node(context, workload, claim):
         message = f"{pods} share the ReadWriteOnce claim {claim.name}, which only one node can mount"
-        fix = "use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim"
         apart = workload.replicas is None or any(one_per_domain(context, workload))
         fails = apart and context.storage.attaches_to_one_node(claim)
         yield Diagnostic(workload, BLOCKED if fails else FRAGILE, field, message, fix)

@@ -16,11 +16,11 @@ from ...scheduling.cluster.volume_binder import reachable_nodes
 from ..framework.context import CheckContext
 from ..framework.objects import Object, Workload, name_of
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.claims import used_claims
+from ..support.claims import or_shared_claim, used_claims
 from ..support.domains import eligible_nodes
 
-FIX = "use separate claims or a ReadWriteMany claim"
-KEEP_TOGETHER = f"{FIX}, or keep the pods on one node with required pod affinity"
+SEPARATE = "use separate claims"
+KEEP_TOGETHER = "keep the pods on one node with required pod affinity, or use separate claims"
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -43,7 +43,8 @@ def _check_pair(context: CheckContext, claim: Claim, first: Workload, second: Wo
     pairs, attaches = ((first, second), (second, first)), context.storage.attaches_to_one_node(claim)
     if "ReadWriteOncePod" in claim.access_modes:
         message = f"{first} also uses the ReadWriteOncePod claim {claim.name}, so only one of them can run"
-        yield Diagnostic(second, FRAGILE if _finishes(second.spec) else BLOCKED, field, message, FIX)
+        fix = SEPARATE + or_shared_claim(context, claim)
+        yield Diagnostic(second, FRAGILE if _finishes(second.spec) else BLOCKED, field, message, fix)
     elif attaches is not False and not (_follows_pods(first) or _follows_pods(second)):
         own, others = _nodes(context, claim, first), _nodes(context, claim, second)
         if node_count(own | others) == 1 or _pinned_to(first) == _pinned_to(second) != "":
@@ -52,7 +53,8 @@ def _check_pair(context: CheckContext, claim: Claim, first: Workload, second: Wo
             _selects(context, one.pod_info.anti_affinity, other) for one, other in pairs
         )
         fails = apart and attaches and not _finishes(second.spec)
-        yield Diagnostic(second, BLOCKED if fails else FRAGILE, field, _multi_attach(str(first), claim), KEEP_TOGETHER)
+        fix = (SEPARATE if apart else KEEP_TOGETHER) + or_shared_claim(context, claim)
+        yield Diagnostic(second, BLOCKED if fails else FRAGILE, field, _multi_attach(str(first), claim), fix)
 
 
 def _check_running(context: CheckContext, claim: Claim, pod: Object, workload: Workload, field: str) -> Diagnostics:
@@ -62,7 +64,7 @@ def _check_running(context: CheckContext, claim: Claim, pod: Object, workload: W
         node = text(field_at(pod, "spec.nodeName"))
         if node and _nodes(context, claim, workload) & ~context.cluster.with_names([node]):
             message = _multi_attach(f"Pod {name_of(pod)} on {node}", claim)
-            yield Diagnostic(workload, FRAGILE, field, message, KEEP_TOGETHER)
+            yield Diagnostic(workload, FRAGILE, field, message, KEEP_TOGETHER + or_shared_claim(context, claim))
 
 
 def _running_users(context: CheckContext, namespaces: Iterable[str]) -> dict[tuple[str, str], Object]:

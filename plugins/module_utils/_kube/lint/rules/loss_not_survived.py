@@ -15,7 +15,7 @@ from ..support.messages import plural
 def check(context: CheckContext) -> Diagnostics:
     failures: dict[WorkloadKey, dict[int, list[str]]] = {}
     for index, loss in enumerate(context.survival):
-        for pod in loss.unplaced:
+        for pod in (each for each in loss.unplaced if not each.is_unknown):  # The note `unknown` covers the others.
             by_loss = failures.setdefault((pod.kind, pod.namespace, pod.name), {})
             by_loss.setdefault(index, []).append(pod.message)
     for key, by_loss in failures.items():

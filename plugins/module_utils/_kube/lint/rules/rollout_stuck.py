@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
+from ...api.findings import FRAGILE
 from ...scheduling.simulation.rollouts import BEFORE
 from ..framework.context import CheckContext
-from ..framework.rule import RELEASE, Diagnostics, Rule
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.rollouts import hanging_rollout
 
 FIXES = {
@@ -20,7 +21,12 @@ FIXES = {
 def check(context: CheckContext) -> Diagnostics:
     for key, rollout in context.rollouts.items():
         workload = context.by_key.get(key)
-        if workload and rollout.stuck:
+        if workload and rollout.unready_pods:
+            # An error would keep the corrected template from being applied, which must come first.
+            delete = f"kubectl delete pod -n {workload.namespace} {' '.join(rollout.unready_pods)}"
+            fix = f"if this release corrects the cause, apply it and then run: {delete}"
+            yield Diagnostic(workload, FRAGILE, "spec.template", f"the rollout does not start: {rollout.message}", fix)
+        elif workload and rollout.stuck:
             if rollout.stuck == BEFORE:
                 problem = f"the workload (replicas: {rollout.desired}) does not fit even before the rollout"
             else:

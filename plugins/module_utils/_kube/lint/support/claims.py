@@ -33,6 +33,16 @@ def claim_template_names(stateful_set: InputObject) -> list[str]:
     return [name_of(template) for template in mappings(stateful_set.spec.get("volumeClaimTemplates"))]
 
 
+def or_shared_claim(context: CheckContext, claim: Claim) -> str:
+    """Return the end of a fix that offers ReadWriteMany, or nothing if no class of the cluster can provision it."""
+    storage, driver = context.storage, context.storage.driver(claim)
+    if driver and not driver.rejected_modes:
+        return ", or a new ReadWriteMany claim"
+    if storage.shared_classes:
+        return f", or a new ReadWriteMany claim of class {storage.shared_classes[0]}"
+    return "" if driver else ", or a new ReadWriteMany claim if the storage is a shared file system"
+
+
 def claim_references(context: CheckContext) -> Iterator[tuple[Workload, str, str]]:
     """Yield the workload, field and claim name of each volume, unless a volumeClaimTemplate replaces the volume."""
     for workload in context.workloads_with("volumes"):

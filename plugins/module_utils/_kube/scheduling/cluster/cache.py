@@ -17,6 +17,7 @@ from ...api.versions import FeatureGates
 from ...api.workloads import WorkloadKey
 from .affinity_index import AffinityTermIndex, Namespaces
 from .columns import Column
+from .devices import Devices
 from .domain_counts import DomainCounts, PodMatcher, SpreadCounts
 from .node import NodeInfo
 from .node_index import NodeIndex
@@ -45,6 +46,7 @@ class Cluster(NodeIndex):
         self.scored_terms = AffinityTermIndex(self, self.namespaces)  # required affinity, and all preferences
         self.lost: NodeSet = 0
         self.replaced: dict[WorkloadKey, list[tuple[Pod, int]]] = {}  # `Snapshot.replaced` with nodes; not placed
+        self.new_device_classes: set[str] = set()  # Their drivers may publish devices once the release is applied.
         self._free: dict[str, Column] = {}
         self._non_zero_requested: dict[str, list[int]] = {}
         self._node_groups: dict[tuple[str, ...], list[int]] = {}
@@ -60,11 +62,15 @@ class Cluster(NodeIndex):
         """Add a pod to a node."""
         self.pods.add(pod, number)
         self._update(pod, number, 1)
+        if pod.pod_info.resource_claims:
+            self.devices.hold(pod, number)
 
     def remove(self, pod: Pod, number: int) -> None:
         """Remove a pod from its node."""
         self.pods.remove(pod, number)
         self._update(pod, number, -1)
+        if pod.pod_info.resource_claims:
+            self.devices.release(pod)
 
     def discard(self, pod: Pod) -> None:
         """Remove a pod if it is placed."""
@@ -158,6 +164,10 @@ class Cluster(NodeIndex):
             for amounts in (self.allocatable(name).amounts, self.free(name).amounts, self.non_zero_requested(name))
         )
         return self._group_ids.setdefault(state, len(self._group_ids))
+
+    @cached_property
+    def devices(self) -> Devices:
+        return Devices(self.snapshot, self)
 
     @cached_property
     def device_classes(self) -> dict[str, list[str]]:

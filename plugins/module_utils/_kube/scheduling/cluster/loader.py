@@ -17,7 +17,7 @@ from ...validation.field import ErrorList
 from ...validation.schema.check import schema_errors
 from .cache import Cluster
 from .node import parse_node
-from .pod import Pod, PodInfo, is_terminal
+from .pod import Pod, PodInfo, is_terminal, unready_reason
 from .snapshot import Document, Snapshot, namespaced_name
 
 
@@ -77,4 +77,6 @@ def _parse_pod(document: Document, gates: FeatureGates, shared: dict[str, PodInf
         _requests = pod_info.requests  # raises here, where the caller can name the pod with the invalid quantity
         shared[key] = pod_info
     terminating = metadata.get("deletionTimestamp") is not None
-    return Pod(name, shared[key], node_name, terminating, start_time=str(status.get("startTime") or ""))
+    pod = Pod(name, shared[key], node_name, terminating, start_time=str(status.get("startTime") or ""))
+    pod.ready = not unready_reason(document)
+    return pod

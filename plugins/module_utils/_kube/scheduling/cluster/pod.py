@@ -20,6 +20,7 @@ from ...api.objects import (
     Volume,
     WeightedNodeTerm,
     WeightedPodTerm,
+    field_at,
     int_or_default,
     items,
     mapping,
@@ -167,14 +168,14 @@ class PodInfo:
         return [text(container.get("image")) for container in containers]
 
     @cached_property
-    def resource_claims(self) -> list[str]:
-        return [text(claim.get("name")) for claim in mappings(self.spec.get("resourceClaims"))]
+    def resource_claims(self) -> list[Mapping[str, Any]]:
+        return list(mappings(self.spec.get("resourceClaims")))
 
 
 class Pod:
     """One pod, compared by identity. `node_name` is its node in the snapshot."""
 
-    __slots__ = ("name", "namespace", "node_name", "pod_info", "start_time", "terminating")
+    __slots__ = ("name", "namespace", "node_name", "pod_info", "ready", "start_time", "terminating")
 
     def __init__(
         self, name: str, pod_info: PodInfo, node_name: str = "", terminating: bool = False, start_time: str = ""
@@ -185,6 +186,7 @@ class Pod:
         self.node_name = node_name
         self.terminating = terminating
         self.start_time = start_time
+        self.ready = True
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
@@ -193,6 +195,19 @@ class Pod:
 def is_terminal(document: Mapping[str, Any]) -> bool:
     """Return whether a pod has finished, and so uses no resources of its node."""
     return mapping(document.get("status")).get("phase") in ("Succeeded", "Failed")
+
+
+def unready_reason(document: Mapping[str, Any]) -> str:
+    """Return why a pod is not ready, such as `CrashLoopBackOff`. Return "" if it is ready, or has no status."""
+    status = mapping(document.get("status"))
+    conditions = {text(each.get("type")): each for each in mappings(status.get("conditions"))}
+    ready = conditions.get("Ready", {}).get("status")
+    if ready in ("True", True) or (ready is None and status.get("phase") != "Pending"):
+        return ""
+    containers = (*mappings(status.get("initContainerStatuses")), *mappings(status.get("containerStatuses")))
+    reasons = [field_at(each, "state.waiting.reason") for each in containers]
+    reasons += [conditions.get("PodScheduled", {}).get("reason"), status.get("phase")]
+    return next(filter(None, map(text, reasons)), "Unknown")
 
 
 def _parse_volume(volume: Mapping[str, Any]) -> Volume:

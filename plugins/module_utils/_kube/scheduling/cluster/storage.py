@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Optional
 from ...api.objects import NodeTerm, int_or_default, items, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.selectors import EVERYTHING, Requirement, Selector, selects
+from .drivers import MIGRATED, Driver, known_driver
 from .pod import DISK_FIELDS, PodInfo
 from .snapshot import Document, Snapshot, namespaced_name
 from .terms import node_terms, pod_selector
@@ -128,6 +129,15 @@ class Storage:
         return {name: _parse_limits(document) for name, document in self.snapshot.by_name("CSINode").items()}
 
     @cached_property
+    def topology_keys(self) -> dict[tuple[str, str], list[str]]:
+        """The node labels that limit where a volume is usable, by node and CSI driver."""
+        return {
+            (name, text(driver.get("name"))): list(map(text, items(driver.get("topologyKeys"))))
+            for name, document in self.snapshot.by_name("CSINode").items()
+            for driver in mappings(mapping(document.get("spec")).get("drivers"))
+        }
+
+    @cached_property
     def drivers(self) -> dict[str, Mapping[str, Any]]:
         return {name: mapping(document.get("spec")) for name, document in self.snapshot.by_name("CSIDriver").items()}
 
@@ -179,6 +189,22 @@ class Storage:
         """Return whether a claim is unbound and has a WaitForFirstConsumer class."""
         storage_class = self.classes.get(claim.storage_class)
         return not (claim.bound or claim.volume) and storage_class is not None and storage_class.waits_for_consumer
+
+    def provisioner(self, claim: Claim) -> str:
+        """Return the name of the driver that creates volumes for the class of a claim, or an empty string."""
+        storage_class = self.classes.get(claim.storage_class)
+        name = "" if storage_class is None or storage_class.provisioner in NO_PROVISIONER else storage_class.provisioner
+        return MIGRATED.get(name, name)
+
+    def driver(self, claim: Claim) -> Optional[Driver]:
+        """Return the properties of the claim's provisioner, if it is a well-known one."""
+        return known_driver(self.provisioner(claim))
+
+    @cached_property
+    def shared_classes(self) -> list[str]:
+        """The sorted names of the classes that are known to provision ReadWriteMany file systems."""
+        drivers = {name: known_driver(each.provisioner) for name, each in self.classes.items()}
+        return sorted(name for name, driver in drivers.items() if driver and not driver.rejected_modes)
 
     def bind(self, claim: Claim, volume: PersistentVolume) -> None:
         """Bind a claim and a volume to each other."""

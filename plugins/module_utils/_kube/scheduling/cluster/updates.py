@@ -10,9 +10,10 @@ from typing import Any
 
 from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
 from ...api.quantity import QuantityError, parse_quantity
+from ...api.selectors import parse_int64
 from ...api.snapshot_fields import CHECKSUMS, prune_object, template_checksums
 from ...api.workloads import SCALABLE_KINDS, PodTemplateRef, WorkloadKey
-from .pod import is_terminal
+from .pod import is_terminal, unready_reason
 from .snapshot import Snapshot, in_namespace, namespaced_name
 
 AUTOSCALER = "HorizontalPodAutoscaler"
@@ -85,6 +86,22 @@ class Updates:
             names = ("affinity", "nodeSelector", "tolerations") if stored else ("nodeSelector",)  # Pods get more.
             return all(((stored or pods[0]).get(name) or None) == (template.spec.get(name) or None) for name in names)
         return 0 < (template.replicas or 0) <= len(pods)
+
+    def blocking_pods(self, template: PodTemplateRef) -> dict[str, str]:
+        """Return the unready pods for which a StatefulSet waits before it replaces or adds any, with their states.
+
+        With OrderedReady, the controller stops at the first unready pod, even if that pod is outdated
+        (Kubernetes pkg/controller/statefulset/stateful_set_control.go processReplica, 1.28 - 1.37).
+        """
+        spec, pods, replicas = mapping(template.owner.get("spec")), self.old_pods(template), template.replicas or 0
+        is_ordered = template.kind == "StatefulSet" and spec.get("podManagementPolicy") != "Parallel"
+        if not is_ordered or field_at(spec, "updateStrategy.type") == "Recreate":
+            return {}
+        start = int_or_default(field_at(spec, "ordinals.start"))
+        unready = {namespaced_name(pod)[1]: reason for pod in pods if (reason := unready_reason(pod))}
+        ordinals = sorted((parse_int64(name.rpartition("-")[2]) or 0, name) for name in unready)
+        waits = {name: unready[name] for ordinal, name in ordinals if start <= ordinal < start + replicas}
+        return waits if waits and self.changes_pods(template) else {}
 
     def keeps_pods(self, template: PodTemplateRef) -> bool:
         """Return whether a workload of the cluster needs no new pod, as far as the snapshot shows.

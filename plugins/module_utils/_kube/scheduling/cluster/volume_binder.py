@@ -11,6 +11,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from ...api.objects import NodeTerm
+from ...api.selectors import Requirement
 from .cache import Cluster
 from .node_set import NodeSet, group_nodes, node_numbers, node_set, union
 from .pod import PodInfo
@@ -66,19 +68,12 @@ class VolumeBinder:
         """Check the provisioner, topology and capacity of each claim (checkVolumeProvisions)."""
         nodes = volumes.nodes
         for claim in volumes.provisions:
-            allowed = nodes & self._allowed_nodes(claim)
+            allowed = nodes & allowed_nodes(self._cluster, claim)
             self.no_volume |= nodes & ~allowed
             nodes = allowed & self._nodes_with_capacity(claim)
             self.no_space |= allowed & ~nodes
         if nodes:
             self.groups.append(volumes._replace(nodes=nodes))
-
-    def _allowed_nodes(self, claim: Claim) -> NodeSet:
-        storage_class = self._cluster.storage.classes[claim.storage_class]
-        if storage_class.provisioner in NO_PROVISIONER:
-            return 0
-        terms = storage_class.allowed_topologies
-        return union(self._cluster.matching(term) for term in terms if term) if terms else self._cluster.all_nodes
 
     def _nodes_with_capacity(self, claim: Claim) -> NodeSet:
         cluster = self._cluster
@@ -95,11 +90,45 @@ def assume_volumes(cluster: Cluster, pod_info: PodInfo, number: int) -> None:
             storage.bind(claim, volume)
         for claim in group.provisions:
             if claim.access_modes & MANY_NODES:  # Pods on other nodes wait only until the volume is provisioned.
-                name, driver = f"{claim.namespace}/{claim.name}", storage.classes[claim.storage_class].provisioner
-                spec = {"accessModes": sorted(claim.access_modes), "csi": {"driver": driver, "volumeHandle": name}}
-                storage.bind(claim, parse_volume({"metadata": {"name": name}, "spec": spec}))
+                storage.bind(claim, _new_volume(cluster, claim))
             else:
                 storage.claims[claim.namespace, claim.name] = claim._replace(selected_node=cluster.names[number])
+
+
+def finish_provisioning(cluster: Cluster) -> None:
+    """Bind the new claims of all placed pods to volumes with the topology that their drivers give them.
+
+    A CSI volume gets the node's values of the driver's topology keys (external-provisioner, topology.go).
+    If neither the CSINode nor the driver is known, a claim that waits for its first consumer stays on its node.
+    """
+    storage = cluster.storage
+    for pod, number in cluster.pods:
+        for claim in storage.claims_of(pod.pod_info):
+            if claim.bound or claim.volume or not storage.provisioner(claim):
+                continue
+            node, driver = cluster.nodes[number], storage.driver(claim)
+            keys = storage.topology_keys.get((node.name, storage.provisioner(claim)))
+            if keys is None and driver:
+                keys = [driver.topology]
+            if keys is not None:
+                term = tuple(Requirement(key, "In", (node.labels[key],)) for key in keys if key in node.labels)
+                affinity = (NodeTerm(term, ()),) if term else None
+                storage.bind(claim, _new_volume(cluster, claim)._replace(affinity=affinity))
+
+
+def _new_volume(cluster: Cluster, claim: Claim) -> PersistentVolume:
+    name, driver = f"{claim.namespace}/{claim.name}", cluster.storage.classes[claim.storage_class].provisioner
+    spec = {"accessModes": sorted(claim.access_modes), "csi": {"driver": driver, "volumeHandle": name}}
+    return parse_volume({"metadata": {"name": name}, "spec": spec})
+
+
+def allowed_nodes(cluster: Cluster, claim: Claim) -> NodeSet:
+    """Return the nodes for which the known class of a claim can provision a volume."""
+    storage_class = cluster.storage.classes[claim.storage_class]
+    if storage_class.provisioner in NO_PROVISIONER:
+        return 0
+    terms = storage_class.allowed_topologies
+    return union(cluster.matching(term) for term in terms if term) if terms else cluster.all_nodes
 
 
 def reachable_nodes(cluster: Cluster, volume: PersistentVolume) -> NodeSet:

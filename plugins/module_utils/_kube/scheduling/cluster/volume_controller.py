@@ -13,6 +13,7 @@ from collections.abc import Iterable, Sequence
 from typing import Optional
 
 from ...api.quantity import BINARY_SI, Quantity
+from ...api.selectors import EVERYTHING
 from .snapshot import Document, namespaced_name
 from .storage import NO_PROVISIONER, BindingFailure, Claim, PersistentVolume, Storage, parse_claim, parse_volume
 
@@ -40,7 +41,37 @@ def create_claims(storage: Storage, documents: Iterable[Document]) -> None:
 def binding_failure(storage: Storage, claim: Claim) -> Optional[BindingFailure]:
     """Return why a new or existing claim never binds, if that is certain."""
     outcome = None if claim.bound else _find_volume(storage, claim)
+    if outcome is None and storage.is_delayed(claim):
+        return driver_failure(storage, claim)
     return outcome if isinstance(outcome, BindingFailure) else None
+
+
+def driver_failure(storage: Storage, claim: Claim) -> Optional[BindingFailure]:
+    """Return why the provisioner is certain to create no volume for an unbound claim that no volume matches."""
+    name, driver = storage.provisioner(claim), storage.driver(claim)
+    if driver is None:
+        return None
+    failure = None if driver.is_configurable else unsupported_mode(storage, claim)
+    is_registered = "/" in name or name in storage.drivers or any(name in each for each in storage.limits.values())
+    if not is_registered and storage.snapshot.is_complete("CSIDriver") and storage.snapshot.is_complete("CSINode"):
+        cause = f"StorageClass {claim.storage_class} needs the CSI driver {name}, which is not installed"
+        failure = BindingFailure(cause, f"install the driver {name}, or set storageClassName to another class")
+    elif claim.selector != EVERYTHING and "/" not in name and storage.snapshot.is_complete(VOLUME):
+        cause = "no available volume matches its selector, and a CSI driver provisions none for a claim with one"
+        failure = BindingFailure(cause, "add a matching PersistentVolume, or remove spec.selector from the claim")
+    return None if failure is None or any(each.satisfies(claim) for each in storage.volumes.values()) else failure
+
+
+def unsupported_mode(storage: Storage, claim: Claim) -> Optional[BindingFailure]:
+    """Return the failure for an access mode that the claim's driver rejects with its default settings."""
+    driver = storage.driver(claim)
+    modes = sorted(claim.access_modes & driver.rejected_modes) if driver and claim.volume_mode == "Filesystem" else []
+    if not modes:
+        return None
+    provisioner = f"{storage.provisioner(claim)} (StorageClass {claim.storage_class})"
+    shared = " or ".join(storage.shared_classes) or "a class of a shared file system, such as NFS"
+    fix = f"set storageClassName to {shared}; or give each pod its own ReadWriteOnce claim"
+    return BindingFailure(f"{provisioner} provisions no file system with the access mode {modes[-1]}", fix)
 
 
 def _sync(storage: Storage, claim: Claim) -> None:
@@ -117,6 +148,8 @@ def _provisioning_failure(storage: Storage, claim: Claim) -> Optional[BindingFai
     fix = "set storageClassName to a class that provisions volumes, or add a matching PersistentVolume"
     if name and name not in storage.classes:
         return BindingFailure(f"StorageClass {name} does not exist; {existing}", fix) if is_complete(CLASS) else None
+    if failure := driver_failure(storage, claim):
+        return failure
     if not (is_complete(VOLUME) and _knows_class(storage, claim)):
         return None
     if not name:

@@ -10,7 +10,7 @@ from math import floor
 
 from ..cluster.node_set import NodeSet, node_numbers, node_set
 from ..cluster.storage import Claim, Storage
-from ..cluster.volume_binder import PodVolumes, VolumeBinder, reachable_nodes
+from ..cluster.volume_binder import PodVolumes, VolumeBinder, allowed_nodes, reachable_nodes
 from ..framework import (
     ALL_NODES,
     SUCCESS,
@@ -60,6 +60,11 @@ def _is_immediate(storage: Storage, claim: Claim) -> bool:
     return not claim.future and not (claim.storage_class and storage.is_delayed(claim))
 
 
+def _is_provisioned_first(storage: Storage, claim: Claim) -> bool:
+    """Return whether a new claim gets its volume before the pod is scheduled, assuming that the driver succeeds."""
+    return claim.future and not claim.volume and bool(storage.provisioner(claim)) and not storage.is_delayed(claim)
+
+
 def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
     cluster, pod_info = cycle.cluster, cycle.pod_info
     if not pod_info.claim_names:
@@ -68,6 +73,8 @@ def filter_nodes(cycle: CycleState, nodes: NodeSet) -> FilterResult:
     for claim in cluster.storage.claims_of(pod_info):
         if (claim.bound or claim.future) and claim.volume in cluster.storage.volumes:
             unreachable |= nodes & ~reachable_nodes(cluster, cluster.storage.volumes[claim.volume])
+        elif _is_provisioned_first(cluster.storage, claim):
+            unreachable |= nodes & ~allowed_nodes(cluster, claim)
     binder = VolumeBinder(cluster, pod_info, nodes)
     reason = REASON_AFFINITY if cycle.gates.has("volume affinity failures name the volume") else REASON_AFFINITY_1_32
     result = unschedulable(
@@ -87,7 +94,7 @@ def _missing_objects(cycle: CycleState) -> Iterator[str]:
                 yield f"PersistentVolume {claim.volume}"
         elif claim.storage_class and claim.storage_class not in storage.classes:
             yield f"StorageClass {claim.storage_class}"
-        elif not (claim.storage_class and storage.is_delayed(claim)):
+        elif not (storage.is_delayed(claim) or _is_provisioned_first(storage, claim)):
             yield f"the PersistentVolume of PersistentVolumeClaim {namespace}/{claim.name}"
 
 

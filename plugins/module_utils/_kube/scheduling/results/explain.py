@@ -13,12 +13,14 @@ from ..cluster.node_set import node_count, node_numbers
 from ..cluster.pod import Pod
 from ..filtering import FitResult
 from ..framework import CycleState
+from ..plugins import dynamic_resources
 from .preemption import DisruptionBudget, preempt
 
 NO_NODE_AVAILABLE = "0/{count} nodes are available:"
 NOT_ELIGIBLE = "preemption: not eligible due to preemptionPolicy=Never."
 PREEMPTING = "preemption: found a potential placement for pod on node {node}, preempting {victims} victims"
 DRA_NO_STATE = "not found"
+DRA_NOTHING_FREED = "still not schedulable"
 DRA_NO_CLAIMS = "no new claims to deallocate"
 
 
@@ -67,9 +69,11 @@ def scheduling_failures(cycle: CycleState, fit: FitResult, budgets: Sequence[Dis
 def _run_post_filters(cycle: CycleState, fit: FitResult, budgets: Sequence[DisruptionBudget]) -> list[Failure]:
     gates, disabled = cycle.gates, cycle.profile.disabled_post_filters
     has_dra = gates.enabled("DynamicResourceAllocation") and "DynamicResources" not in disabled
-    if has_dra and fit.rejection:
+    is_own_rejection = bool(fit.rejection) and fit.rejection == dynamic_resources.pre_filter(cycle).rejection
+    if has_dra and fit.rejection and not is_own_rejection:
         return [Failure(DRA_NO_STATE)]
-    parts = [DRA_NO_CLAIMS] if has_dra and not gates.has("dra without claims is silent") else []
+    reason = DRA_NOTHING_FREED if cycle.pod_info.resource_claims and not is_own_rejection else DRA_NO_CLAIMS
+    parts = [reason] if has_dra and not gates.has("dra without claims is silent") else []
     if "DefaultPreemption" in disabled:
         return [Failure(", ".join(parts))]
     if cycle.pod_info.spec.get("preemptionPolicy") == "Never":

@@ -58,10 +58,12 @@ class Scheduler:
         self._profiles = {"default-scheduler": Profile()} if profiles is None else profiles
         self._has_config = profiles is not None
         snapshot, manifests = snapshot.copy(), list(manifests)
+        device_classes = set(snapshot.by_name("DeviceClass"))
         for document in manifests:
             if document.get("kind") not in (CLAIM, VOLUME):
                 snapshot.add(document)
         self.cluster = load_cluster(snapshot, gates)
+        self.cluster.new_device_classes = set(snapshot.by_name("DeviceClass")) - device_classes
         apply_storage(self.cluster.storage, manifests)
         self.budgets = [parse_budget(document) for document in snapshot.of("PodDisruptionBudget")]
         self._admission = Admission(snapshot, gates)

@@ -9,6 +9,7 @@ from ...kubelet.admission import EVICTED, Rejection
 from ..cluster.node_set import NodeSet, union
 from ..cluster.storage import Claim, Storage
 from ..cluster.volume_binder import reachable_nodes
+from ..cluster.volume_controller import driver_failure
 from ..filtering import FitResult
 from ..framework import CycleState, Status
 
@@ -21,7 +22,10 @@ def check_startup(cycle: CycleState, fit: FitResult) -> FitResult:
     statuses = [Status(str(each), nodes) for each, nodes in rejections if each.reason != EVICTED]  # Pressure passes.
     if cycle.profile.is_kubelet:
         statuses += _mount_failures(cycle)
-    nodes = fit.feasible | fit.unknown
+    nodes, storage = fit.feasible | fit.unknown, cycle.cluster.storage
+    for claim in storage.delayed_claims(cycle.pod_info):
+        if failure := driver_failure(storage, claim):
+            statuses.append(Status(f"claim {claim.name} never binds: {failure.cause}", nodes))
     if not statuses or nodes & ~union(status.nodes for status in statuses):
         return fit
     failures = [(KUBELET, Status(status.reason, status.nodes & nodes)) for status in statuses if status.nodes & nodes]

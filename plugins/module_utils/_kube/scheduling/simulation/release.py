@@ -8,7 +8,7 @@ First predict the state in which the cluster settles. Then check that each rollo
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import nullcontext
 
 from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
@@ -16,7 +16,7 @@ from ..cluster.node_set import node_set
 from ..cluster.pod import Pod
 from ..cluster.updates import Updates, hook_events, runs_apart, runs_before_update
 from ..results.scheduler import Scheduler, SchedulingResult
-from .rollouts import Rollout, RolloutResult, rolls_out
+from .rollouts import DURING, Rollout, RolloutResult, rolls_out
 from .sequence import Simulation
 
 
@@ -58,13 +58,15 @@ class Release:
         """After `schedule`, yield the rollout of each running workload, and optionally the next one of the others."""
         for template in filter(rolls_out, self._templates):
             old_pods = self._cluster.replaced.get(template.key, [])
-            if old_pods or of_new_workloads:
+            unready = self._updates.blocking_pods(template)
+            if old_pods or unready or of_new_workloads:
                 with self._cluster.dry_run():
                     for pod in self._new_pods.get(template.key, ()):
                         self._cluster.discard(pod)
                     for pod, number in old_pods:
                         self._restore(pod, number)
-                    yield Rollout(self._scheduler, template, old_pods).run()
+                    result = Rollout(self._scheduler, template, old_pods).run()
+                yield _waiting(result, unready) if unready and (result.is_unknown or not result.stuck) else result
 
     def stays_on_cordoned_node(self, template: PodTemplateRef) -> bool:
         """Return whether all replicas run and look unchanged, while a cordon would keep one from being replaced."""
@@ -133,6 +135,12 @@ class Release:
             if all(cluster.free(resource).amounts[number] >= 0 for resource in pod.pod_info.requests):
                 break
             cluster.remove(other, number)
+
+
+def _waiting(result: RolloutResult, unready: Mapping[str, str]) -> RolloutResult:
+    pods = ", ".join(f"{name} ({state})" for name, state in unready.items())
+    message = f"with OrderedReady, the controller replaces no pod before all are ready, and it waits for {pods}"
+    return result._replace(updated=0, stuck=DURING, message=message, is_unknown=False, unready_pods=list(unready))
 
 
 def _leaves_no_pods(template: PodTemplateRef) -> bool:

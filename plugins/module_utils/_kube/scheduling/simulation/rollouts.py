@@ -34,6 +34,7 @@ class RolloutResult(NamedTuple):
     victims: Sequence[Pod] = ()  # preempted by new pods
     attached_claim: str = ""  # the claim that an old pod keeps from the new one
     is_unknown: bool = False  # It stops at a pod that depends on missing objects.
+    unready_pods: Sequence[str] = ()  # The controller waits for these old pods.
 
     @property
     def finishes(self) -> bool:
@@ -84,7 +85,7 @@ class Rollout:
         self._template = template
         self._simulation = Simulation(scheduler)
         self._replicas = list(scheduler.replicas(template))
-        self._old_pods = list(old_pods)
+        self._old_pods = sorted(old_pods, key=lambda each: not each[0].ready)  # The last is deleted first.
         self._victims: list[Pod] = []
 
     def run(self) -> RolloutResult:
@@ -104,9 +105,12 @@ class Rollout:
         result = RolloutResult(template, limits, 0, desired, victims=self._victims)
         if failed:
             return self._stuck(result, BEFORE, failed)
+        unknown = None
         for step in steps:
             if step.number is None:
                 return self._stuck(result, DURING, step)
+            if step.fit.unknown and not step.fit.feasible:
+                unknown = unknown or self._stuck(result, DURING, step)
             if not limits.unavailable and (claim := self._attached_elsewhere(step)):
                 node = self._cluster.names[step.number]
                 message = (
@@ -114,7 +118,7 @@ class Rollout:
                 )
                 return result._replace(stuck=DURING, message=message, attached_claim=claim)
             result = result._replace(updated=result.updated + 1)
-        return result
+        return unknown or result
 
     def _stuck(self, result: RolloutResult, when: str, step: SchedulingResult) -> RolloutResult:
         waiting = self._scheduler.waiting_reason(step.cycle)
@@ -188,9 +192,11 @@ class Rollout:
         for pod, number in self._old_pods:
             by_node.setdefault(self._cluster.names[number], []).append(pod)
         for replica in self._replicas:
-            if limits.surge:
+            old_pods = by_node.get(replica.daemon_node, ())
+            surges = limits.surge and all(pod.ready for pod in old_pods)
+            if surges:
                 yield self._schedule_new(replica)
-            for pod in by_node.get(replica.daemon_node, ()):
+            for pod in old_pods:
                 self._cluster.discard(pod)
-            if not limits.surge:
+            if not surges:
                 yield self._schedule_new(replica)

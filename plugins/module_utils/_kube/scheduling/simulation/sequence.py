@@ -64,17 +64,21 @@ class Simulation:
                 pending = replica.pod.name
 
     def schedule(self, replica: Replica, preferred: NodeSet = 0) -> SchedulingResult:
-        """Place a pod on its best node, if any, and bind its claims. It replaces a pod of the same name."""
+        """Place a pod on its best node, if any, and bind its claims. It replaces a pod of the same name.
+
+        A pod that depends on unknown objects takes room, too: it can run only if they let it.
+        """
         cluster, pod = self._cluster, replica.pod
         cluster.remove_existing(pod)
         create_claims(cluster.storage, replica.claims)
         cycle = self._cycle_for(pod.pod_info)
         fit = check_startup(cycle, find_feasible_nodes(cycle))
-        fit = fit._replace(feasible=fit.feasible & ~cluster.lost)
-        if not fit.feasible or self._scheduler.waiting_reason(cycle):
+        fit = fit._replace(feasible=fit.feasible & ~cluster.lost, unknown=fit.unknown & ~cluster.lost)
+        usable = fit.feasible or fit.unknown
+        if not usable or self._scheduler.waiting_reason(cycle):
             return SchedulingResult(replica, cycle, fit)
         scores = scores_by_node(cycle, list(node_numbers(fit.feasible))) if self._with_scores else None
-        numbers = self._nodes_to_score(cycle.profile, fit.feasible & preferred or fit.feasible)
+        numbers = self._nodes_to_score(cycle.profile, usable & preferred or usable)
         number = numbers[0] if len(numbers) == 1 else select_node(cycle, numbers)
         self._place(pod, number)
         return SchedulingResult(replica, cycle, fit, number, scores)

@@ -21,6 +21,7 @@ from ..cluster.cache import Cluster
 from ..cluster.node_set import node_names, node_numbers
 from ..cluster.pod import Pod
 from ..cluster.snapshot import namespaced_name
+from ..cluster.volume_binder import finish_provisioning
 from ..results.replicas import Replica
 from ..results.scheduler import Scheduler
 from .sequence import Simulation
@@ -40,10 +41,11 @@ class UnplacedPod(NamedTuple):
     pod: str
     message: str
     template: Optional[PodTemplateRef] = None
+    is_unknown: bool = False  # It depends on missing objects.
 
     def as_dict(self) -> dict[str, Any]:
         """Return an entry of `unplaced`."""
-        return {name: value for name, value in self._asdict().items() if name != "template"}
+        return {name: value for name, value in self._asdict().items() if name not in ("is_unknown", "template")}
 
 
 class Survival(NamedTuple):
@@ -78,6 +80,7 @@ def simulate_losses(scheduler: Scheduler, templates: Iterable[PodTemplateRef], c
         for template in templates:
             for result in simulation.schedule_workload(template):
                 owners[result.replica.pod] = template.kind, template.name, template
+        finish_provisioning(cluster)
         # Each dry run reorders the pods of a node, so record their order first.
         pods = [[(pod, owners[pod]) for pod in on_node] for on_node in cluster.pods.by_node]
         return [_lose(scheduler, pods, key, list(lost)) for lost in combinations(domains, count)]
@@ -106,7 +109,7 @@ def _lose(scheduler: Scheduler, pods: list[list[tuple[Pod, Owner]]], key: str, d
                     displaced.append((pod, owner))
         for pod, (kind, name, template) in displaced:
             result = simulation.schedule(Replica(Pod(pod.name, pod.pod_info)))
-            if result.number is None:
-                message = scheduler.failure(result).message
-                unplaced.append(UnplacedPod(kind, pod.namespace, name, pod.name, message, template))
+            if result.number is None or not result.fit.feasible:
+                message, is_unknown = scheduler.failure(result).message, bool(result.fit.unknown)
+                unplaced.append(UnplacedPod(kind, pod.namespace, name, pod.name, message, template, is_unknown))
     return Survival(domains, node_names(lost, cluster.names), len(displaced), unplaced)

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 from ...api.applied_fields import applied_fields
 from ...api.objects import Object, field_at, items, mapping
 from ...api.quantity import QuantityError, parse_quantity
-from ...api.snapshot_fields import redacted
+from ...api.snapshot_fields import redacted_strings
 from ...api.versions import FeatureGates
 from ..field import OMITTED, ErrorList, FieldError
 from ..label_selectors import format_selector
@@ -116,7 +116,7 @@ def _is_equal(new: Any, old: Any, type_code: str) -> bool:
             return parse_quantity(new or 0).rounded_to_milli() == parse_quantity(old or 0).rounded_to_milli()
         except QuantityError:
             return True
-    return new == old or not (new or old) or (isinstance(new, str) and redacted(new) == old)
+    return new == old or not (new or old) or redacted_strings(new) == old
 
 
 class Update:

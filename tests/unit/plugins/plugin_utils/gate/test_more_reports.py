@@ -167,12 +167,12 @@ def test_gh2_27_a_cloud_controller_may_tolerate_everything():
     assert ["note trap"] == check(workload)
 
 
-def test_a_patch_of_the_selector_points_to_its_kustomization():
+def test_a_missing_pod_spec_is_not_taken_for_a_patch():
     (workload,) = case_objects("gh3-16")
     del workload["spec"]["template"]["spec"]
 
     fixes = [each.fix for each in run_default(definition=workload).findings]
-    assert ["add the pod spec; if this is a kustomize patch, check its kustomization"] == fixes
+    assert ["add the pod spec"] == fixes
 
 
 def test_a_budget_that_is_turned_off_needs_no_pods():
@@ -192,8 +192,11 @@ def test_a_duplicate_key_is_unreadable_even_with_the_same_value():
         ("kind: Job", "apiVersion, restartPolicy or image"),
     ],
 )
-def test_a_patch_without_its_kustomization_is_one_error(head, missing):
-    result = run_default(definition=head + "\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a}]}}}")
+def test_a_patch_without_its_kustomization_is_one_error(tmp_path, head, missing):
+    path = tmp_path / "web-patch.yml"
+    path.write_text(head + "\nmetadata: {name: a}\nspec: {template: {spec: {containers: [{name: a}]}}}")
+
+    result = run_default(src=[str(path)], state="present", live=False)
 
     expected = [("error", f"this is probably a kustomize patch: it has no {missing}")]
     assert expected == [(each.severity, each.message) for each in result.findings]

@@ -57,7 +57,7 @@ def check_files(directory, files, **params):
         ("overlays/prod/web.yml", "{name: a}", "gated", [NOT_CHECKED]),
         ("web-patch.yml", "{name: a, imagePullPolicy: always}", "gated", ["error invalid", NOT_CHECKED]),
         ("web-patch.yml", "{name: a}", "present", ["error invalid"]),
-        ("dispatcher.yml", "{name: a}", "gated", ["error invalid"]),
+        ("dispatcher.yml", "{name: a}", "gated", ["error invalid", "error invalid"]),
     ],
 )
 def test_a_patch_needs_both_the_content_and_the_path_of_one(tmp_path, file, container, state, expected):

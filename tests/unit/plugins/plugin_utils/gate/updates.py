@@ -38,6 +38,17 @@ def old(*args: Any, **more: Any) -> Manifest:
     return app(*args, **{**more, "container": {**more.get("container", {}), "image": "app:1"}})
 
 
+def pod_of(workload: Manifest, number: int, on: str = "n1", waiting: str = "") -> Manifest:
+    """Return a pod of a workload. It is ready unless its container has a reason for `waiting`."""
+    name, template = workload["metadata"]["name"], workload["spec"]["template"]
+    owner = {"kind": workload["kind"], "name": name, "controller": True}
+    metadata = {**template["metadata"], "name": f"{name}-{number}", "ownerReferences": [owner]}
+    status: Manifest = {"phase": "Running", "conditions": [{"type": "Ready", "status": str(not waiting)}]}
+    if waiting:
+        status["containerStatuses"] = [{"name": "c", "state": {"waiting": {"reason": waiting}}}]
+    return resource("v1", "Pod", name, metadata=metadata, spec={**template["spec"], "nodeName": on}, status=status)
+
+
 def quota(**hard: str) -> Manifest:
     return resource("v1", "ResourceQuota", "team", spec={"hard": hard})
 

@@ -44,13 +44,13 @@
       object: Deployment default/web
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
       message: 2 replicas share the ReadWriteOnce claim data, which only one node can mount
-      fix: use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim
+      fix: use a StatefulSet with volumeClaimTemplates, or a new ReadWriteMany claim if the storage is a shared file system
     - severity: error
       certainty: blocked
       object: Deployment default/api
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
       message: 2 replicas share the ReadWriteOncePod claim pod, so only one of them can run
-      fix: run one replica, or use a ReadWriteMany claim
+      fix: use a StatefulSet with volumeClaimTemplates, or a new ReadWriteMany claim if the storage is a shared file system
     - severity: error
       certainty: blocked
       object: Deployment default/one
@@ -62,7 +62,7 @@
       object: DaemonSet default/agent
       field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
       message: the pods on all nodes share the ReadWriteOnce claim data, which only one node can mount
-      fix: use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany claim
+      fix: use a StatefulSet with volumeClaimTemplates, or a new ReadWriteMany claim if the storage is a shared file system
 - case: maxUnavailable 1, ReadWriteMany, a single node, a Job, and the Recreate strategy
   input:
     - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}

@@ -23,7 +23,9 @@
       object: Pod default/worker
       field: spec.volumes[0].persistentVolumeClaim.claimName
       message: Pod web also uses the ReadWriteOnce claim data, so a pod on another node gets a Multi-Attach error
-      fix: use separate claims or a ReadWriteMany claim, or keep the pods on one node with required pod affinity
+      fix: >-
+        keep the pods on one node with required pod affinity, or use separate claims, or a new ReadWriteMany claim if the
+        storage is a shared file system
 - case: two definitions of one pod
   input:
     - apiVersion: v1

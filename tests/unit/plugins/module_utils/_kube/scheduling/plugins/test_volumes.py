@@ -297,8 +297,8 @@ def test_a_claim_for_one_pod_alone():
     )
 
 
-def test_resource_claims_are_unknown():
-    found = predict_pod(pod(resourceClaims=[{"name": "gpu"}]), [EAST])
+def test_resource_claims_are_unknown_without_resource_slices():
+    found = predict_pod(pod(resourceClaims=[{"name": "gpu"}]), [EAST], complete=False)
 
     assert (found["schedulable"], found["missing"]) == ("unknown", ["devices for the resource claim gpu"])
 

@@ -111,7 +111,7 @@ def test_pods_of_a_stateful_set_carry_their_ordinal():
     ("storage_class", "schedulable", "missing"),
     [
         ("wait", "yes", []),
-        ("now", "unknown", ["the PersistentVolume of PersistentVolumeClaim default/data-web-0"]),
+        ("now", "yes", []),
         (None, "yes", []),
         ("none", "no", []),
     ],

@@ -1,0 +1,12 @@
+---
+minor_changes:
+  - manifest - count the devices of ResourceSlices for pods with resource claims.
+  - manifest - report claims with an access mode or a selector that their driver rejects, and drivers that are not installed.
+  - manifest - warn if a StatefulSet waits for an unready pod, so that it does not roll out the release.
+  - >-
+    snapshot - also save ResourceClaims, ResourceSlices, Karpenter's NodePools and the node groups of Cluster Autoscaler.
+    Update the ClusterRole from ``docs/snapshot.md``.
+bugfixes:
+  - manifest - an incomplete workload gets the errors of the API server, unless its path suggests a kustomize patch.
+  - schedule_info - pods with a new claim of an ``Immediate`` class, or of an unknown class, take room on a node.
+  - schedule_info - with ``survive``, a new network or zonal volume is no longer pinned to its first node.
