@@ -8,13 +8,16 @@ from __future__ import annotations
 import json
 import time
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from typing import Any, NamedTuple
 
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.interning import Interner
+from .._kube.api.names import resource_of
 from .._kube.api.node_groups import API_VERSION, NODE_GROUP, STATUS_NAME, STATUS_NAMESPACE, node_groups
-from .._kube.api.objects import text
-from .._kube.api.snapshot_fields import prune_object, server_version
+from .._kube.api.objects import field_at, mappings, text
+from .._kube.api.operators import CUSTOM_KINDS
+from .._kube.api.snapshot_fields import prune_custom_resource, prune_object, server_version
 
 KINDS = (
     ("v1", "Node"),
@@ -37,7 +40,10 @@ KINDS = (
     ("apiregistration.k8s.io/v1", "APIService"),
     ("networking.k8s.io/v1", "Ingress"),
     ("networking.k8s.io/v1", "IngressClass"),
+    ("networking.k8s.io/v1", "NetworkPolicy"),
+    ("rbac.authorization.k8s.io/v1", "ClusterRole"),
     ("rbac.authorization.k8s.io/v1", "ClusterRoleBinding"),
+    ("rbac.authorization.k8s.io/v1", "Role"),
     ("rbac.authorization.k8s.io/v1", "RoleBinding"),
     ("autoscaling/v2", "HorizontalPodAutoscaler"),
     ("policy/v1", "PodDisruptionBudget"),
@@ -73,6 +79,13 @@ class LiveObjects(NamedTuple):
     version: str = ""
 
 
+class _Source(NamedTuple):
+    version: str
+    kind: str
+    resource: str
+    prune: Callable[[Mapping[str, Any]], dict[str, Any]] = prune_object
+
+
 class ApiReader(NamedTuple):
     """`get(path, query)` returns decoded JSON, or raises `error` with `status`, `reason`, `headers` and `body`."""
 
@@ -95,14 +108,17 @@ class ApiReader(NamedTuple):
     def snapshot_pages(self, warnings: list[str]) -> Iterator[tuple[str, str, Page]]:
         """Yield the API version, the kind and the pruned objects of each page of all `KINDS`.
 
+        The custom resources that the lint rules read follow, if the cluster has their CRDs.
         Skip a kind that is not served. Skip a forbidden kind with a warning, but raise InputError for nodes and pods.
         """
-        for version, kind in (*KINDS, *AUTOSCALER_KINDS):
+        sources = [_Source(version, kind, resource_of(kind)) for version, kind in (*KINDS, *AUTOSCALER_KINDS)]
+        for version, kind, resource, prune in sources:  # The list grows when the CRDs are read.
             try:
-                for page in self.pages(f"/{'apis' if '/' in version else 'api'}/{version}/{_plural(kind)}", {}):
-                    yield version, kind, [prune_object({"apiVersion": version, "kind": kind, **item}) for item in page]
+                for page in self.pages(f"/{'apis' if '/' in version else 'api'}/{version}/{resource}", {}):
+                    sources += _custom_sources(page) if kind == "CustomResourceDefinition" else ()
+                    yield version, kind, [prune({"apiVersion": version, "kind": kind, **item}) for item in page]
             except self.error as error:  # noqa: PERF203
-                failure = f"cannot list {_plural(kind)}: {error.status} {error.reason}"
+                failure = f"cannot list {resource}: {error.status} {error.reason}"
                 if error.status not in (_FORBIDDEN, _NOT_FOUND) or kind in ("Node", "Pod"):
                     raise cluster_error(failure) from None
                 if error.status == _FORBIDDEN:
@@ -164,10 +180,16 @@ def cluster_error(found: str) -> InputError:
     return InputError([Problem("the live cluster", found, "access through kubeconfig, context or host")])
 
 
-def _plural(kind: str) -> str:
-    """Return the resource of a kind in `KINDS`."""
-    name = kind.lower()
-    return f"{name[:-1]}ies" if name.endswith("y") else f"{name}es" if name.endswith("s") else f"{name}s"
+def _custom_sources(definitions: Page) -> Iterator[_Source]:
+    """Yield the kinds to save, in the version in which they are stored, which needs no conversion webhook."""
+    for crd in definitions:
+        group, kind, resource = (
+            text(field_at(crd, f"spec.{each}")) for each in ("group", "names.kind", "names.plural")
+        )
+        served = [each for each in mappings(field_at(crd, "spec.versions")) if each.get("served")]
+        if served and (known := CUSTOM_KINDS.get((group, kind))) and known.saved is not None:
+            version = max(served, key=lambda each: bool(each.get("storage")))["name"]
+            yield _Source(f"{group}/{version}", kind, resource, partial(prune_custom_resource, fields=known.saved))
 
 
 def _replacement_token(error: Any) -> str:

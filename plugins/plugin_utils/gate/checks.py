@@ -12,6 +12,7 @@ from datetime import date
 from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
+from ...module_utils._kube.api.operator_pods import with_operator_pods
 from ...module_utils._kube.lint.engine import run_rules
 from ...module_utils._kube.lint.framework.context import CheckContext
 from ...module_utils._kube.lint.framework.objects import PATCH, catalog_of
@@ -48,6 +49,8 @@ def run_checks(request: Request, today: date) -> GateResult:
 
 def _builtin_checks(request: Request) -> GateResult:
     loaded, gates, paths, namespace = request.manifests
+    paths = with_operator_pods(paths, (each.value for each in loaded.documents), namespace)
+    request = request._replace(manifests=request.manifests._replace(template_paths=paths))
     schemas = SchemaCache()
     catalog = catalog_of(loaded.documents, request.snapshot, gates)
     objects, usable = _validate(request, schemas, catalog)

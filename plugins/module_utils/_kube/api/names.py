@@ -169,3 +169,11 @@ def _label_value(text: str, in_bytes: bool) -> tuple[str, ...]:
 
 def _too_long(text: str, limit: int, unit: str = "characters") -> tuple[str, ...]:
     return (max_len_error(limit, unit),) if byte_length(text) > limit else ()
+
+
+def resource_of(kind: str) -> str:
+    """Return the resource of a built-in kind, such as `ingresses` (apimachinery meta.UnsafeGuessKindToResource)."""
+    name = kind.lower()
+    if name == "endpoints":
+        return name
+    return f"{name[:-1]}ies" if name.endswith("y") else f"{name}es" if name.endswith("s") else f"{name}s"

@@ -14,6 +14,7 @@ from .applied_fields import APPLIED_FIELDS, LAST_APPLIED, applied_fields
 from .objects import Object, field_at, items, mapping, mappings, text
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
+PARTIAL = "snapshot.quorum.kube/partial"  # marks an object with which no update can be compared
 CHECKSUMS = "snapshot.quorum.kube/template-checksums"
 
 _KEPT_METADATA = (
@@ -97,12 +98,22 @@ def prune_object(document: Object) -> dict[str, Any]:
             result["metadata"].setdefault("annotations", {}).setdefault(CHECKSUMS, checksums)
     elif kind in ("APIService", "CustomResourceDefinition"):
         result.update(spec=_without_descriptions(spec), status=_short_conditions(status))
-    elif kind in ("ClusterRoleBinding", "RoleBinding"):
-        result.pop("subjects", None)
+    elif kind in ("ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"):
+        result.pop("subjects" if kind.endswith("Binding") else "rules", None)
     elif kind == "Ingress":  # Snippets of proxy configuration may contain credentials.
         annotations = result["metadata"].get("annotations", {})
         annotations.update({name: redacted(value) for name, value in annotations.items() if name.endswith("-snippet")})
     return result
+
+
+def prune_custom_resource(document: Object, fields: Sequence[str]) -> dict[str, Any]:
+    """Return only the name, the labels and some fields of the spec, since any other field may contain credentials."""
+    spec = _pick(mapping(document.get("spec")), fields)
+    if "listeners" in spec:
+        spec["listeners"] = [_omit(each, frozenset(["tls"])) for each in mappings(spec["listeners"])]
+    metadata = _pick(mapping(document.get("metadata")), ("labels", "name", "namespace"))
+    metadata["annotations"] = {PARTIAL: "true"}
+    return {**_pick(document, ("apiVersion", "kind")), "metadata": metadata, "spec": spec}
 
 
 def redacted(value: str) -> str:

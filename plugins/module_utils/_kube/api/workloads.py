@@ -8,14 +8,16 @@ Source: Kubernetes `pkg/apis/{apps,batch}/v1/defaults.go` and `pkg/controller` (
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from types import MappingProxyType
-from typing import NamedTuple, Optional
+from typing import NamedTuple, Optional, Union
 
 from .objects import Object, int_or_default, mapping
 from .template_paths import Path, PathMatch, find_values
 
-TemplatePaths = Mapping[str, tuple[Path, ...]]
+TemplateSource = Union[tuple[Path, ...], Callable[[Object, str], list["PodTemplateRef"]]]
+"""The paths of the pod templates of a kind, or a function of an object and the default namespace that builds them."""
+TemplatePaths = Mapping[str, TemplateSource]  # by `group/version/Kind`, `Kind` or `Kind.group`
 WorkloadKey = tuple[str, str, str]  # kind, namespace, name
 
 JOB_KINDS = ("CronJob", "Job")
@@ -61,6 +63,8 @@ class PodTemplateRef(NamedTuple):
     replicas: Optional[int]
     """How many pods run at once; None if that depends on the nodes (DaemonSet)."""
     owner: Object
+    is_derived: bool = False
+    """Whether an operator builds the pods. Then only their labels and their scheduling are known."""
 
     @property
     def key(self) -> WorkloadKey:
@@ -133,13 +137,17 @@ def _templates(document: Object, namespace: str, template_paths: TemplatePaths) 
         template = document
         for name in kind.path:
             template = mapping(template.get(name))
-        return [_ref(document, namespace, PathMatch(".".join(kind.path), template), replica_count(document))]
+        return [template_ref(document, namespace, PathMatch(".".join(kind.path), template), replica_count(document))]
+    source = _custom_paths(document, template_paths)
+    if callable(source):
+        return source(document, namespace)
     replicas = int_or_default(mapping(document.get("spec")).get("replicas"), 1)
-    matches = find_values(document, _custom_paths(document, template_paths))
-    return [_ref(document, namespace, match, replicas) for match in matches if isinstance(match.value, Mapping)]
+    matches = find_values(document, source)
+    return [template_ref(document, namespace, match, replicas) for match in matches if isinstance(match.value, Mapping)]
 
 
-def _ref(document: Object, namespace: str, match: PathMatch, replicas: Optional[int]) -> PodTemplateRef:
+def template_ref(document: Object, namespace: str, match: PathMatch, replicas: Optional[int]) -> PodTemplateRef:
+    """Return the reference to a pod template, or to a bare pod spec, of an object."""
     metadata = mapping(document.get("metadata"))
     template: Object = match.value
     is_template = not match.path or "spec" in template or "containers" not in template
@@ -163,6 +171,7 @@ def _builtin_kind(document: Object) -> Optional[Kind]:
     return kind if kind is not None and (not document.get("apiVersion") or api_group(document) in kind.groups) else None
 
 
-def _custom_paths(document: Object, template_paths: TemplatePaths) -> tuple[Path, ...]:
+def _custom_paths(document: Object, template_paths: TemplatePaths) -> TemplateSource:
     kind = document.get("kind")
-    return template_paths.get(f"{document.get('apiVersion')}/{kind}") or template_paths.get(str(kind)) or ()
+    keys = f"{document.get('apiVersion')}/{kind}", str(kind), f"{kind}.{api_group(document)}"
+    return next((template_paths[key] for key in keys if key in template_paths), ())

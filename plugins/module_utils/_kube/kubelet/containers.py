@@ -33,6 +33,11 @@ def start_failures(spec: Object) -> Iterator[Rejection]:
             yield from _sub_paths(container, f"{kind}[{index}]")
 
 
+def variable_references(value: str) -> list[str]:
+    """Return the names in `$(NAME)`, except those that `$$` escapes and those that a Service may define."""
+    return [name for name in re.findall(_VARIABLE, value) if name and not re.search(_SERVICE_VARIABLE, name)]
+
+
 def is_image_reference(image: str) -> bool:
     """Return whether the kubelet can parse the name of an image (images/image_manager.go applyDefaultImageTag)."""
     return bool(re.fullmatch(_IMAGE, image))

@@ -137,6 +137,8 @@ class ValidityChecker:
     def _custom_errors(self, value: Mapping[str, Any]) -> ErrorList:
         errors = self._other_errors(value, lambda _version, _kind: True)
         for ref in pod_templates(value, self._paths, self._namespace):
+            if ref.is_derived:
+                continue
             template_errors = self._validator.validate_template({"metadata": ref.metadata, "spec": ref.spec}, ref.path)
             errors.readable = errors.readable and template_errors.readable
             errors.extend(template_errors)

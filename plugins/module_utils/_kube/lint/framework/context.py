@@ -12,9 +12,10 @@ from typing import Optional
 from ...api.apply_methods import ApplyMethod
 from ...api.documents import Document
 from ...api.errors import InputError
-from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
-from ...api.scopes import CLUSTER_SCOPED
+from ...api.objects import NAMESPACE_NAME, PodTerm, field_at, mapping, string_map
+from ...api.operator_pods import with_operator_pods
 from ...api.selectors import EVERYTHING, Selector, selects
+from ...api.snapshot_fields import PARTIAL
 from ...api.versions import FeatureGates, default_feature_gates
 from ...api.workloads import WORKLOADS, TemplatePaths, api_group, is_workload, pod_templates
 from ...resources.limit_ranges import LimitRange, parse_limit_range
@@ -32,6 +33,7 @@ from ...scheduling.simulation.rollouts import RolloutResult
 from ...scheduling.simulation.survival import Survival
 from ...validation.custom.catalog import Catalog, CustomResult
 from ...validation.schema.check import SchemaCache
+from .creators import Creators
 from .label_index import ExistingPod, LabelIndex
 from .objects import CONTROLLER_LABELS, PATCH, POD_NAME, InputObject, Object, Workload, catalog_of
 
@@ -77,6 +79,7 @@ class CheckContext:
         self.apply_method = apply_method
         self.objects: list[InputObject] = []
         self.workloads: list[Workload] = []
+        self.derived_workloads: list[Workload] = []  # An operator builds their pods, so only their labels count.
         self.decoded_objects: list[InputObject] = []
         self.decoded_workloads: list[Workload] = []
         self._malformed: list[Workload] = []  # Validation reports their type errors; here only their labels count.
@@ -87,15 +90,17 @@ class CheckContext:
         self._domain_counts: dict[tuple[str, NodeSet], int] = {}
         self.updates = Updates(snapshot or Snapshot(()), (document.value for document in documents), namespace)
         decoded_ids = {id(document) for document in decoded}
+        if template_paths is None:
+            template_paths = with_operator_pods({}, (document.value for document in documents), namespace)
         for document in documents:
-            self._add(InputObject(document, namespace, self.catalog), template_paths or {}, id(document) in decoded_ids)
+            self._add(InputObject(document, namespace, self.catalog), template_paths, id(document) in decoded_ids)
         # The last of several duplicates wins, as when they are applied.
         self.by_identity = {obj.identity: obj for obj in self.objects}
         self.by_key = {workload.key: workload for workload in self.workloads}
 
     def _add(self, obj: InputObject, paths: TemplatePaths, decoded: bool) -> None:
         refs = pod_templates(obj.value, paths, obj.namespace) if is_workload(obj.value, paths) else ()
-        workloads = [Workload(obj, self.updates.scaled(ref), self.gates) for ref in refs]
+        workloads = [Workload(obj, self.updates.scaled(ref), self.gates) for ref in refs if not ref.is_derived]
         if decoded:
             self.decoded_objects.append(obj)
             self.decoded_workloads += workloads
@@ -103,6 +108,7 @@ class CheckContext:
             return
         self.objects.append(obj)
         self._by_kind.setdefault(obj.kind, []).append(obj)
+        self.derived_workloads += [Workload(obj, ref, self.gates) for ref in refs if ref.is_derived]
         for workload in workloads:
             value, schema = (obj.value, obj.kind) if obj.kind in WORKLOADS else (workload.spec, "PodSpec")
             (self.workloads if self.has_valid_types(value, schema) else self._malformed).append(workload)
@@ -128,25 +134,30 @@ class CheckContext:
         return self.workloads_with(*fields) + [each for each in self.decoded_with(*fields) if PATCH in each.owner.value]
 
     def names(self, kind: str, namespace: str) -> Sequence[str]:
-        """Return the sorted names of the manifests' objects of a kind in a namespace."""
+        """Return the sorted names of the objects of a kind in a namespace that the manifests create."""
         if kind not in self._names:
             self._names[kind] = {}
             for obj in sorted(self.of_kind(kind), key=lambda obj: obj.name):
                 self._names[kind].setdefault(obj.namespace, []).append(obj.name)
-        return self._names[kind].get(namespace, ())
+        names, created = self._names[kind].get(namespace, ()), self.creators.names(kind, namespace)
+        return sorted(created.union(names)) if created else names
 
     def existing(self, kind: str) -> ByName:
         """Return the objects of a kind in the cluster."""
         if kind not in self._existing:
             self._existing[kind] = {}
-            for value in () if self.snapshot is None else self.snapshot.of(kind):
+            values = self.snapshot.of(kind) if self.snapshot else []
+            is_cluster_scoped = bool(values) and self.catalog.is_cluster_scoped(values[0])
+            for value in values:
                 namespace, name = namespaced_name(value)
-                self._existing[kind]["" if kind in CLUSTER_SCOPED else namespace, name] = value
+                self._existing[kind]["" if is_cluster_scoped else namespace, name] = value
         return self._existing[kind]
 
     def stored(self, obj: InputObject) -> Optional[Object]:
         """Return the object of the cluster that a manifest updates, or None if it is new or unknown."""
         value = self.existing(obj.kind).get((obj.namespace, obj.name))
+        if PARTIAL in mapping(field_at(value, "metadata.annotations")):
+            return None
         return value if value and ("apiVersion" not in value or api_group(value) == obj.group) else None
 
     def kept(self, kind: str, group: str = "") -> ByName:
@@ -157,26 +168,34 @@ class CheckContext:
         """Return the objects of a kind in the manifests and the cluster."""
         return {**self.existing(kind), **{(obj.namespace, obj.name): obj.value for obj in self.of_kind(kind, group)}}
 
+    def custom_objects(self, kind: str, group: str) -> ByName:
+        """Like `after_apply`, for a kind whose name other API groups may use, too."""
+        return {key: value for key, value in self.after_apply(kind, group).items() if api_group(value) == group}
+
     def exists(self, kind: str, namespace: str, name: str, group: str = "") -> bool:
-        """Return whether the manifests or the cluster contain the object."""
-        return (group, kind, namespace, name) in self.by_identity or (namespace, name) in self.existing(kind)
+        """Return whether the manifests or the cluster contain the object, or an operator is known to create it."""
+        is_created = (group, kind, namespace, name) in self.by_identity or name in self.creators.names(kind, namespace)
+        return is_created or (namespace, name) in self.existing(kind)
 
     def is_complete(self, kind: str) -> bool:
         """Return whether the snapshot lists all objects of a kind in the cluster."""
         return self.snapshot is not None and self.snapshot.is_complete(kind)
 
-    def knows_all(self, kind: str) -> bool:
-        """Return whether the kind is complete, and no operator will create more for a custom resource."""
-        return self.is_complete(kind) and not self._has_custom_resources
+    def knows_all(self, kind: str, namespace: str = "") -> bool:
+        """Return whether the kind is complete, and no operator may create unknown objects of it in the namespace."""
+        return self.is_complete(kind) and not self.creators.possible_creator(kind, namespace)
+
+    def creates_namespace(self, namespace: str) -> bool:
+        """Return whether the manifests contain the Namespace, and so probably all of its objects."""
+        return ("", "Namespace", "", namespace) in self.by_identity
 
     def knows_limit_ranges(self, namespace: str) -> bool:
         """Return whether all LimitRanges of a namespace are known, as they are if the manifests create it."""
-        return self.is_complete("LimitRange") or ("", "Namespace", "", namespace) in self.by_identity
+        return self.is_complete("LimitRange") or self.creates_namespace(namespace)
 
     @cached_property
-    def _has_custom_resources(self) -> bool:
-        groups = {obj.group for obj in self.objects} - BUILT_IN_GROUPS
-        return "CustomResourceDefinition" in self._by_kind or any(not group.endswith(".k8s.io") for group in groups)
+    def creators(self) -> Creators:
+        return Creators(self.objects)
 
     @cached_property
     def custom_results(self) -> list[tuple[InputObject, CustomResult]]:
@@ -222,15 +241,20 @@ class CheckContext:
         return bool(self.select(namespace, selector)) or self.matches_other_pods(namespace, selector)
 
     def matches_other_pods(self, namespace: str, selector: Selector) -> bool:
-        """Return whether a pod matches that `select` omits: one of the cluster, or a malformed one."""
+        """Return whether a pod matches that `select` omits: of the cluster, of an operator, or a malformed one."""
         return bool(
             self.existing_pods.select(namespace, selector)
             or self._malformed_pods.select(namespace, _without_controller_labels(selector))
+            or self.select_derived(namespace, selector)
         )
+
+    def select_derived(self, namespace: str, selector: Selector) -> list[Workload]:
+        """Return the operators' workloads that a selector probably means. Not all of their labels are known."""
+        return [each for each in self.derived_workloads if each.namespace == namespace and _may_select(selector, each)]
 
     def may_match_later(self, namespace: str, selector: Selector) -> bool:
         """Return whether an unknown pod may match, or a known one after it gets another label."""
-        return not self.knows_all("Pod") or self.pods.missing_one_label(namespace, selector) is not None
+        return not self.knows_all("Pod", namespace) or self.pods.missing_one_label(namespace, selector) is not None
 
     def may_be_running(self, workload: Workload) -> bool:
         """Return whether the cluster may already have pods of the workload."""
@@ -246,11 +270,24 @@ class CheckContext:
         labels = self._namespace_labels
         return term.namespaces.union(name for name in labels if selects(term.namespace_selector, labels[name]))
 
+    def namespace_labels(self, namespace: str) -> dict[str, str]:
+        """Return the known labels of a namespace. A manifest does not remove those that others have set."""
+        stored, applied = (each.get(("", namespace), {}) for each in (self.existing("Namespace"), self._namespaces))
+        return {NAMESPACE_NAME: namespace, **_labels(stored), **_labels(applied)}
+
+    def known_requirements(self, namespace: str, selector: Selector) -> Selector:
+        """Return the part of a namespace selector that can be evaluated: without the Namespace, only its name."""
+        is_known = ("", namespace) in self._namespaces
+        return selector and tuple(each for each in selector if is_known or each.key == NAMESPACE_NAME)
+
+    @cached_property
+    def _namespaces(self) -> ByName:
+        return self.after_apply("Namespace")
+
     @cached_property
     def _namespace_labels(self) -> dict[str, dict[str, str]]:
-        objects = self.after_apply("Namespace")
         names = {*self.pods.namespaces, *self._malformed_pods.namespaces, *self.existing_pods.namespaces}
-        return {name: {NAMESPACE_NAME: name, **_labels(objects.get(("", name), {}))} for name in names}
+        return {name: self.namespace_labels(name) for name in names}
 
     @cached_property
     def cluster(self) -> Optional[Cluster]:
@@ -311,6 +348,12 @@ class CheckContext:
 
 def _labels(value: Object) -> dict[str, str]:
     return string_map(mapping(value.get("metadata")).get("labels"))
+
+
+def _may_select(selector: Selector, workload: Workload) -> bool:
+    known = tuple(each for each in selector or () if each.key in workload.labels)
+    is_meant = selector == EVERYTHING or known or any(workload.name in each.values for each in selector or ())
+    return bool(is_meant) and selects(known, workload.labels)
 
 
 def _without_controller_labels(selector: Selector) -> Selector:

@@ -40,6 +40,12 @@ CONTROLLER_LABELS = REVISION_KEYS | {
     "job-name",
     "pod-template-generation",
 }
+_INJECTION_KEYS = (
+    "consul.hashicorp.com/connect-inject",
+    "dapr.io/enabled",
+    "linkerd.io/inject",
+    "sidecar.istio.io/inject",
+)
 
 
 class InputObject:
@@ -110,6 +116,15 @@ class Workload:
     @property
     def has_ports(self) -> bool:
         return any(container.get("ports") for _path, container in self.containers)
+
+    @property
+    def gets_sidecars(self) -> bool:
+        """Whether the template asks a webhook for containers, whose ports are unknown."""
+        marks = {**string_map(self.ref.metadata.get("annotations")), **self.labels}
+        return any(marks.get(key) in ("enabled", "true") for key in _INJECTION_KEYS) or any(
+            container.get("image") == "auto"
+            for _path, container in self.containers  # Istio replaces it.
+        )
 
     @property
     def is_ordered(self) -> bool:

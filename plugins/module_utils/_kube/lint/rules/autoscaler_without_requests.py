@@ -18,7 +18,7 @@ from ...resources.resource_lists import REQUESTS, containers, init_containers, i
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.autoscalers import autoscalers
+from ..support.autoscalers import autoscalers, scaled_objects
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -26,7 +26,7 @@ def check(context: CheckContext) -> Diagnostics:
     copies: dict[WorkloadKey, list[Workload]] = {}
     for workload in context.workloads:
         copies.setdefault(workload.key, []).append(workload)
-    for obj, _minimum, _maximum, target in autoscalers(context):
+    for obj, target in (*((each.obj, each.target) for each in autoscalers(context)), *scaled_objects(context)):
         for field, resource, container in _utilization_metrics(obj) if target in copies else ():
             workload = copies[target][-1]
             names = [each.get("name") for copy in copies[target] for _path, each in copy.containers]
@@ -49,6 +49,9 @@ def check(context: CheckContext) -> Diagnostics:
 
 def _utilization_metrics(autoscaler: InputObject) -> Iterator[tuple[str, str, str]]:
     """Yield the field, resource and container (empty for all) of each metric with a utilization target."""
+    if autoscaler.kind == "ScaledObject":
+        yield from _utilization_triggers(autoscaler)
+        return
     if autoscaler.value.get("apiVersion") == "autoscaling/v1":
         yield "spec.targetCPUUtilizationPercentage", "cpu", ""
         return
@@ -60,6 +63,16 @@ def _utilization_metrics(autoscaler: InputObject) -> Iterator[tuple[str, str, st
             target = mapping(source.get("target"))
             if target.get("averageUtilization") is not None or source.get("targetAverageUtilization") is not None:
                 yield f"{path}.{kind}", text(source.get("name")), text(source.get("container"))
+
+
+def _utilization_triggers(scaled_object: InputObject) -> Iterator[tuple[str, str, str]]:
+    for path, trigger in indexed(scaled_object.spec, "triggers", "spec"):
+        settings = mapping(trigger.get("metadata"))
+        if trigger.get("type") in ("cpu", "memory") and "Utilization" in (
+            trigger.get("metricType"),
+            settings.get("type"),
+        ):
+            yield path, trigger["type"], text(settings.get("containerName"))
 
 
 def _without_request(context: CheckContext, workload: Workload, resource: str, container: str) -> list[str]:

@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 from ...api.findings import DEAD
-from ...api.objects import Object, mapping, text
+from ...api.objects import Object, fields_at, mapping, text
+from ...api.operators import ARGO, ROLLOUT, VPA
 from ...api.workloads import SCALABLE_KINDS, WORKLOADS, api_group
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.absence import unless_created
 from ..support.autoscalers import autoscalers
-from ..support.messages import did_you_mean, not_found, similar_name
+from ..support.messages import did_you_mean, misspelled_name, not_found, similar_name
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -24,13 +26,30 @@ def check(context: CheckContext) -> Diagnostics:
             field = "apiVersion" if kind in SCALABLE_KINDS else "kind"
             yield Diagnostic(obj, DEAD, f"spec.scaleTargetRef.{field}", message, fix)
             continue
-        if kind not in SCALABLE_KINDS or target in context.by_key or context.exists(*target):
+        group = api_group(mapping(obj.spec.get("scaleTargetRef")))
+        is_known_kind = kind in SCALABLE_KINDS or (group, kind) == (ARGO, ROLLOUT)
+        if not is_known_kind or target in context.by_key or context.exists(*target, group=group):
             continue
-        similar, certain = similar_name(name, context.names(kind, namespace)), context.knows_all(kind)
+        similar, certain = similar_name(name, context.names(kind, namespace)), context.is_complete(kind)
         if similar != name:  # Otherwise the target is malformed, which validation reports.
-            message = f"{not_found(*target, certain)}, so the autoscaler has no target{did_you_mean(similar)}"
+            message = f"{not_found(*target, certain)}{did_you_mean(similar)}; without it, the autoscaler has no target"
             fix = "correct spec.scaleTargetRef"
-            yield Diagnostic(obj, DEAD, "spec.scaleTargetRef.name", message, fix, note=not certain)
+            found = Diagnostic(obj, DEAD, "spec.scaleTargetRef.name", message, fix, note=not certain)
+            yield unless_created(context, found, *target)
+    yield from _check_container_policies(context)
+
+
+def _check_container_policies(context: CheckContext) -> Diagnostics:
+    for obj in context.of_kind("VerticalPodAutoscaler", VPA):
+        target = mapping(obj.spec.get("targetRef"))
+        workload = context.by_key.get((text(target.get("kind")), obj.namespace, text(target.get("name"))))
+        names = sorted(text(each.get("name")) for _path, each in workload.containers) if workload else []
+        for field, name in fields_at(obj.spec, "spec", "resourcePolicy.containerPolicies[].containerName"):
+            if names and name not in (*names, "*"):
+                typo = misspelled_name(text(name), names)
+                message = f"{workload} has no container {name}{did_you_mean(typo)}; without it, the policy is ignored"
+                fix = "correct the container name, unless a webhook injects this container"
+                yield Diagnostic(obj, DEAD, field, message, fix, note=not typo)
 
 
 def _scale_error(context: CheckContext, target: Object) -> str:

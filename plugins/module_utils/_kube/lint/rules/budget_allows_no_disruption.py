@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from ...api.findings import FRAGILE
 from ...api.objects import mapping
+from ...api.operators import ROLLOUT
 from ...api.workloads import SCALABLE_KINDS
 from ...scheduling.cluster.terms import pod_selector
 from ...scheduling.simulation.rollout_limits import scaled_value
@@ -14,6 +15,8 @@ from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.autoscalers import autoscalers_by_target, custom_scale_targets, replica_range
 from ..support.messages import plural
+
+SCALED = SCALABLE_KINDS | {ROLLOUT}
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -23,7 +26,9 @@ def check(context: CheckContext) -> Diagnostics:
         field = "minAvailable" if spec.get("maxUnavailable") is None else "maxUnavailable"
         selector = pod_selector(spec.get("selector"))
         workloads = context.select(namespace, selector)
-        if field not in spec or not workloads or any(each.kind not in SCALABLE_KINDS for each in workloads):
+        if field not in spec or not workloads or any(each.kind not in SCALED for each in workloads):
+            continue
+        if context.select_derived(namespace, selector):
             continue
         value, others = spec[field], len(context.existing_pods.select(namespace, selector))
         minimum, maximum = map(sum, zip(*(replica_range(each, autoscalers.get(each.key)) for each in workloads)))

@@ -9,7 +9,7 @@ from ...api.findings import DEAD
 from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.messages import no_pod_matches
+from ..support.messages import may_be_intended, no_pod_matches
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -23,7 +23,7 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(budget, DEAD, "spec.selector", "the budget has no selector, so it protects nothing", fix)
         elif selector is not None and not context.matches_any_pod(budget.namespace, selector):
             message = no_pod_matches(context, budget.namespace, selector, "the budget protects nothing")
-            note = context.may_match_later(budget.namespace, selector)
+            note = may_be_intended(context, budget.namespace, selector)
             yield Diagnostic(budget, DEAD, "spec.selector", message, fix, note)
 
 

@@ -8,19 +8,23 @@ from __future__ import annotations
 from ...api.findings import BLOCKED
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.absence import unless_created
 from ..support.claims import CLAIM, claim_references, claim_template_names
 from ..support.messages import not_found
 
 
 def check(context: CheckContext) -> Diagnostics:
     # A StatefulSet generates claims named <template>-<StatefulSet>-<ordinal>.
-    stateful_sets, certain = context.of_kind("StatefulSet"), context.knows_all(CLAIM)
+    stateful_sets, certain = context.of_kind("StatefulSet"), context.is_complete(CLAIM)
     generated = {(obj.namespace, f"{name}-{obj.name}") for obj in stateful_sets for name in claim_template_names(obj)}
     for workload, field, name in claim_references(context):
         namespace = workload.namespace
         if (namespace, name.rpartition("-")[0]) not in generated and not context.exists(CLAIM, namespace, name):
             message = f"{not_found(CLAIM, namespace, name, certain)}; without it, the pods stay Pending"
-            yield Diagnostic(workload, BLOCKED, field, message, "add the claim, or correct claimName", note=not certain)
+            found = Diagnostic(
+                workload, BLOCKED, field, message, "add the claim, or correct claimName", note=not certain
+            )
+            yield unless_created(context, found, CLAIM, namespace, name)
 
 
 RULE = Rule("claim-missing", scope=RELEASE, check=check)

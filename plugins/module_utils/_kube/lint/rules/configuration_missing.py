@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from ...api.findings import BLOCKED, FRAGILE
-from ...api.objects import mapping, text
+from ...api.objects import fields_at, mapping, text
+from ...api.operators import custom_kind
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -19,13 +21,14 @@ from ..support.messages import first_and_more, similar_name
 PUBLISHED = ("kube-root-ca.crt", "openshift-service-ca.crt")
 # With these annotations, a controller copies the object to other namespaces.
 COPIERS = ("kubed.appscode.com/", "reflector.v1.k8s.emberstack.com/", "replicator.v1.mittwald.de/")
+SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
 
 
 def check(context: CheckContext) -> Diagnostics:
     # Without a snapshot, check only the namespaces that the manifests create or configure.
     namespaces = {obj.name for obj in context.of_kind("Namespace")}
     namespaces.update(obj.namespace for kind in ("ConfigMap", "Secret") for obj in context.of_kind(kind))
-    generated = set(_generated_names(context))
+    generated = {*_generated_names(context), *_named_by_jobs(context)}
     objects = (obj for kind in ("ConfigMap", "Secret") for obj in context.of_kind(kind, ""))
     elsewhere = {(obj.kind, obj.name): obj.namespace for obj in objects if not _is_copied(obj)}
     users: dict[tuple[str, str, str], dict[str, tuple[Workload, str]]] = {}
@@ -37,18 +40,21 @@ def check(context: CheckContext) -> Diagnostics:
         if name in PUBLISHED or (namespace, name) in generated or context.exists(kind, namespace, name):
             continue
         other = elsewhere.get((kind, name))
-        if other or namespace in namespaces or context.is_complete(kind):
+        if other or namespace in namespaces or context.names(kind, namespace) or context.is_complete(kind):
             (workload, field), *dummy = workloads.values()
             effect = f"without it, {first_and_more([*workloads])} cannot start"
-            message = f"{kind} {name} is not in the manifests; {effect}"
+            message = f"{kind} {name} is not in the manifests"
             fix = "add the object, correct the name, or set optional: true"
             similar = similar_name(name, context.names(kind, namespace), cutoff=0.75)
             if other:
                 message = f"{kind} {name} is in namespace {other}, not in {namespace}; {effect}"
                 yield Diagnostic(workload, FRAGILE, field, message, f"add the object to namespace {namespace}")
             elif similar and (kind, namespace, similar) not in users:
-                yield Diagnostic(workload, FRAGILE, field, f"{message}; no pod requires {kind} {similar}", fix)
+                yield Diagnostic(
+                    workload, FRAGILE, field, f"{message}; {effect}; no pod requires {kind} {similar}", fix
+                )
             else:
+                message += f", so the cluster, a hook or an operator must supply it for {first_and_more([*workloads])}"
                 yield Diagnostic(workload, BLOCKED, field, message, fix, note=True)
 
 
@@ -57,11 +63,21 @@ def _is_copied(obj: InputObject) -> bool:
 
 
 def _generated_names(context: CheckContext) -> Iterator[tuple[str, str]]:
-    """Yield the namespace and name of what operators may create, such as the Secret of a Certificate."""
+    """Yield the namespace and name of what unknown operators, and OpenShift for a Service, probably create."""
     for obj in context.objects:
-        if not obj.is_built_in:
+        if name := mapping(obj.metadata.get("annotations")).get(SERVING_CERTIFICATE):
+            yield obj.namespace, text(name)
+        if not obj.is_built_in and not custom_kind(obj.group, obj.kind):
             for name in (obj.name, obj.spec.get("secretName"), mapping(obj.spec.get("target")).get("name")):
                 yield obj.namespace, text(name)
+
+
+def _named_by_jobs(context: CheckContext) -> Iterator[tuple[str, str]]:
+    """Yield the namespace and each word in the settings of a Job, which probably writes an object that it names."""
+    for job in (each for each in context.workloads if each.is_job):
+        for path, container in job.containers:
+            for _field, value in fields_at(container, path, "args[]", "command[]", "env[].value"):
+                yield from ((job.namespace, word) for word in re.findall(r"[a-z0-9][a-z0-9.-]*", text(value)))
 
 
 RULE = Rule("configuration-missing", scope=RELEASE, check=check)

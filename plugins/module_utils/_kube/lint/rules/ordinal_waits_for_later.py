@@ -24,7 +24,9 @@ def check(context: CheckContext) -> Diagnostics:
             if later and not any(_matches_other_pod(context, workload, each, selector) for each in namespaces):
                 message = f"the first pod requires affinity to {later}, which is created only after the first is ready"
                 fix = "set spec.podManagementPolicy to Parallel, or select a pod that starts earlier"
-                yield Diagnostic(workload, BLOCKED, term.field, message, fix, note=not context.knows_all("Pod"))
+                yield Diagnostic(
+                    workload, BLOCKED, term.field, message, fix, note=not context.knows_all("Pod", workload.namespace)
+                )
 
 
 def _later_pod(workload: Workload, selector: Selector) -> str:

@@ -5,17 +5,18 @@
 
 from __future__ import annotations
 
-from ...api.findings import BLOCKED
+from ...api.findings import BLOCKED, FRAGILE
 from ...api.objects import text
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.messages import not_found
+from ..support.absence import unless_created
+from ..support.messages import did_you_mean, misspelled_name, not_found
 from ..support.rollouts import rejected_pods
 
 
 def check(context: CheckContext) -> Diagnostics:
-    kind, certain = "ServiceAccount", context.knows_all("ServiceAccount")
+    kind, certain = "ServiceAccount", context.is_complete("ServiceAccount")
     # Without a snapshot, check only the namespaces in which the manifests create accounts, as most charts do.
     namespaces = {obj.namespace for obj in context.of_kind(kind)}
     users: dict[tuple[str, str], list[Workload]] = {}
@@ -26,12 +27,14 @@ def check(context: CheckContext) -> Diagnostics:
     for (namespace, name), workloads in users.items():
         if not context.exists(kind, namespace, name):
             workload = min(workloads, key=lambda each: context.updates.keeps_pods(each.ref))
-            message = f"{not_found(kind, namespace, name, certain)}; without it, the API server rejects the pods"
+            hint = did_you_mean(misspelled_name(name, context.names(kind, namespace)))
+            message = f"{not_found(kind, namespace, name, certain)}{hint}; without it, the API server rejects the pods"
             fix = "add the ServiceAccount, or correct serviceAccountName"
-            yield rejected_pods(
-                context,
-                Diagnostic(workload, BLOCKED, workload.field("serviceAccountName"), message, fix, note=not certain),
+            certainty = FRAGILE if hint and not certain else BLOCKED
+            found = Diagnostic(
+                workload, certainty, workload.field("serviceAccountName"), message, fix, not (certain or hint)
             )
+            yield unless_created(context, rejected_pods(context, found), kind, namespace, name)
 
 
 RULE = Rule("service-account-missing", scope=RELEASE, check=check)

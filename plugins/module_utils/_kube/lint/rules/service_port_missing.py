@@ -22,7 +22,7 @@ def check(context: CheckContext) -> Diagnostics:
     for service, selector in service_selectors(context):
         query = service.namespace, selector
         workloads = context.select(*query)
-        if workloads and not context.matches_other_pods(*query):
+        if workloads and not context.matches_other_pods(*query) and not any(each.gets_sidecars for each in workloads):
             if query not in known:
                 known[query] = {port for each in workloads for port in declared_ports(each.spec)}
             yield from _names(context, service, workloads, known[query])
@@ -31,12 +31,17 @@ def check(context: CheckContext) -> Diagnostics:
 
 def _names(context: CheckContext, service: InputObject, workloads: list[Workload], declared: set[Port]) -> Diagnostics:
     with_sidecars = context.gates.has("services find named ports of sidecars")
-    for field, port in target_ports(service.spec):
+    targets = dict(target_ports(service.spec))
+    # A headless Service forwards nothing, so one working port gives it all its DNS records except that of this port.
+    is_harmless = service.spec.get("clusterIP") == "None" and not declared.isdisjoint(targets.values())
+    for field, port in targets.items():
         if not isinstance(port.key, str) or port.key.isdigit():
             continue
         if port not in declared:
             message = f"no container of {first_and_more(workloads)} has a {port.protocol} port named {port.key}"
-            yield Diagnostic(service, DEAD, field, f"{message} (named ports: {_listed(declared, str)})", FIX)
+            yield Diagnostic(
+                service, DEAD, field, f"{message} (named ports: {_listed(declared, str)})", FIX, is_harmless
+            )
         elif not any(port in declared_ports(each.spec, with_sidecars) for each in workloads):
             message = f"the port {port.key} belongs to a sidecar, whose port names Services ignore before 1.33"
             yield Diagnostic(service, DEAD, field, message, "set targetPort to the number of the port")

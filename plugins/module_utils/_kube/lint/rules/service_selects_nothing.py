@@ -11,7 +11,7 @@ from ...api.selectors import selector_text, selects
 from ..framework.context import CheckContext
 from ..framework.objects import name_of
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.messages import no_pod_matches
+from ..support.messages import may_be_intended, no_pod_matches
 from ..support.selectors import kept_service_selectors, service_selectors
 
 
@@ -20,8 +20,9 @@ def check(context: CheckContext) -> Diagnostics:
         if not context.matches_any_pod(service.namespace, selector):
             message = no_pod_matches(context, service.namespace, selector, "the Service has no endpoints")
             fix = "set spec.selector to labels of the pod template"
-            note = context.may_match_later(service.namespace, selector)
-            yield Diagnostic(service, DEAD, "spec.selector", message, fix, note)
+            yield Diagnostic(
+                service, DEAD, "spec.selector", message, fix, may_be_intended(context, service.namespace, selector)
+            )
     yield from _abandoned_services(context)
 
 

@@ -6,18 +6,20 @@
 from __future__ import annotations
 
 from ...api.findings import DEAD
+from ...api.objects import field_at
 from ...api.workloads import WorkloadKey
 from ...scheduling.cluster.terms import pod_selector
 from ...scheduling.cluster.updates import AUTOSCALER, scale_target
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.autoscalers import autoscalers
+from ..support.autoscalers import autoscalers, scaled_objects
 
 
 def check(context: CheckContext) -> Diagnostics:
     names: dict[WorkloadKey, set[str]] = {}
     for (namespace, name), value in context.after_apply(AUTOSCALER, "autoscaling").items():
         names.setdefault(scale_target(value, namespace), set()).add(name)
+    yield from _check_scaled_objects(context, names)
     reported = set()
     for obj, _minimum, _maximum, (kind, namespace, name) in autoscalers(context):
         if others := sorted(names.get((kind, namespace, name), set()) - {obj.name}):
@@ -34,6 +36,19 @@ def check(context: CheckContext) -> Diagnostics:
                 cause = f"the selector of {workload} also matches the pods of {other}, which has its own autoscaler"
                 message = f"{cause}, so neither scales (AmbiguousSelector)"
                 yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, "give the workloads distinct selectors")
+
+
+def _check_scaled_objects(context: CheckContext, names: dict[WorkloadKey, set[str]]) -> Diagnostics:
+    """KEDA's webhook rejects these (KEDA 2.x `apis/keda/v1alpha1/scaledobject_webhook.go`)."""
+    first: dict[WorkloadKey, str] = {}
+    for obj, target in scaled_objects(context):
+        own = field_at(obj.spec, "advanced.horizontalPodAutoscalerConfig.name") or f"keda-hpa-{obj.name}"
+        others = [f"{AUTOSCALER} {name}" for name in sorted(names.get(target, ())) if name != own]
+        if first.setdefault(target, obj.name) != obj.name:
+            others.append(f"{obj.kind} {first[target]}")
+        if others:
+            message = f"{target[0]} {target[2]} is also the target of {others[0]}, so KEDA rejects the {obj.kind}"
+            yield Diagnostic(obj, DEAD, "spec.scaleTargetRef", message, f"keep only one {obj.kind}, with all triggers")
 
 
 def _are_alternatives(context: CheckContext, target: WorkloadKey, names: set[str]) -> bool:

@@ -8,8 +8,13 @@ from __future__ import annotations
 from ...api.findings import DEAD
 from ...api.objects import text
 from ..framework.context import CheckContext
+from ..framework.objects import Term
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.deprecated_labels import DEPRECATED_LABELS
 from ..support.messages import did_you_mean, similar_name
+
+# Portable manifests prefer to spread over these, which is harmless in a cluster without them.
+STANDARD_KEYS = ("topology.kubernetes.io/region", "topology.kubernetes.io/zone")
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -18,15 +23,22 @@ def check(context: CheckContext) -> Diagnostics:
     labels = sorted({label for node in context.cluster.nodes for label in node.labels})
     for workload in context.workloads_with("affinity", "topologySpreadConstraints"):
         # Required affinity and DoNotSchedule make the pod unschedulable, which the scheduler reports.
-        terms = [(term.field, term.value) for term in workload.pod_terms("podAffinity") if not term.required]
-        terms += [(term.field, term.value) for term in workload.pod_terms("podAntiAffinity")]
+        terms = [term for term in workload.pod_terms("podAffinity") if not term.required]
+        terms += workload.pod_terms("podAntiAffinity")
         spread = workload.indexed("topologySpreadConstraints")
-        terms += [(path, each) for path, each in spread if each.get("whenUnsatisfiable") == "ScheduleAnyway"]
-        for path, term in terms:
-            if (key := text(term.get("topologyKey"))) and not context.cluster.having(key):
+        terms += [Term(path, each, False) for path, each in spread if each.get("whenUnsatisfiable") == "ScheduleAnyway"]
+        for path, term, required in terms:
+            key = text(term.get("topologyKey"))
+            if key and key not in DEPRECATED_LABELS and not context.cluster.having(key):  # See retired-label.
                 hint = did_you_mean(similar_name(key, labels, cutoff=0.8))
                 message = f"no node has the label {key}, so the constraint has no effect{hint}"
-                yield Diagnostic(workload, DEAD, f"{path}.topologyKey", message, "set topologyKey to a node label")
+                is_portable = key in STANDARD_KEYS and not required
+                fix = (
+                    "label the nodes if they are in several zones or regions"
+                    if is_portable
+                    else "set topologyKey to a node label"
+                )
+                yield Diagnostic(workload, DEAD, f"{path}.topologyKey", message, fix, note=is_portable)
 
 
 RULE = Rule("topology-key-without-node", scope=RELEASE, check=check)

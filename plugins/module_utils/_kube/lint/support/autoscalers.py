@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import NamedTuple, Optional
 
 from ...api.objects import int_or_default
+from ...api.operators import KEDA
 from ...api.workloads import WorkloadKey
 from ...scheduling.cluster.updates import scale_target
 from ..framework.context import CheckContext
@@ -34,6 +35,13 @@ def autoscalers(context: CheckContext) -> Iterator[Autoscaler]:
 def autoscalers_by_target(context: CheckContext) -> dict[WorkloadKey, Autoscaler]:
     """Return the last autoscaler of each workload."""
     return {autoscaler.target: autoscaler for autoscaler in autoscalers(context)}
+
+
+def scaled_objects(context: CheckContext) -> Iterator[tuple[InputObject, WorkloadKey]]:
+    """Yield KEDA's ScaledObjects with their targets. KEDA creates a HorizontalPodAutoscaler for each."""
+    for obj in context.of_kind("ScaledObject", KEDA):
+        kind, namespace, name = scale_target(obj.value, obj.namespace)
+        yield obj, (kind or "Deployment", namespace, name)
 
 
 def custom_scale_targets(context: CheckContext) -> set[tuple[str, str]]:

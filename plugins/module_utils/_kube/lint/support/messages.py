@@ -15,6 +15,8 @@ from ..framework.context import CheckContext
 # These limits keep the cost of a hint independent of the size of the input.
 _MAX_NAMESPACES = 20
 _NEIGHBORS = 2
+_MAX_CANDIDATES = 50
+_MIN_TYPO_LENGTH = 3
 
 
 def plural(count: int, noun: str) -> str:
@@ -45,10 +47,46 @@ def similar_name(name: str, sorted_names: Sequence[str], cutoff: float = 0.6) ->
     return next(iter(get_close_matches(name, neighbors, n=1, cutoff=cutoff)), "")
 
 
+def misspelled_name(name: str, sorted_names: Sequence[str]) -> str:
+    """Return the name that differs only by a typing error, or an empty string. Names that differ in digits do not."""
+    index = bisect(sorted_names, name)
+    candidates = sorted_names[max(0, index - _MAX_CANDIDATES) : index + _MAX_CANDIDATES]
+    return next((each for each in candidates if _is_typo(name, each)), "")
+
+
+def _is_typo(one: str, other: str) -> bool:
+    """One character is added, removed or replaced, or two adjacent ones are swapped."""
+    if min(len(one), len(other)) < _MIN_TYPO_LENGTH or abs(len(one) - len(other)) > 1:
+        return False
+    start = next((index for index, pair in enumerate(zip(one, other)) if pair[0] != pair[1]), min(len(one), len(other)))
+    left, right = one[start:], other[start:]
+    is_swap = left[:2] == right[1::-1] and left[2:] == right[2:]
+    is_edit = is_swap or left[1:] in (right[1:], right) or left == right[1:]
+    return one != other and is_edit and not (left[:1] + right[:1]).isdigit()
+
+
+def misspelled_label(context: CheckContext, namespace: str, selector: Selector) -> bool:
+    """Return whether a workload matches the selector except for a typing error in one value."""
+    for requirement in selector or ():
+        rest = tuple(each for each in selector or () if each is not requirement)
+        values = context.pods.values(namespace, rest, requirement.key)[0]
+        if any(misspelled_name(value, values) for value in requirement.values):
+            return True
+    return False
+
+
+def may_be_intended(context: CheckContext, namespace: str, selector: Selector) -> bool:
+    """Return whether a selector without matches may get some later, and has no likely typing error."""
+    return context.may_match_later(namespace, selector) and not misspelled_label(context, namespace, selector)
+
+
 def no_pod_matches(context: CheckContext, namespace: str, selector: Selector, effect: str) -> str:
     """Return the message for a selector without matches. It names the workload that comes closest."""
     hint = _closest_workload(context, namespace, selector)
-    return f"no pod matches {selector_text(selector) or 'the empty selector'}, so {effect}{hint}"
+    labels = selector_text(selector) or "the empty selector"
+    if context.may_match_later(namespace, selector):
+        return f"no known pod matches {labels}; without one, {effect}{hint}"
+    return f"no pod matches {labels}, so {effect}{hint}"
 
 
 def _closest_workload(context: CheckContext, namespace: str, selector: Selector) -> str:
@@ -57,6 +95,7 @@ def _closest_workload(context: CheckContext, namespace: str, selector: Selector)
         values, workloads = context.pods.values(namespace, rest, requirement.key)
         for value in requirement.values:
             similar = values[0] if rest and len(values) == 1 else similar_name(value, values)
+            similar = misspelled_name(value, values) or similar
             if similar and similar != value:
                 return f"; {workloads[similar]} has {requirement.key}={similar}"
     if missing := context.pods.missing_one_label(namespace, selector):

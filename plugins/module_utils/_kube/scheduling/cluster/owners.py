@@ -9,6 +9,8 @@ import re
 from collections.abc import Iterable, Iterator
 
 from ...api.objects import Object, mapping, mappings, text
+from ...api.operator_pods import operated_by
+from ...api.operators import ROLLOUT, ROLLOUT_HASH
 from ...api.workloads import WorkloadKey
 from .snapshot import Snapshot
 
@@ -21,19 +23,23 @@ def without_replaced_pods(snapshot: Snapshot, workloads: Iterable[Object], names
 
 
 def owners_of(pod: Object) -> Iterator[WorkloadKey]:
-    """Yield kind, namespace and name of the pod's controller, and of the Deployment or CronJob above it.
+    """Yield kind, namespace and name of the pod's controller, and of the workload or custom resource above it.
 
     A ReplicaSet is named `<deployment>-<template hash>`, and a Job `<cronjob>-<minute>`
     (pkg/controller/deployment/sync.go, pkg/controller/cronjob/utils.go, 1.28 - 1.37).
     """
     metadata = mapping(pod.get("metadata"))
     namespace = text(metadata.get("namespace")) or "default"
-    template_hash = text(mapping(metadata.get("labels")).get("pod-template-hash"))
+    labels = mapping(metadata.get("labels"))
+    template_hash = text(labels.get("pod-template-hash"))
     for owner in mappings(metadata.get("ownerReferences")):
         if owner.get("controller") is True:
             kind, name = text(owner.get("kind")), text(owner.get("name"))
             yield kind, namespace, name
             if kind == "ReplicaSet" and template_hash and name.endswith(f"-{template_hash}"):
                 yield "Deployment", namespace, name.removesuffix(f"-{template_hash}")
+            elif kind == "ReplicaSet" and ROLLOUT_HASH in labels:
+                yield ROLLOUT, namespace, name.removesuffix(f"-{labels[ROLLOUT_HASH]}")
             elif kind == "Job" and (match := re.fullmatch(r"(.+)-\d+", name)):
                 yield "CronJob", namespace, match[1]
+    yield from ((kind, namespace, name) for kind, name in operated_by(labels))

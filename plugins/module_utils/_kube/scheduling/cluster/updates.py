@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from ...api.objects import Object, field_at, int_or_default, integer, items, mapping, mappings, text
+from ...api.operators import ROLLOUT
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.selectors import parse_int64
 from ...api.snapshot_fields import CHECKSUMS, prune_object, template_checksums
@@ -47,7 +48,7 @@ class Updates:
         """
         if template.key in self._finished and not is_recreated(template.owner):
             return template._replace(replicas=0)
-        if template.kind not in SCALABLE_KINDS:
+        if template.kind not in SCALABLE_KINDS and template.kind != ROLLOUT:
             return template
         replicas = integer(mapping(template.owner.get("spec")).get("replicas"))
         if replicas is None:

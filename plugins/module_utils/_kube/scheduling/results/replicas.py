@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from ...api.objects import NO_EXECUTE, NO_SCHEDULE, int_or_default, mapping, mappings, string_map, text
+from ...api.operators import ROLLOUT, ROLLOUT_HASH
 from ...api.selectors import EVERYTHING, Selector, selector_from_labels
 from ...api.workloads import PodTemplateRef
 from ..cluster.cache import Cluster
@@ -33,6 +34,7 @@ POD_TEMPLATE_HASH = "pod-template-hash"
 REVISION_LABELS = {
     "DaemonSet": ("controller-revision-hash",),
     "Deployment": (POD_TEMPLATE_HASH,),
+    ROLLOUT: (ROLLOUT_HASH,),
     "StatefulSet": ("controller-revision-hash",),
 }
 NEW_REVISION, OLD_REVISION = "new", "old"  # in place of the hashes, which are not known in advance

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple, Optional
 
 from ...api.objects import Object, field_at, mapping, text
+from ...api.operators import custom_kind
 from ...api.scopes import CLUSTER_SCOPED
 from ...api.versions import FeatureGates
 from ...api.workloads import api_group
@@ -57,7 +58,11 @@ class Catalog:
     def is_cluster_scoped(self, manifest: Object) -> bool:
         """Return whether the API server ignores the namespace of an object of any kind."""
         crd = self.crd_of(manifest)
-        return field_at(crd, "spec.scope") == "Cluster" if crd else text(manifest.get("kind")) in CLUSTER_SCOPED
+        if crd:
+            return bool(field_at(crd, "spec.scope") == "Cluster")
+        kind = text(manifest.get("kind"))
+        known = custom_kind(api_group(manifest), kind)
+        return known.is_cluster_scoped if known else kind in CLUSTER_SCOPED
 
     def check(self, manifest: Object) -> Optional[CustomResult]:
         """Return the cached result for a CRD or a custom resource; None for other objects, or without a schema."""

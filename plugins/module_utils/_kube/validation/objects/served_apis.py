@@ -92,6 +92,11 @@ def is_built_in_group(group: str) -> bool:
     return group in _GROUPS or "." not in group
 
 
+def built_in_kinds() -> set[tuple[str, str]]:
+    """Return the API group and the name of each kind that any supported version serves."""
+    return {(version.rpartition("/")[0], kind) for version, kind in _SINCE}
+
+
 def is_built_in(version: str, kind: str, gates: FeatureGates) -> bool:
     """Return whether this Kubernetes version has the kind in this API version, enabled or not."""
     since = _SINCE.get((version, kind))

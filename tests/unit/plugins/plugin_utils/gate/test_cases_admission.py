@@ -40,7 +40,7 @@ def test_gh2_06_a_cluster_scoped_resource_needs_no_namespace():
     assert ([], {}) == (rows(result), result.skipped_kinds)
 
 
-@pytest.mark.parametrize(("scope", "expected"), [("Cluster", []), ("Namespaced", ["error"]), (None, ["note"])])
+@pytest.mark.parametrize(("scope", "expected"), [("Cluster", []), ("Namespaced", ["error"]), (None, ["note", "note"])])
 def test_gh2_06_the_scope_comes_from_the_cluster(scope, expected):
     crds = [{**CRD, "spec": {**CRD["spec"], "scope": scope}}] if scope else []
 

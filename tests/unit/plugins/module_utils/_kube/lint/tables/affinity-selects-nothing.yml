@@ -15,7 +15,7 @@
       certainty: blocked
       object: Pod default/web
       field: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: no pod matches app=cache, so no node satisfies the affinity
+      message: no known pod matches app=cache; without one, no node satisfies the affinity
       fix: correct the term's labelSelector or namespaces, or remove the term
 - case: required and preferred affinity to a pod that is not in the cluster
   input:
@@ -62,7 +62,9 @@
       certainty: blocked
       object: Pod default/web
       field: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
-      message: no pod matches app=web, so no node satisfies the affinity; Pod web matches, but is in namespace default
+      message: >-
+        no known pod matches app=web; without one, no node satisfies the affinity; Pod web matches, but is in
+        namespace default
       fix: correct the term's labelSelector or namespaces, or remove the term
 - case: affinity to the pod itself, to another pod of the input, and by namespaceSelector
   input:

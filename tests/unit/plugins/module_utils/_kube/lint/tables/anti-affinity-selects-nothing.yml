@@ -22,8 +22,10 @@
     - severity: note
       certainty: dead
       object: Deployment default/web
-      field: spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm
-      message: no pod matches app in (webs), so the anti-affinity has no effect; Deployment web has app=web
+      field: >-
+        spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm
+      message: >-
+        no known pod matches app in (webs); without one, the anti-affinity has no effect; Deployment web has app=web
       fix: correct the term's labelSelector or namespaces; to separate replicas, use the pod's labels
 - case: the pod's labels, with the revision hash, and unknown other revisions
   input:

@@ -152,3 +152,26 @@
       field: spec.metrics[0].containerResource
       message: the metric refers to container app, which Deployment web does not have
       fix: correct the container name, unless a webhook injects this container
+- case: a trigger of KEDA
+  input:
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: i}]}}
+    - apiVersion: keda.sh/v1alpha1
+      kind: ScaledObject
+      metadata: {name: web}
+      spec:
+        scaleTargetRef: {name: web}
+        triggers: [{type: cpu, metricType: Utilization}, {type: memory, metricType: AverageValue}]
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [LimitRange]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ScaledObject default/web
+      field: spec.triggers[0]
+      message: 'the autoscaler cannot compute the utilization: missing request for cpu in container c of Deployment web'
+      fix: set the request in every container, or target an averageValue

@@ -21,7 +21,8 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.scaleTargetRef.name
-      message: Deployment default/wbe is not in the manifests, so the autoscaler has no target (did you mean "web"?)
+      message: >-
+        Deployment default/wbe is not in the manifests (did you mean "web"?); without it, the autoscaler has no target
       fix: correct spec.scaleTargetRef
 - case: the cluster does not have it either
   input:
@@ -40,7 +41,7 @@
       certainty: dead
       object: HorizontalPodAutoscaler default/web
       field: spec.scaleTargetRef.name
-      message: Deployment default/web does not exist, so the autoscaler has no target
+      message: Deployment default/web does not exist; without it, the autoscaler has no target
       fix: correct spec.scaleTargetRef
 - case: a workload of the input, and a custom kind
   input:
@@ -68,3 +69,22 @@
         selector: {matchLabels: {app: web}}
         template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c}]}}
   expected: []
+- case: a container policy of a VerticalPodAutoscaler
+  input:
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec: {template: {spec: {containers: [{name: server, image: i}]}}}
+    - apiVersion: autoscaling.k8s.io/v1
+      kind: VerticalPodAutoscaler
+      metadata: {name: web}
+      spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: [{containerName: sever}, {containerName: '*'}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: VerticalPodAutoscaler default/web
+      field: spec.resourcePolicy.containerPolicies[0].containerName
+      message: Deployment web has no container sever (did you mean "server"?); without it, the policy is ignored
+      fix: correct the container name, unless a webhook injects this container

@@ -24,7 +24,7 @@
       spec: {defaultBackend: {service: {name: wbe, port: {number: 80}}}}
     - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
   expected:
-    - severity: note
+    - severity: warning
       certainty: dead
       object: Ingress default/shop
       field: spec.defaultBackend.service.name
@@ -56,3 +56,18 @@
       metadata: {name: web}
       spec: {selector: {app: web}, ports: [{port: 80, name: http}]}
   expected: []
+- case: a route to a Service that the cluster lacks
+  input:
+    - apiVersion: gateway.networking.k8s.io/v1
+      kind: HTTPRoute
+      metadata: {name: web, namespace: shop}
+      spec: {rules: [{backendRefs: [{name: api, port: 80}, {name: old, port: 80, weight: 0}]}]}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Service]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: HTTPRoute shop/web
+      field: spec.rules[0].backendRefs[0].name
+      message: Service shop/api does not exist; without it, requests fail
+      fix: add the Service, or correct the name

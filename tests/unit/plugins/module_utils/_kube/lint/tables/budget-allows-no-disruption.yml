@@ -153,3 +153,23 @@
         selector: {matchLabels: {app: daemon}}
         template: {metadata: {labels: {app: daemon}}, spec: {containers: [{name: c}]}}
   expected: []
+- case: an Argo Rollout
+  input:
+    - apiVersion: argoproj.io/v1alpha1
+      kind: Rollout
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: i}]}}
+        replicas: 2
+    - apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: web}
+      spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: PodDisruptionBudget default/web
+      field: spec.minAvailable
+      message: minAvailable 2 allows no eviction with 2 pods of Rollout web, so node drains hang
+      fix: 'use maxUnavailable: 1, or add a replica'

@@ -17,7 +17,7 @@
       certainty: dead
       object: PodDisruptionBudget default/web
       field: spec.selector
-      message: no pod matches app=website, so the budget protects nothing; Deployment web has app=web
+      message: no known pod matches app=website; without one, the budget protects nothing; Deployment web has app=web
       fix: set spec.selector to labels of the pod template
 - case: no selector at all
   input:

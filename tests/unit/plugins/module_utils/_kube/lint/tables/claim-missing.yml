@@ -40,11 +40,13 @@
   cluster:
     - {kind: PersistentVolumeClaimList, apiVersion: v1, items: []}
   expected:
-    - severity: note
-      certainty: blocked
+    - severity: warning
+      certainty: fragile
       object: Pod default/web
       field: spec.volumes[0].persistentVolumeClaim.claimName
-      message: PersistentVolumeClaim default/data is not in the manifests; without it, the pods stay Pending
+      message: >-
+        PersistentVolumeClaim default/data does not exist; without it, the pods stay Pending; Cluster data may create
+        it
       fix: add the claim, or correct claimName
 - case: a claim of the input, of the cluster, and of a volumeClaimTemplate, also if another pod uses it
   input:

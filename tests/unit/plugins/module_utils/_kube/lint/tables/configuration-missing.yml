@@ -25,50 +25,52 @@
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[0].configMap.name
-      message: ConfigMap e is not in the manifests; without it, Pod web cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: ConfigMap e is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[1].secret.secretName
-      message: Secret f is not in the manifests; without it, Pod web cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: Secret f is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[2].projected.sources[0].configMap.name
-      message: ConfigMap g is not in the manifests; without it, Pod web cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: ConfigMap g is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[2].projected.sources[1].secret.name
-      message: Secret h is not in the manifests; without it, Pod web cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: Secret h is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].envFrom[0].configMapRef.name
-      message: ConfigMap a is not in the manifests; without it, Pod web and 1 more cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: >-
+        ConfigMap a is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web and 1
+        more
+      fix: 'add the object, correct the name, or set optional: true'
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].envFrom[1].secretRef.name
-      message: Secret b is not in the manifests; without it, Pod web cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: Secret b is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].env[0].valueFrom.configMapKeyRef.name
-      message: ConfigMap c is not in the manifests; without it, Pod web cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: ConfigMap c is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].env[1].valueFrom.secretKeyRef.name
-      message: Secret d is not in the manifests; without it, Pod web cannot start
-      fix: "add the object, correct the name, or set optional: true"
+      message: Secret d is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'
 - case: in the input, in the cluster, optional, published everywhere, issued for a Certificate, and an unknown namespace
   input:
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a}}
@@ -89,3 +91,37 @@
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: b}}
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a, namespace: shop}}
   expected: []
+- case: a misspelled Secret of an operator
+  input:
+    - {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: orders}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec:
+        containers:
+          - {name: c, image: i, envFrom: [{secretRef: {name: order-app}}, {secretRef: {name: orders-superuser}}]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Pod default/web
+      field: spec.containers[0].envFrom[0].secretRef.name
+      message: >-
+        Secret order-app is not in the manifests; without it, Pod web cannot start; no pod requires Secret orders-app
+      fix: 'add the object, correct the name, or set optional: true'
+- case: an ExternalSecret with a target does not create its own name
+  input:
+    - apiVersion: external-secrets.io/v1
+      kind: ExternalSecret
+      metadata: {name: web}
+      spec: {target: {name: credentials}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, envFrom: [{secretRef: {name: web}}, {secretRef: {name: credentials}}]}]}
+  expected:
+    - severity: note
+      certainty: blocked
+      object: Pod default/web
+      field: spec.containers[0].envFrom[0].secretRef.name
+      message: Secret web is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
+      fix: 'add the object, correct the name, or set optional: true'

@@ -61,3 +61,49 @@
   cluster:
     - {kind: Service, apiVersion: v1, metadata: {name: old}, spec: {}}
   expected: []
+- case: a chart with other Services never uses the name
+  input:
+    - apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db}
+      spec:
+        selector: {matchLabels: {app: db}}
+        template: {metadata: {labels: {app: db}}, spec: {containers: [{name: c, image: i}]}}
+        serviceName: peers
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Service]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: StatefulSet default/db
+      field: spec.serviceName
+      message: Service default/peers does not exist; the pods need it for DNS names
+      fix: 'add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName'
+- case: a chart uses the name to reach a pod
+  input:
+    - apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db}
+      spec:
+        selector: {matchLabels: {app: db}}
+        template:
+          metadata: {labels: {app: db}}
+          spec: {containers: [{name: c, image: i, args: ['--join=db-0.peers:7000']}]}
+        serviceName: peers
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Service]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: StatefulSet default/db
+      field: spec.serviceName
+      message: Service default/peers does not exist; the pods need it for DNS names
+      fix: 'add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName'

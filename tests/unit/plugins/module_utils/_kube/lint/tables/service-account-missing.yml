@@ -5,11 +5,13 @@
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], serviceAccountName: wbe}}
     - {kind: Pod, apiVersion: v1, metadata: {name: web-2}, spec: {containers: [{name: c}], serviceAccountName: wbe}}
   expected:
-    - severity: note
-      certainty: blocked
+    - severity: warning
+      certainty: fragile
       object: Pod default/web
       field: spec.serviceAccountName
-      message: ServiceAccount default/wbe is not in the manifests; without it, the API server rejects the pods
+      message: >-
+        ServiceAccount default/wbe is not in the manifests (did you mean "web"?); without it, the API server rejects
+        the pods
       fix: add the ServiceAccount, or correct serviceAccountName
 - case: the cluster's accounts are known
   input:
@@ -33,4 +35,48 @@
       apiVersion: v1
       metadata: {name: web, namespace: shop}
       spec: {containers: [{name: c}], serviceAccountName: shop}
+  expected: []
+- case: an unknown operator may create it
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i}], serviceAccountName: db}
+    - {apiVersion: example.com/v1, kind: Database, metadata: {name: orders}}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [ServiceAccount]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Pod default/web
+      field: spec.serviceAccountName
+      message: >-
+        ServiceAccount default/db does not exist; without it, the API server rejects the pods; Database orders may
+        create it
+      fix: add the ServiceAccount, or correct serviceAccountName
+- case: an operator in another namespace does not
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i}], serviceAccountName: db}
+    - {apiVersion: example.com/v1, kind: Database, metadata: {name: orders, namespace: other}}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [ServiceAccount]}
+  expected:
+    - severity: error
+      certainty: blocked
+      object: Pod default/web
+      field: spec.serviceAccountName
+      message: ServiceAccount default/db does not exist; without it, the API server rejects the pods
+      fix: add the ServiceAccount, or correct serviceAccountName
+- case: a known operator creates it
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i}], serviceAccountName: db}
+    - {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [ServiceAccount]}
   expected: []

@@ -92,3 +92,20 @@
       metadata: {name: web, labels: {app: web}}
       spec: {containers: [{name: c, ports: [{name: http, containerPort: 80}], resources: {limits: {memory: 1GB}}}]}
   expected: []
+- case: a headless Service with another port that works
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, ports: [{name: http, containerPort: 8080}]}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {clusterIP: None, selector: {app: web}, ports: [{port: 80, targetPort: http}, {port: 81, targetPort: peer}]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: Service default/web
+      field: spec.ports[1].targetPort
+      message: 'no container of Pod web has a TCP port named peer (named ports: http/TCP)'
+      fix: set targetPort to the name or number of a container port

@@ -7,11 +7,11 @@
       metadata: {name: web-0, namespace: shop, labels: {app: web}}
       spec: {containers: [{name: c}]}
   expected:
-    - severity: note
+    - severity: warning
       certainty: dead
       object: Service shop/web
       field: spec.selector
-      message: no pod matches app=wbe, so the Service has no endpoints; Pod web-0 has app=web
+      message: no known pod matches app=wbe; without one, the Service has no endpoints; Pod web-0 has app=web
       fix: set spec.selector to labels of the pod template
 - case: the pod is in another namespace
   input:
@@ -25,7 +25,9 @@
       certainty: dead
       object: Service default/web
       field: spec.selector
-      message: no pod matches app=web, so the Service has no endpoints; Pod web-0 matches, but is in namespace shop
+      message: >-
+        no known pod matches app=web; without one, the Service has no endpoints; Pod web-0 matches, but is in
+        namespace shop
       fix: set spec.selector to labels of the pod template
 - case: one label of two differs
   input:
@@ -39,7 +41,9 @@
       certainty: dead
       object: Service default/web
       field: spec.selector
-      message: no pod matches app=web,tier=front, so the Service has no endpoints; Pod web-0 has tier=frontend
+      message: >-
+        no known pod matches app=web,tier=front; without one, the Service has no endpoints; Pod web-0 has
+        tier=frontend
       fix: set spec.selector to labels of the pod template
 - case: all pods are known, so it is a warning
   input:
@@ -64,7 +68,7 @@
       certainty: dead
       object: Service default/db
       field: spec.selector
-      message: no pod matches app=db, so the Service has no endpoints
+      message: no known pod matches app=db; without one, the Service has no endpoints
       fix: set spec.selector to labels of the pod template
 - case: a label that a pod may get while it runs, such as that of the leader
   input:
@@ -83,7 +87,9 @@
       certainty: dead
       object: Service default/primary
       field: spec.selector
-      message: no pod matches app=db,role=primary, so the Service has no endpoints; StatefulSet db has no label role
+      message: >-
+        no known pod matches app=db,role=primary; without one, the Service has no endpoints; StatefulSet db has no
+        label role
       fix: set spec.selector to labels of the pod template
 - case: a pod of a StatefulSet that does not exist
   input:
@@ -168,3 +174,23 @@
       field: spec.template.metadata.labels
       message: 'Service web loses its endpoints: the new pods lack app=web'
       fix: keep the labels, or update the Service in the same release
+- case: the pods of a known operator, and a label that they lack
+  input:
+    - {apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: main}}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: main}
+      spec: {selector: {prometheus: main}, ports: [{name: http, port: 80, targetPort: 8080}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: other}
+      spec: {selector: {operator.prometheus.io/name: other}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: Service default/other
+      field: spec.selector
+      message: no pod matches operator.prometheus.io/name=other, so the Service has no endpoints
+      fix: set spec.selector to labels of the pod template

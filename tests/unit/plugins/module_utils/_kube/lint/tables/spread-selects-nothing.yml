@@ -16,7 +16,7 @@
       certainty: dead
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].labelSelector
-      message: no pod matches application=web, so the replicas are not spread
+      message: no known pod matches application=web; without one, the replicas are not spread
       fix: use the pod's labels in labelSelector
 - case: its own label
   input:

@@ -35,3 +35,35 @@
       metadata: {name: a}
       spec: {scaleTargetRef: {kind: Deployment, name: api}, maxReplicas: 3}
   expected: []
+- case: a ScaledObject beside an autoscaler
+  input:
+    - {apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: web}, spec: {scaleTargetRef: {name: web}}}
+  cluster:
+    - apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: web}
+      spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 5}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ScaledObject default/web
+      field: spec.scaleTargetRef
+      message: Deployment web is also the target of HorizontalPodAutoscaler web, so KEDA rejects the ScaledObject
+      fix: keep only one ScaledObject, with all triggers
+- case: two ScaledObjects, and the autoscaler that KEDA has created
+  input:
+    - {apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: web}, spec: {scaleTargetRef: {name: web}}}
+    - {apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {name: second}, spec: {scaleTargetRef: {name: web}}}
+  cluster:
+    - apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata: {name: keda-hpa-web}
+      spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 5}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ScaledObject default/second
+      field: spec.scaleTargetRef
+      message: >-
+        Deployment web is also the target of HorizontalPodAutoscaler keda-hpa-web, so KEDA rejects the ScaledObject
+      fix: keep only one ScaledObject, with all triggers

@@ -31,14 +31,16 @@
       certainty: dead
       object: Pod default/web
       field: spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey
-      message: no node has the label kubernetes.io/host, so the constraint has no effect (did you mean "kubernetes.io/hostname"?)
+      message: >-
+        no node has the label kubernetes.io/host, so the constraint has no effect (did you mean
+        "kubernetes.io/hostname"?)
       fix: set topologyKey to a node label
-    - severity: warning
+    - severity: note
       certainty: dead
       object: Pod default/web
       field: spec.topologySpreadConstraints[0].topologyKey
       message: no node has the label topology.kubernetes.io/zone, so the constraint has no effect
-      fix: set topologyKey to a node label
+      fix: label the nodes if they are in several zones or regions
 - case: labels of the nodes, and constraints that make the pod unschedulable
   input:
     - kind: Pod

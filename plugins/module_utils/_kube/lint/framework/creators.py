@@ -1,0 +1,67 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The objects that operators create for the custom resources of the manifests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from fnmatch import fnmatchcase
+from typing import Optional
+
+from ...api.objects import Object, fields_at, items, mapping, mappings, text
+from ...api.operators import INSTALLERS, custom_kind
+from .objects import InputObject
+
+# With one of these annotations, cert-manager creates the TLS Secrets of an Ingress or a Gateway.
+_CERTIFICATE_REQUESTS = ("cert-manager.io/cluster-issuer", "cert-manager.io/issuer", "kubernetes.io/tls-acme")
+_TLS_SECRETS = ("spec.tls[].secretName", "spec.listeners[].tls.certificateRefs[].name")
+
+
+class Creators:
+    """Distinguishes what an operator is known to create from what it may create."""
+
+    def __init__(self, objects: Iterable[InputObject]) -> None:
+        self._names: dict[tuple[str, str], set[str]] = {}  # by kind and namespace, like the patterns
+        self._patterns: dict[tuple[str, str], list[tuple[str, InputObject]]] = {}
+        self._unknown: dict[str, InputObject] = {}  # by namespace; "" stands for all
+        for obj in objects:
+            for kind, name in _products(obj):
+                if "*" in name:
+                    self._patterns.setdefault((kind, obj.namespace), []).append((name, obj))
+                else:
+                    self._names.setdefault((kind, obj.namespace), set()).add(name)
+            is_local = obj.group.endswith(".config.k8s.io")  # a configuration file
+            if not (obj.is_built_in or is_local or custom_kind(obj.group, obj.kind)):
+                self._unknown.setdefault("" if obj.kind in INSTALLERS else obj.namespace, obj)
+
+    def names(self, kind: str, namespace: str) -> set[str]:
+        """Return the names of the objects that are known to be created."""
+        return self._names.get((kind, namespace), set())
+
+    def may_create_any(self, kind: str, namespace: str) -> bool:
+        """Return whether the namespace may get objects of a kind that are not in the manifests."""
+        return bool(self.names(kind, namespace) or self.possible_creator(kind, namespace))
+
+    def possible_creator(self, kind: str, namespace: str, name: Optional[str] = None) -> Optional[InputObject]:
+        """Return a custom resource whose operator may create the object, or without `name` any object of the kind."""
+        for pattern, obj in self._patterns.get((kind, namespace), ()):
+            if name is None or fnmatchcase(name, pattern):
+                return obj
+        return self._unknown.get(namespace) or self._unknown.get("")
+
+
+def _products(obj: InputObject) -> Iterator[tuple[str, str]]:
+    known = None if obj.is_built_in else custom_kind(obj.group, obj.kind)
+    for kind, default, path in known.creates if known else ():
+        names = [text(value) for _path, value in fields_at(obj.value, "", path)] if path else []
+        yield from ((kind, name) for name in names or [default.format(name=obj.name)] if name)
+    if obj.kind == "Role" and any(map(_creates_pods, mappings(obj.value.get("rules")))):  # such as build agents
+        yield "Pod", "*"
+    annotations = mapping(obj.metadata.get("annotations"))
+    if obj.kind in ("Gateway", "Ingress") and any(map(annotations.get, _CERTIFICATE_REQUESTS)):
+        yield from (("Secret", text(name)) for _path, name in fields_at(obj.value, "", *_TLS_SECRETS))
+
+
+def _creates_pods(rule: Object) -> bool:
+    return "pods" in items(rule.get("resources")) and any(verb in items(rule.get("verbs")) for verb in ("create", "*"))

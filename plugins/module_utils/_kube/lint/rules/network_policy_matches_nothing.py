@@ -1,0 +1,133 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A selector, a port or a list of rules in a NetworkPolicy that has no effect."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ...api.findings import DEAD
+from ...api.objects import NAMESPACE_NAME, int_or_default, mapping, mappings, text
+from ...api.selectors import Selector, selector_text, selects
+from ...scheduling.cluster.terms import pod_selector
+from ..framework.context import CheckContext
+from ..framework.objects import InputObject, Object, Workload, indexed
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.messages import first_and_more, may_be_intended, misspelled_label, no_pod_matches
+from ..support.network_policies import POLICY, covers, restricts, subject_selector
+from ..support.ports import Port, declared_ports, target_ports
+from ..support.references import NETWORKING
+from ..support.selectors import service_selectors
+
+FIX = "select labels of the pod template"
+
+
+def check(context: CheckContext) -> Diagnostics:
+    for policy in context.of_kind(POLICY, NETWORKING):
+        namespace, selector = policy.namespace, subject_selector(policy.spec)
+        if selector and not context.matches_any_pod(namespace, selector):
+            message = no_pod_matches(context, namespace, selector, "the policy has no effect")
+            note = may_be_intended(context, namespace, selector)
+            yield Diagnostic(policy, DEAD, "spec.podSelector", message, FIX, note)
+            continue
+        for direction, peers in (("ingress", "from"), ("egress", "to")):
+            rules = indexed(policy.spec, direction, "spec")
+            if rules and not restricts(policy.spec, direction):
+                message = f"the {direction} rules are ignored, because policyTypes lacks {direction.capitalize()}"
+                fix = f"remove the rules, or add {direction.capitalize()}, which denies all other {direction}"
+                yield Diagnostic(policy, DEAD, f"spec.{direction}", message, fix)
+                continue
+            for path, rule in rules:
+                for field, peer in indexed(rule, peers, path):
+                    yield from _check_peer(context, policy, field, peer)
+                yield from _check_ports(context, policy, path, rule, _destinations(context, policy, direction, rule))
+
+
+def _check_peer(context: CheckContext, policy: InputObject, field: str, peer: Object) -> Diagnostics:
+    """Policies often admit clients that do not exist yet, so only a sign of a mistake makes it a warning."""
+    namespace, selector = policy.namespace, pod_selector(peer.get("podSelector"))
+    if peer.get("namespaceSelector") is not None:
+        namespaces = pod_selector(peer["namespaceSelector"])
+        if namespaces and context.is_complete("Namespace") and not _matching_namespaces(context, namespaces):
+            named = [value for each in namespaces for value in each.values if context.exists("Namespace", "", value)]
+            message = f"no namespace matches {selector_text(namespaces)}, so this peer allows nothing"
+            fix = f"select {NAMESPACE_NAME}: {named[0]}" if named else "correct the selector, or label the namespace"
+            yield Diagnostic(policy, DEAD, f"{field}.namespaceSelector", message, fix, note=not named)
+    elif selector and not context.matches_any_pod(namespace, selector):
+        message = no_pod_matches(context, namespace, selector, "this peer allows nothing")
+        other = _other_namespace(context, selector)
+        fix = f"add a namespaceSelector for {other} to the same peer" if other else FIX
+        note = not (other or misspelled_label(context, namespace, selector))
+        yield Diagnostic(policy, DEAD, f"{field}.podSelector", message, fix, note)
+
+
+def _matching_namespaces(context: CheckContext, selector: Selector) -> list[str]:
+    names = {name for _scope, name in context.after_apply("Namespace")}.union(context.pods.namespaces)
+    return [name for name in sorted(names) if selects(selector, context.namespace_labels(name))]
+
+
+def _other_namespace(context: CheckContext, selector: Selector) -> Optional[str]:
+    indexes = (context.pods, context.existing_pods)
+    return next((name for index in indexes for name in index.namespaces if index.select(name, selector)), None)
+
+
+def _destinations(context: CheckContext, policy: InputObject, direction: str, rule: Object) -> list[Workload]:
+    """Return the workloads whose ports a rule means, or none unless all of them are known."""
+    selectors = [subject_selector(policy.spec)]
+    if direction == "egress":
+        peers = [peer for _path, peer in indexed(rule, "to")]
+        if any(peer.keys() != {"podSelector"} for peer in peers):
+            return []
+        selectors = [pod_selector(mapping(peer["podSelector"])) for peer in peers]
+    if any(context.matches_other_pods(policy.namespace, each) for each in selectors):
+        return []
+    workloads = [workload for each in selectors for workload in context.select(policy.namespace, each)]
+    return [] if any(each.gets_sidecars for each in workloads) else workloads
+
+
+def _check_ports(
+    context: CheckContext, policy: InputObject, path: str, rule: Object, workloads: list[Workload]
+) -> Diagnostics:
+    entries = indexed(rule, "ports", path) if workloads else ()
+    declared = {port for each in workloads for port in declared_ports(each.spec)} if entries else set()
+    unused = [(field, entry) for field, entry in entries if not any(covers(entry, port) for port in declared)]
+    for field, entry in unused:
+        key, protocol = entry.get("port"), text(entry.get("protocol")) or "TCP"
+        if isinstance(key, str):
+            message = f"no container of {first_and_more(workloads)} has a {protocol} port named {key}"
+            fix, note = "use the name or number of a container port", len(unused) < len(entries)
+            yield Diagnostic(policy, DEAD, f"{field}.port", f"{message}, so this entry allows nothing", fix, note)
+        elif forwarded := _forwarded(context, workloads, key, protocol):
+            service, target = forwarded
+            aliases = _aliases(workloads, target)
+            if aliases and not any(covers(other, port) for _field, other in entries for port in aliases):
+                message = f"{key} is the port of {service}, but a policy sees the port of the pods, {target.key}"
+                yield Diagnostic(policy, DEAD, f"{field}.port", message, f"set port to {target.key}")
+
+
+def _forwarded(
+    context: CheckContext, workloads: list[Workload], number: object, protocol: str
+) -> Optional[tuple[InputObject, Port]]:
+    """Return a Service of the workloads that forwards the port to another one, and that port."""
+    for service, selector in service_selectors(context):
+        if service.namespace == workloads[0].namespace and any(selects(selector, each.labels) for each in workloads):
+            targets = dict(target_ports(service.spec))
+            for path, port in indexed(service.spec, "ports", "spec"):
+                target = targets.get(f"{path}.targetPort")
+                if port.get("port") == number and target and target.protocol == protocol and target.key != number:
+                    return service, target
+    return None
+
+
+def _aliases(workloads: list[Workload], port: Port) -> set[Port]:
+    """Return a port by its number and by its name. A name that no container has leads nowhere."""
+    aliases = {port} if isinstance(port.key, int) else set()
+    for container in (container for workload in workloads for _path, container in workload.containers):
+        for each in mappings(container.get("ports")):
+            if port.key in (keys := (text(each.get("name")), int_or_default(each.get("containerPort")))):
+                aliases.update(Port(key, port.protocol) for key in keys)
+    return aliases
+
+
+RULE = Rule("network-policy-matches-nothing", scope=RELEASE, check=check)

@@ -1,0 +1,81 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A reference by name to an object that does not exist: a role, a subject, a class, an issuer, a Gateway, a target."""
+
+from __future__ import annotations
+
+from typing import Optional
+
+from ...api.findings import DEAD
+from ..framework.context import CheckContext
+from ..framework.objects import InputObject
+from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.absence import unless_created
+from ..support.messages import did_you_mean, misspelled_name, not_found
+from ..support.references import Reference, Target, other_scope, references
+
+# Every cluster has these, and the roles and classes whose names start with `system`.
+BUILT_IN = frozenset(
+    [
+        *(("ClusterRole", name) for name in ("admin", "cluster-admin", "edit", "view")),
+        ("Role", "extension-apiserver-authentication-reader"),
+        ("ServiceAccount", "default"),
+    ]
+)
+# Controllers often copy or generate these, so even a complete list of them proves little.
+SUPPLIED = ("ConfigMap", "Secret")
+
+
+def check(context: CheckContext) -> Diagnostics:
+    found = [(obj, reference) for obj in context.objects for reference in references(obj)]
+    used = {reference.target for _obj, reference in found}
+    reported = set()
+    for obj, reference in found:
+        target = reference.target
+        if (obj.identity, target) not in reported and not _exists(context, target):
+            reported.add((obj.identity, target))
+            if diagnostic := _missing(context, obj, reference, used):
+                yield unless_created(context, diagnostic, target.kind, target.namespace, target.name)
+
+
+def _exists(context: CheckContext, target: Target) -> bool:
+    is_system = target.kind in ("ClusterRole", "PriorityClass", "Role") and target.name.startswith(
+        ("system:", "system-")
+    )
+    if is_system or (target.kind, target.name) in BUILT_IN:
+        return True
+    return context.exists(target.kind, target.namespace, target.name, target.group)
+
+
+def _missing(context: CheckContext, obj: InputObject, reference: Reference, used: set[Target]) -> Optional[Diagnostic]:
+    """Without the cluster's objects of the kind, only a sign of a mistake makes it a warning."""
+    field, link, target, _value = reference
+    _group, kind, namespace, name = target
+    certain = context.is_complete(kind) and kind not in SUPPLIED
+    hint, fix = "", f"add the {kind}, or correct the name"
+    similar = misspelled_name(name, context.names(kind, namespace))
+    elsewhere = [each for each in context.of_kind(kind, target.group) if each.name == name]
+    if (other := other_scope(target, obj.namespace)) and _exists(context, other):
+        hint, fix = f", but {other.kind} {name} exists", f"refer to the kind {other.kind}, or add the {kind}"
+    elif similar and (certain or target._replace(name=similar) not in used):
+        hint = did_you_mean(similar)
+    elif elsewhere and kind not in SUPPLIED:
+        hint, fix = f", but namespace {elsewhere[0].namespace} has one", f"correct the namespace, or add the {kind}"
+    is_local = namespace and namespace == obj.namespace and (kind not in SUPPLIED or context.names(kind, namespace))
+    if not (certain or hint or is_local):
+        return None
+    message = f"{not_found(kind, namespace, name, certain)}{hint}; without it, {link.effect}"
+    # Charts grant rights in advance to accounts that the user or a later release creates.
+    is_early = link.path == "subjects[]" and not _has_unbound_account(context, used)
+    return Diagnostic(
+        obj, link.certainty if certain else DEAD, field, message, fix, not hint and (is_early or not certain)
+    )
+
+
+def _has_unbound_account(context: CheckContext, used: set[Target]) -> bool:
+    """Return whether the manifests have an account that no binding names, so a binding may have meant it."""
+    return any(obj.identity not in used for obj in context.of_kind("ServiceAccount", ""))
+
+
+RULE = Rule("reference-missing", scope=RELEASE, check=check)

@@ -1,0 +1,143 @@
+---
+- case: the labels are only in the selector of the Service
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ServiceMonitor default/web
+      field: spec.selector
+      message: >-
+        no known Service has the labels app=web; without one, nothing is scraped; Service web has these labels only in
+        its selector
+      fix: select the metadata.labels of the Service, and its namespace
+- case: the Service is in another namespace
+  input:
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web, namespace: monitoring}
+      spec: {selector: {matchLabels: {app: web}}}
+  cluster:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web, labels: {app: web}}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ServiceMonitor monitoring/web
+      field: spec.selector
+      message: no Service has the labels app=web, so nothing is scraped
+      fix: select the metadata.labels of the Service, and its namespace
+- case: the cluster may have the Service
+  input:
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}}
+  expected:
+    - severity: note
+      certainty: dead
+      object: ServiceMonitor default/web
+      field: spec.selector
+      message: no known Service has the labels app=web; without one, nothing is scraped
+      fix: select the metadata.labels of the Service, and its namespace
+- case: a number instead of the name of the port
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web, labels: {app: web}}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}, endpoints: [{port: '80'}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ServiceMonitor default/web
+      field: spec.endpoints[0].port
+      message: 'no port of Service web is named 80, so this endpoint is not scraped (named ports: http)'
+      fix: set port to the name of a port, not to its number
+- case: one of two ports is missing
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web, labels: {app: web}}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}, endpoints: [{port: http}, {port: sidecar}]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: ServiceMonitor default/web
+      field: spec.endpoints[1].port
+      message: 'no port of Service web is named sidecar, so this endpoint is not scraped (named ports: http)'
+      fix: set port to the name of a port, not to its number
+- case: any namespace, and the Service of the kubelets
+  input:
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web, namespace: monitoring}
+      spec: {selector: {matchLabels: {app: web}}, namespaceSelector: {any: true}, endpoints: [{port: http}]}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: kubelet}
+      spec: {selector: {matchLabels: {k8s-app: kubelet}}}
+  cluster:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web, labels: {app: web}}
+      spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  expected: []
+- case: the pods lack the port
+  input:
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, ports: [{name: http, containerPort: 8080}]}]}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: PodMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}, podMetricsEndpoints: [{port: metrics}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: PodMonitor default/web
+      field: spec.podMetricsEndpoints[0].port
+      message: 'no port of Pod web is named metrics, so this endpoint is not scraped (named ports: http)'
+      fix: set port to the name of a port, not to its number
+- case: no pod has the labels
+  input:
+    - apiVersion: monitoring.coreos.com/v1
+      kind: PodMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}}
+  cluster:
+    - {apiVersion: v1, kind: Pod, metadata: {name: db, labels: {app: db}}, spec: {containers: [{name: c, image: i}]}}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: PodMonitor default/web
+      field: spec.selector
+      message: no pod matches app=web, so nothing is scraped
+      fix: select labels of the pod template
+- case: the pods of an operator
+  input:
+    - {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 3}}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: PodMonitor
+      metadata: {name: db}
+      spec: {selector: {matchLabels: {cnpg.io/cluster: db}}, podMetricsEndpoints: [{port: metrics}]}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected: []
