@@ -25,7 +25,7 @@ from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import PolicyTest
 from .causes import with_causes
-from .findings import unreadable_finding
+from .findings import LACK_OF_ROOM, MISSING_NODES, lacks_room, unreadable_finding
 from .fragments import with_fragments
 from .kinds import is_fully_validated, served_by_extension
 from .kustomize import unbuilt_findings
@@ -39,12 +39,31 @@ def run_checks(request: Request, today: date) -> GateResult:
         result = _describe_input(request, request.manifests.documents.documents, Catalog((), request.manifests.gates))
         return result.with_findings(map(unreadable_finding, result.unreadable))
     policy = request.policy
-    result = apply_policy(policy, _builtin_checks(request), today)
+
+    def check(changed: Request) -> GateResult:
+        return apply_policy(policy, _checks_with_autoscalers(changed), today)
+
+    result = check(request)
+    if request.cluster and any(map(lacks_room, result.findings)):
+        from .advice import with_advice
+
+        result = with_advice(request, result, check)
     if not request.options.policy_test:
         return result
     failures = [finding for case in policy.test_cases for finding in _run_policy_test(request, case, today)]
     counts = PolicyTestCounts(len(policy.test_cases), len(policy.rules), len(failures))
     return result._replace(policy_test=counts).with_findings(failures)
+
+
+def _checks_with_autoscalers(request: Request) -> GateResult:
+    result = _builtin_checks(request)
+    if not request.cluster or not any(
+        each.rule in LACK_OF_ROOM or each.rule in MISSING_NODES for each in result.findings
+    ):
+        return result
+    from .autoscalers import with_autoscalers
+
+    return with_autoscalers(request, result, _builtin_checks)
 
 
 def _builtin_checks(request: Request) -> GateResult:
@@ -137,7 +156,7 @@ def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterato
         report=[],
     )
     try:
-        result = _builtin_checks(read_request(case_options)._replace(policy=request.policy))
+        result = _checks_with_autoscalers(read_request(case_options)._replace(policy=request.policy))
         message = "; ".join(case_failures(request.policy, case, result, today))
     except InputError as error:
         message = str(error)

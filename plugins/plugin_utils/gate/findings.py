@@ -15,10 +15,33 @@ from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.cluster.pod import Pod
 from ...module_utils._kube.scheduling.cluster.updates import defers_template
 from ...module_utils._kube.scheduling.simulation.rollouts import RolloutResult
+from ..policy.model import POLICY_PREFIX
 
 # What these plugins reject does not depend on the other pods in the cluster.
 _NODE_SELECTION_PLUGINS = {"NodeAffinity", "NodeName"}
 MAX_NAMED_PODS = 5
+
+LACK_OF_ROOM = {
+    "autoscaler-exceeds-domains": "at maxReplicas, some pods need",
+    "loss-not-survived": "after a loss of nodes, some pods need",
+    "replicas-exceed-domains": "some pods need",
+    "rollout-needs-free-domain": "a rollout needs",
+    "rollout-stuck": "a rollout needs",
+    "unschedulable": "some pods need",
+}
+"""The rules whose findings more nodes can resolve, each with the start of a sentence that ends with "a new node"."""
+_SIMULATED = ("loss-not-survived", "preempts", "replicas-exceed-domains", "rollout-stuck", "unschedulable")
+MISSING_NODES = frozenset(
+    ["label-not-set-by-kubelets", "preference-never-matches", "toleration-without-taint", "topology-key-without-node"]
+)
+"""The rules that report a setting for which the cluster has no node."""
+
+
+def lacks_room(finding: Finding) -> bool:
+    """Return whether a finding says that a simulation, also one for the policy, found no node for a pod."""
+    if finding.rule.startswith(POLICY_PREFIX):
+        return "nodes are available" in finding.message and not finding.is_waived
+    return finding.rule in _SIMULATED and not finding.is_waived
 
 
 def unreadable_finding(entry: Mapping[str, Any]) -> Finding:

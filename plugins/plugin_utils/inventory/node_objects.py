@@ -11,9 +11,10 @@ from typing import Any
 
 from ...module_utils._kube.api.objects import HOSTNAME
 from ...module_utils._kube.api.quantity import parse_quantity
+from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ..plain import plain
 from .hostvars import GROUPS, InventoryHost, Unresolved, read_inventory
-from .nodes import CONTROL_PLANE_KEYS, InventoryNode, parse_nodes
+from .nodes import InventoryNode, parse_nodes
 
 # Defaults of KubeletConfiguration v1beta1: maxPods and evictionHard.
 MAX_PODS = "110"

@@ -11,13 +11,11 @@ from typing import Any, NamedTuple
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.versions import default_feature_gates
 from ...module_utils._kube.nodes.declarations import EMPTY_DECLARATION, AbsentTaint, DeclarationParser, NodeDeclaration
+from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from .addresses import parse_address
 from .findings import PreflightFinding, invalid_value
 from .hostvars import Inventory, InventoryHost, read_inventory
 from .variables import VARIABLES, parse_variable
-
-CONTROL_PLANE_KEYS = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
-"""The key of kubeadm's control plane taint, and its key before 1.25 (KEP-2067)."""
 
 _NODE_VARIABLES = [name for name in VARIABLES if name.startswith(("kube_control_plane_", "kube_node_"))]
 

@@ -14,11 +14,12 @@ from .requirements.requirement import Requirement
 from .requirements.survive_node_loss import SurviveNodeLoss
 
 POLICY_PREFIX = "policy/"
+NEEDS_NEW_NODE = "needs-new-node"
 UNBUILT = "unbuilt-kustomization"
 WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invalid", "waiver-unused"
 # The API server rejects invalid objects anyway, and a waiver must not waive its own errors.
 ALWAYS_ERRORS = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])
-SCHEDULING_RULES = frozenset(["preempts", "unknown", "unschedulable", "waiting"])
+SCHEDULING_RULES = frozenset([NEEDS_NEW_NODE, "preempts", "unknown", "unschedulable", "waiting"])
 CONFIGURABLE_RULES = SCHEDULING_RULES | {*FINDING_RULES, TRAP, UNBUILT, WAIVER_UNUSED}
 
 

@@ -36,7 +36,7 @@ DEVICE_KINDS = ("DeviceClass", "ResourceClaim", "ResourceClaimTemplate")
 OTHER_KINDS = ("LimitRange", "Namespace", "PodDisruptionBudget", "PriorityClass", "RuntimeClass", "Service")
 MAX_DETAILS = 1_000_000  # nodes times pods; above it, the nodes of a pod that fits are only counted
 MAX_PODS = 300_000  # twice what Kubernetes supports in a cluster, so more must be a typo
-_INTERNAL_FIELDS = ("document", "follows_pending", "is_running", "preemption", "resizing")
+_INTERNAL_FIELDS = ("document", "follows_pending", "is_running", "pod_info", "preemption", "resizing")
 
 Workload = tuple[Document, PodTemplateRef]
 
@@ -69,6 +69,7 @@ class Placement(NamedTuple):
     document: Document
     template: PodTemplateRef
     pod: str
+    pod_info: PodInfo  # after admission
     replica: int
     schedulable: str
     feasible: list[str]
@@ -246,6 +247,7 @@ def _placement(scheduler: Scheduler, workload: Workload, result: SchedulingResul
     return Placement(
         *workload,
         pod=replica.pod.name,
+        pod_info=replica.pod.pod_info,
         replica=replica.number,
         schedulable=schedulable,
         feasible=sorted(node_names(fit.feasible, scheduler.cluster.names)) if detailed else [],

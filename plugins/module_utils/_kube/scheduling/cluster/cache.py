@@ -45,6 +45,7 @@ class Cluster(NodeIndex):
         self.anti_affinity_terms = AffinityTermIndex(self, self.namespaces)  # required anti-affinity
         self.scored_terms = AffinityTermIndex(self, self.namespaces)  # required affinity, and all preferences
         self.lost: NodeSet = 0
+        self.future = self.with_names(snapshot.future_nodes)
         self.replaced: dict[WorkloadKey, list[tuple[Pod, int]]] = {}  # `Snapshot.replaced` with nodes; not placed
         self.new_device_classes: set[str] = set()  # Their drivers may publish devices once the release is applied.
         self._free: dict[str, Column] = {}

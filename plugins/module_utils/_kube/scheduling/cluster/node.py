@@ -12,6 +12,17 @@ from ...api.objects import Taint, int_or_default, items, mapping, mappings, stri
 from ...api.quantity import QuantityError, parse_quantity
 from ...kubelet.admission import Kubelet
 
+CONTROL_PLANE_KEYS = ("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master")
+"""The key of kubeadm's control plane label and taint, and its key before 1.25 (KEP-2067)."""
+_STATE_TAINTS = (
+    "DeletionCandidateOfClusterAutoscaler",
+    "ToBeDeletedByClusterAutoscaler",
+    "karpenter.sh/disrupt",
+    "karpenter.sh/unregistered",
+    "node.cloudprovider.kubernetes.io/",
+    "node.kubernetes.io/",
+)
+
 
 class NodeInfo(NamedTuple):
     """The fields of a Node that affect scheduling."""
@@ -24,6 +35,11 @@ class NodeInfo(NamedTuple):
     images: Mapping[str, int]  # sizes in bytes
     features: Optional[frozenset[str]]
     kubelet: Kubelet
+
+
+def is_state_taint(key: str) -> bool:
+    """Return whether a controller sets a taint while the node starts, is unhealthy or is being removed."""
+    return key.startswith(_STATE_TAINTS) or key.endswith("/agent-not-ready")
 
 
 def parse_amounts(resources: object) -> dict[str, int]:

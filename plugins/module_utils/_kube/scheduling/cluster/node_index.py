@@ -12,7 +12,7 @@ from typing import Optional
 from ...api.objects import NodeTerm
 from ...api.selectors import Requirement, Selector
 from .columns import Column
-from .node import NodeInfo
+from .node import CONTROL_PLANE_KEYS, NodeInfo
 from .node_set import NodeSet, group_nodes, node_set, union
 
 NODE_NAME = "metadata.name"  # as a topology key, it makes each node a domain
@@ -43,6 +43,12 @@ class NodeIndex:
                 first_size, nodes = images.get(image, (size, 0))
                 images[image] = first_size, nodes | 1 << number
         return images
+
+    @cached_property
+    def control_plane(self) -> NodeSet:
+        """The nodes with the label or the taint of the control plane."""
+        tainted = (nodes for taints, nodes in self.tainted.items() if any(t.key in CONTROL_PLANE_KEYS for t in taints))
+        return union(map(self.having, CONTROL_PLANE_KEYS)) | union(tainted)
 
     def allocatable(self, resource: str) -> Column:
         """Return the allocatable amount of each node."""

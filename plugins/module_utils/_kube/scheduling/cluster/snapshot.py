@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Optional
 
 from ...api.objects import mapping, mappings, text
@@ -27,6 +27,7 @@ class Snapshot:
         self.version = version  # of the API server, if known
         self.complete = complete
         self.replaced: dict[WorkloadKey, list[Document]] = {}  # the pods of the workloads that a release updates
+        self.future_nodes: frozenset[str] = frozenset()  # An autoscaler adds these only for pods that fit nowhere else.
         self._objects: dict[str, list[Document]] = {}
         self._complete_kinds: set[str] = set()
         for document in documents:
@@ -70,8 +71,20 @@ class Snapshot:
         """Return a shallow copy to which objects can be added."""
         copy = Snapshot((), self.complete, self.version)
         copy.replaced = {key: list(pods) for key, pods in self.replaced.items()}
+        copy.future_nodes = self.future_nodes
         copy._complete_kinds = set(self._complete_kinds)
         copy._objects = {kind: list(documents) for kind, documents in self._objects.items()}
+        return copy
+
+    def with_objects(self, documents: Sequence[Document]) -> Snapshot:
+        """Return a copy with more objects. A Node replaces the one of the same name."""
+        copy, nodes = self.copy(), self.by_name("Node")
+        for document in documents:
+            if document["kind"] == "Node":
+                nodes[namespaced_name(document)[1]] = document
+            else:
+                copy.add(document)
+        copy._objects["Node"] = list(nodes.values())
         return copy
 
     def set_pods_aside(self, owner_of: Callable[[Document], Optional[WorkloadKey]]) -> Snapshot:

@@ -9,8 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Callable, NamedTuple, Optional, Union
 
 from ...api.objects import int_or_default, mapping, mappings
+from ...kubelet.eviction import CRITICAL_PRIORITY
 from ...resources.resource_names import EPHEMERAL_STORAGE, MEMORY
-from ..cluster.node import parse_amounts
+from ..cluster.node import CONTROL_PLANE_KEYS, is_state_taint, parse_amounts
 from ..cluster.node_set import NodeSet, first_node, node_numbers
 from ..cluster.pod import AFFINITY, ANTI_AFFINITY
 from ..cluster.terms import PREFERRED, REQUIRED, affinity_of
@@ -20,6 +21,8 @@ from .details import format_amount, format_taint, shortages, untolerated_taints
 
 MEBIBYTE = 1 << 20
 CORDON_TAINT = "node.kubernetes.io/unschedulable"  # The node controller removes it when the node is uncordoned.
+# The images of a pod may not run on another platform.
+PLATFORM_LABELS = ("beta.kubernetes.io/arch", "beta.kubernetes.io/os", "kubernetes.io/arch", "kubernetes.io/os")
 Path = Sequence[Union[str, int]]
 
 
@@ -57,8 +60,14 @@ def _uncordon(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
 
 
 def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
+    """Only a critical pod may tolerate an unready node, and the control plane only a pod that has no other node."""
     tolerations = list(mappings(cycle.pod_info.spec.get("tolerations")))
-    for taint in untolerated_taints(cycle, first_node(nodes)):
+    taints, cluster = untolerated_taints(cycle, first_node(nodes)), cycle.cluster
+    may_use_control_plane = bool(cycle.selected_nodes) and not cycle.selected_nodes & ~cluster.control_plane
+    for key in (taint.key for taint in taints if taint.key != CORDON_TAINT):
+        if (is_state_taint(key) and cycle.pod_info.priority < CRITICAL_PRIORITY) or (key in CONTROL_PLANE_KEYS and not may_use_control_plane):
+            return
+    for taint in taints:
         if taint.key == CORDON_TAINT and cycle.cluster.nodes[first_node(nodes)].unschedulable:
             yield from _uncordon(cycle, nodes)
             continue
@@ -72,11 +81,14 @@ def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
 def _drop_node_selection(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
     number = first_node(nodes)
     for key, value in cycle.pod_info.node_selector.items():
-        if cycle.cluster.nodes[number].labels.get(key) != value:
+        if cycle.cluster.nodes[number].labels.get(key) != value and key not in PLATFORM_LABELS:
             text = f"drop the nodeSelector {key}={value}"
             yield SuggestedChange(text, f"nodeSelector[{key}]", value, None, {("nodeSelector", key): None})
     terms = cycle.pod_info.required_nodes
-    if terms is not None and not cycle.cluster.in_any_term(terms) >> number & 1:
+    labels = cycle.cluster.nodes[number].labels
+    platforms = [[each for each in term.expressions if each.key in PLATFORM_LABELS] for term in terms or ()]
+    can_run = not platforms or any(all(each.matches(labels) for each in term) for term in platforms)
+    if terms is not None and can_run and not cycle.cluster.in_any_term(terms) >> number & 1:
         path = ("affinity", "nodeAffinity", REQUIRED)
         before = affinity_of(cycle.pod_info.spec, "nodeAffinity")[REQUIRED]
         yield SuggestedChange("drop the required node affinity", ".".join(path), before, None, {path: None})

@@ -43,17 +43,36 @@ class Suggestion(NamedTuple):
 def suggestions_for(cycle: CycleState, daemon_node: str = "") -> list[Suggestion]:
     """Return the best suggestions: the fewest changes first, then the most nodes.
 
+    Nodes that a taint reserves for other pods come last.
+
     The pod of a DaemonSet is only useful on its `daemon_node`.
     """
     suggestions: dict[tuple[str, ...], Suggestion] = {}
     for group, plugins in _node_groups(cycle, daemon_node):
-        changes = changes_for(cycle, group, plugins)
+        changes = _without_needless(cycle, changes_for(cycle, group, plugins))
         key = tuple(change.text for change in changes)
         nodes = _feasible_after(cycle, changes) if changes and key not in suggestions else 0
         if nodes:
             suggestions[key] = Suggestion(changes, sorted(node_names(nodes, cycle.cluster.names)))
-    ranking = sorted(suggestions, key=lambda texts: (len(texts), -len(suggestions[texts].nodes), texts))
-    return [suggestions[key] for key in ranking[:MAX_SUGGESTIONS]]
+
+    def rank(each: Suggestion) -> tuple[object, ...]:
+        return (
+            any(change.field == "tolerations" for change in each.changes),
+            len(each.changes),
+            -len(each.nodes),
+            each.text,
+        )
+
+    return sorted(suggestions.values(), key=rank)[:MAX_SUGGESTIONS]
+
+
+def _without_needless(cycle: CycleState, changes: list[SuggestedChange]) -> list[SuggestedChange]:
+    """Keep the spread constraints that do not stand in the way."""
+    spread = [each for each in changes if each.field.startswith("topologySpreadConstraints")]
+    for change in spread if len(spread) > 1 else ():
+        others = [each for each in changes if each is not change]
+        changes = others if _feasible_after(cycle, others) else changes
+    return changes
 
 
 def _node_groups(cycle: CycleState, daemon_node: str) -> list[tuple[NodeSet, list[str]]]:

@@ -78,7 +78,7 @@ class Simulation:
         if not usable or self._scheduler.waiting_reason(cycle):
             return SchedulingResult(replica, cycle, fit)
         scores = scores_by_node(cycle, list(node_numbers(fit.feasible))) if self._with_scores else None
-        numbers = self._nodes_to_score(cycle.profile, usable & preferred or usable)
+        numbers = self._nodes_to_score(cycle.profile, usable & preferred or usable & ~cluster.future or usable)
         number = numbers[0] if len(numbers) == 1 else select_node(cycle, numbers)
         self._place(pod, number)
         return SchedulingResult(replica, cycle, fit, number, scores)

@@ -68,7 +68,7 @@ class Survival(NamedTuple):
 def simulate_losses(scheduler: Scheduler, templates: Iterable[PodTemplateRef], count: int, key: str) -> list[Survival]:
     """Place the workloads, then try every loss of `count` domains of a label. Raise InputError for a bad count."""
     cluster = scheduler.cluster
-    domains = sorted(cluster.domains(key))
+    domains = sorted(name for name, nodes in cluster.domains(key).items() if nodes & ~cluster.future)
     if not 1 <= count <= len(domains):
         found = f"{count} of {len(domains)} values of the label {key}"
         raise InputError([Problem("survive", found, "a number from 1 to the number of values")])

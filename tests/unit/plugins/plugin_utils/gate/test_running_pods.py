@@ -88,7 +88,7 @@ CASES = {
     "gh2-37": (["error invalid"] * 2, "may not specify more than 1 handler type"),
     "gh2-38 1.29": ([], "missing request for cpu in container proxy"),
     "gh2-39": ([], "missing request for cpu in container worker"),
-    "gh2-40": (["error unschedulable"], "fix: uncordon a1\n"),
+    "gh2-40": (["error unschedulable"], "fix: uncordon a1; or add 1 node like a1"),
     "gh2-41": (["error unschedulable"], "  5 of 7 pods run\n"),
     "gh2-42": (["error unschedulable"], "request 2 instead of 4 cpu"),
     "gh2-45": (["error rollout-stuck"], "the rollout hangs after 0 of 1 pods"),

@@ -186,8 +186,8 @@ def test_suggestions_are_the_smallest_changes_that_help():
 
     assert suggested(pod(requests={"cpu": "3"}), nodes) == [
         ("request 2500m instead of 3 cpu (500m short)", ["small"]),
-        ("tolerate dedicated=gpu:NoSchedule", ["tainted"]),
         ("uncordon cordoned", ["cordoned"]),
+        ("tolerate dedicated=gpu:NoSchedule", ["tainted"]),
         ("tolerate a:NoSchedule and tolerate b:NoExecute", ["both"]),
     ]
 
