@@ -10,6 +10,7 @@ minor_changes:
     snapshot - also save ResourceClaims, ResourceSlices, Karpenter's NodePools and the node groups of Cluster Autoscaler.
     Update the ClusterRole from ``docs/snapshot.md``.
 bugfixes:
+  - inventory_nodes - respect the reservations and ``maxPods`` of the role kubeadm. Previously, nodes had about 10% too much memory.
   - schedule_info - suggestions no longer send an ordinary pod to the control plane, an unhealthy node or another architecture.
   - manifest - an incomplete workload gets the errors of the API server, unless its path suggests a kustomize patch.
   - schedule_info - pods with a new claim of an ``Immediate`` class, or of an unknown class, take room on a node.

@@ -15,6 +15,7 @@ description:
     kubelet and the inventory. M(quorum.kube.schedule_info) can use them before the cluster exists.
   - Resources come from C(kube_node_capacity) and C(kube_node_allocatable), or else from facts. Warns about nodes with
     neither. The architecture always comes from facts.
+  - The reservations and C(maxPods) are those of the role kubeadm, including C(kubeadm_kubelet_configuration).
 positional: groups
 options:
   _input:

@@ -47,6 +47,12 @@ def reservation_problems(
             yield Problem(place, found, "room for all pods; drain the node, or lower kubeReserved or systemReserved")
 
 
+def allocatable_amounts(capacity: Mapping[str, Any], configuration: Mapping[str, Any]) -> dict[str, int]:
+    """Return the allocatable CPU, memory and storage in thousandths. Raise ValueError for an invalid reservation."""
+    known = ((name, signal) for name, (signal, _unit, _size) in _RESOURCES.items() if name in capacity)
+    return {name: max(0, _allocatable(name, signal, capacity, configuration)) for name, signal in known}
+
+
 def _allocatable(name: str, signal: str, capacity: Mapping[str, Any], configuration: Mapping[str, Any]) -> int:
     total = _milli(capacity.get(name))
     reserved = [dict(configuration.get(field) or {}).get(name) for field in ("kubeReserved", "systemReserved")]

@@ -30,7 +30,7 @@ _DISK_THRESHOLDS = {
     "nodefs.available": "10%",
     "nodefs.inodesFree": "5%",
 }
-_ETCD_DEFAULT_QUOTA = 2048 * MIB
+ETCD_DEFAULT_QUOTA = 2048 * MIB
 
 
 def kubelet_defaults(overrides: Mapping[str, Any]) -> dict[str, Any]:
@@ -61,7 +61,7 @@ def _reservations(memory_bytes: int, etcd_quota_bytes: int) -> dict[str, Any]:
 def etcd_quota(unit: str) -> int:
     """Return the quota in bytes from the text of etcd's systemd unit, or 0 if the host has no such unit."""
     flag = re.search(r"--quota-backend-bytes=([1-9]\d*)", unit)
-    return int(flag[1]) if flag else _ETCD_DEFAULT_QUOTA if unit else 0
+    return int(flag[1]) if flag else ETCD_DEFAULT_QUOTA if unit else 0
 
 
 def with_controller_manager_flags(cluster: Mapping[str, Any]) -> dict[str, Any]:

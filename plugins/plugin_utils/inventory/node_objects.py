@@ -9,17 +9,20 @@ from collections.abc import Iterable, Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
+from ...module_utils._cluster.allocatable import allocatable_amounts
+from ...module_utils._cluster.node_defaults import ETCD_DEFAULT_QUOTA, kubelet_drop_in
+from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.objects import HOSTNAME
 from ...module_utils._kube.api.quantity import parse_quantity
 from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
 from ..plain import plain
-from .hostvars import GROUPS, InventoryHost, Unresolved, read_inventory
+from .hostvars import GROUPS, InventoryHost, Unresolved, cluster_hosts, read_inventory
 from .nodes import InventoryNode, parse_nodes
 
 # Defaults of KubeletConfiguration v1beta1: maxPods and evictionHard.
-MAX_PODS = "110"
-EVICTION_MEMORY_BYTES = 100 * 1024 * 1024
-EVICTION_STORAGE_PERCENT = 10
+MAX_PODS = 110
+_KUBELET_DEFAULTS = {"maxPods": MAX_PODS, "evictionHard": {"memory.available": "100Mi", "nodefs.available": "10%"}}
+_OVERRIDES, _QUOTA = "kubeadm_kubelet_configuration", "etcd_quota_bytes"
 
 KUBELET_DIR = PurePosixPath("/var/lib/kubelet")
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64", "armv7l": "arm", "i386": "386", "i686": "386"}
@@ -33,9 +36,10 @@ def inventory_nodes(
 
     Without `groups`, use the `group_names` of each host. If no host has any, all hosts are workers.
     """
-    fact_variables = ["ansible_facts", *(f"ansible_{name}" for name in _FACTS)]
-    inventory = read_inventory(hostvars, _groups(hostvars) if groups is None else groups, fact_variables)
-    return [_node_object(node) for node in parse_nodes(inventory)]
+    variables = [_OVERRIDES, _QUOTA, "ansible_facts", *(f"ansible_{name}" for name in _FACTS)]
+    inventory = read_inventory(hostvars, _groups(hostvars) if groups is None else groups, variables)
+    etcd_hosts = cluster_hosts({name: hosts for name, hosts in inventory.groups.items() if hosts}, ["etcd"])
+    return [_node_object(node, node.host.name in etcd_hosts) for node in parse_nodes(inventory)]
 
 
 def without_capacity(objects: Iterable[Mapping[str, Any]]) -> list[str]:
@@ -52,10 +56,9 @@ def _groups(hostvars: Mapping[str, Any]) -> dict[str, list[str]]:
     return {group: [host for host, names in group_names.items() if group in names] for group in GROUPS}
 
 
-def _node_object(node: InventoryNode) -> dict[str, Any]:
+def _node_object(node: InventoryNode, has_etcd: bool) -> dict[str, Any]:
     facts = _facts(node.host)
-    capacity = {"pods": MAX_PODS, **_capacity(facts), **(node.settings["kube_node_capacity"] or {})}
-    allocatable = {**capacity, **_allocatable(capacity), **(node.settings["kube_node_allocatable"] or {})}
+    capacity, allocatable = _resources(node, facts, has_etcd)
     taints = [{name: text for name, text in taint._asdict().items() if text} for taint in node.declared.taints]
     if node.is_control_plane and not node.is_schedulable:
         taints.insert(0, {"key": CONTROL_PLANE_KEYS[0], "effect": "NoSchedule"})
@@ -117,12 +120,34 @@ def _nodefs_bytes(mounts: Iterable[Mapping[str, Any]]) -> int:
     return int(nearest.get("size_total", 0))
 
 
-def _allocatable(capacity: Mapping[str, str]) -> dict[str, str]:
-    """Return memory and storage minus the hard eviction thresholds."""
-    allocatable = {}
-    if "memory" in capacity:
-        allocatable["memory"] = str(max(0, parse_quantity(capacity["memory"]).value() - EVICTION_MEMORY_BYTES))
-    if "ephemeral-storage" in capacity:
-        size = parse_quantity(capacity["ephemeral-storage"]).value()
-        allocatable["ephemeral-storage"] = str(size - size * EVICTION_STORAGE_PERCENT // 100)
-    return allocatable
+def _kubelet_configuration(node: InventoryNode, memory: str | None, has_etcd: bool) -> dict[str, Any]:
+    """Return the settings that the role kubeadm gives the kubelet, or the kubelet's defaults if it does not run."""
+    variables = node.host.variables
+    if variables.get("kube_bootstrap") == "none":
+        return _KUBELET_DEFAULTS
+    for value in (variables.get(_OVERRIDES), variables.get(_QUOTA)):
+        if isinstance(value, Unresolved):
+            raise TypeError(value.reason)
+    overrides = dict(variables.get(_OVERRIDES) or {})
+    quota = (
+        int(variables.get(_QUOTA) or ETCD_DEFAULT_QUOTA) if has_etcd and variables.get("kube_etcd") != "stacked" else 0
+    )
+    return {**_KUBELET_DEFAULTS, **overrides, **kubelet_drop_in(parse_quantity(memory or 0).value(), quota, overrides)}
+
+
+def _resources(node: InventoryNode, facts: Mapping[str, Any], has_etcd: bool) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the capacity, and what the reservations and the hard eviction thresholds leave of it."""
+    capacity = {**_capacity(facts), **(node.settings["kube_node_capacity"] or {})}
+    try:
+        configuration = _kubelet_configuration(node, capacity.get("memory"), has_etcd)
+        per_core = int(configuration.get("podsPerCore") or 0) * parse_quantity(capacity.get("cpu", 0)).value()
+        capacity.setdefault("pods", str(min(filter(None, [int(configuration["maxPods"] or MAX_PODS), per_core]))))
+        left = allocatable_amounts(capacity, configuration)
+    except (TypeError, ValueError) as error:
+        expected = f"KubeletConfiguration fields and a number in {_QUOTA} that depend only on the inventory"
+        raise InputError([Problem(f"{node.host.name}: {_OVERRIDES}", str(error), expected)]) from None
+    reserved = {name: f"{amount}m" if name == "cpu" else str(amount // 1000) for name, amount in left.items()}
+    changed = {
+        name: amount for name, amount in reserved.items() if parse_quantity(amount) != parse_quantity(capacity[name])
+    }
+    return capacity, {**capacity, **changed, **(node.settings["kube_node_allocatable"] or {})}

@@ -65,7 +65,9 @@ def _tolerate(cycle: CycleState, nodes: NodeSet) -> Iterator[SuggestedChange]:
     taints, cluster = untolerated_taints(cycle, first_node(nodes)), cycle.cluster
     may_use_control_plane = bool(cycle.selected_nodes) and not cycle.selected_nodes & ~cluster.control_plane
     for key in (taint.key for taint in taints if taint.key != CORDON_TAINT):
-        if (is_state_taint(key) and cycle.pod_info.priority < CRITICAL_PRIORITY) or (key in CONTROL_PLANE_KEYS and not may_use_control_plane):
+        if (is_state_taint(key) and cycle.pod_info.priority < CRITICAL_PRIORITY) or (
+            key in CONTROL_PLANE_KEYS and not may_use_control_plane
+        ):
             return
     for taint in taints:
         if taint.key == CORDON_TAINT and cycle.cluster.nodes[first_node(nodes)].unschedulable:

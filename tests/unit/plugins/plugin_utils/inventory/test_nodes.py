@@ -246,7 +246,7 @@ def test_a_node_matches_what_kubeadm_and_the_kubelet_create():
         "spec": {"taints": [{"key": "dedicated", "value": "db", "effect": "NoSchedule"}]},
         "status": {
             "capacity": {"cpu": "4", "memory": "8000Mi", "ephemeral-storage": "50000", "pods": "110"},
-            "allocatable": {"cpu": "4", "memory": "8283750400", "ephemeral-storage": "45000", "pods": "110"},
+            "allocatable": {"cpu": "4", "memory": str(7041 << 20), "ephemeral-storage": "45000", "pods": "110"},
             "addresses": [
                 {"type": "InternalIP", "address": "10.77.0.21"},
                 {"type": "Hostname", "address": "n1"},
@@ -267,6 +267,39 @@ def test_variables_override_facts():
 
     assert {"cpu": "8", "memory": "8000Mi", "nvidia.com/gpu": "2", "pods": "110"} == status["capacity"]
     assert {"cpu": "8", "memory": "7Gi", "nvidia.com/gpu": "2", "pods": "110"} == status["allocatable"]
+
+
+@pytest.mark.parametrize(
+    ("host", "variables", "expected"),
+    [
+        ("n1", {}, ("4", 3487, "110")),
+        ("m1", {}, ("4", 2975, "110")),
+        ("m1", {"kube_etcd": "stacked"}, ("4", 3487, "110")),
+        ("n1", {"kube_bootstrap": "none"}, ("4", 3996, "110")),
+        (
+            "n1",
+            {"kubeadm_kubelet_configuration": {"maxPods": 30, "kubeReserved": {"cpu": "500m"}}},
+            ("3500m", 3787, "30"),
+        ),
+        ("n1", {"kubeadm_kubelet_configuration": {"podsPerCore": 10}}, ("4", 3487, "40")),
+    ],
+    ids=["a worker", "beside etcd", "stacked etcd", "without the role", "own settings", "pods per core"],
+)
+def test_the_reservations_are_those_of_the_role(host, variables, expected):
+    found = inventory_nodes(
+        hostvars(**{host: {"kube_node_capacity": {"cpu": 4, "memory": "4Gi"}, **variables}}), GROUPS
+    )
+
+    (left,) = (node["status"]["allocatable"] for node in found if node["metadata"]["name"] == host)
+    assert expected == (left["cpu"], int(left["memory"]) >> 20, left["pods"])
+
+
+@pytest.mark.parametrize("value", ["text", {"maxPods": "many"}, {"kubeReserved": {"memory": "1 GB"}}])
+def test_an_invalid_kubelet_configuration_is_one_error(value):
+    variables = {"kube_node_capacity": {"memory": "4Gi"}, "kubeadm_kubelet_configuration": value}
+
+    with pytest.raises(InputError, match=r"^n1: kubeadm_kubelet_configuration: "):
+        inventory_nodes(hostvars(n1=variables), GROUPS)
 
 
 def test_groups_default_to_group_names():
