@@ -1,5 +1,6 @@
 ---
 minor_changes:
+  - manifest - a policy rule can ``deny`` objects of any kind with a JMESPath expression. A rule that can never match is an error.
   - manifest - a pod that Karpenter or Cluster Autoscaler can give a node gets the note ``needs-new-node`` instead of an error.
   - manifest - if pods lack room, the fix says how many nodes of which kind they need, also with ``survive``.
   - manifest - a fix for a lack of room is shown only if the release has no new error with it.

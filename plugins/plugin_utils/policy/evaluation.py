@@ -12,10 +12,14 @@ from itertools import product
 from typing import Any, NamedTuple
 
 from ...module_utils._kube.api.findings import NOTE, Finding, Subject, sort_findings
-from ...module_utils._kube.api.objects import mapping
+from ...module_utils._kube.api.objects import Object, mapping
+from ...module_utils._kube.lint.framework.objects import PATCH
 from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.workload import WorkloadReport, subject_of
-from .model import ALWAYS_ERRORS, Policy, PolicyTest
+from ...module_utils._kube.scheduling.cluster.snapshot import in_namespace
+from ...module_utils._kube.validation.objects.served_apis import BUILT_IN_KINDS
+from .model import ALWAYS_ERRORS, Policy, PolicyTest, Rule
+from .requirements.requirement import Violation
 from .waivers import ANNOTATION, apply_waivers
 
 
@@ -51,20 +55,57 @@ def case_failures(policy: Policy, case: PolicyTest, result: GateResult, today: d
 
 
 def _evaluate_rules(policy: Policy, result: GateResult) -> Iterator[RuleResult]:
-    for workload, rule in product(result.workloads, policy.rules):
+    if not policy.rules:
+        return
+    workloads = [(each.subject, _match_input(each), each) for each in result.workloads]
+    with_pods = {each.subject for each in result.workloads}
+    manifests = (
+        (subject_of(each, result.namespace), each.value) for each in result.documents if PATCH not in each.value
+    )
+    others = [
+        (subject, _in_namespace(value, subject), None) for subject, value in manifests if subject not in with_pods
+    ]
+    for (subject, value, workload), rule in product([*workloads, *others], policy.rules):
+        if workload or rule.deny or (subject.kind in rule.kinds and subject.kind not in BUILT_IN_KINDS):
+            yield from _evaluate_rule(rule, subject, value, workload)
+
+
+def _evaluate_rule(
+    rule: Rule, subject: Subject, value: Object, workload: WorkloadReport | None
+) -> Iterator[RuleResult]:
+    for key, expression in (("match", rule.match), ("deny", rule.deny)):
         try:
-            selected = rule.match is None or rule.match.search(_match_input(workload))
+            found = True if expression is None else expression.search(value)
         except (ValueError, TypeError) as error:  # JMESPathError is a ValueError.
-            message = f"cannot evaluate match: {rule.match.expression}: {str(error).rstrip('.')}"
+            # The library quotes the offending value, which may be a secret.
+            cause = "a function got a value of the wrong type" if subject.kind == "Secret" else str(error).rstrip(".")
+            message = f"cannot evaluate {key}: {expression.expression}: {cause}"
             fix = "give optional fields a default: field || ''"
-            yield RuleResult(Finding(rule.id, rule.severity, workload.subject, message, fix), inconclusive=True)
-            continue
-        for requirement in rule.requirements if selected else ():
-            for violation in requirement.violations(workload):
-                severity = NOTE if violation.inconclusive else rule.severity
-                message = f"{violation.message} ({rule.reason})" if rule.reason else violation.message
-                finding = Finding(rule.id, severity, workload.subject, message, violation.fix, violation.field)
-                yield RuleResult(finding, violation.inconclusive)
+            yield RuleResult(Finding(rule.id, rule.severity, subject, message, fix), inconclusive=True)
+            return
+        if found is False or found in (None, "", [], {}):  # In JMESPath, 0 is true.
+            return
+    for violation in _violations(rule, workload):
+        severity = NOTE if violation.inconclusive else rule.severity
+        message = f"{violation.message} ({rule.reason})" if rule.reason else violation.message
+        finding = Finding(rule.id, severity, subject, message, violation.fix, violation.field)
+        yield RuleResult(finding, violation.inconclusive)
+
+
+def _violations(rule: Rule, workload: WorkloadReport | None) -> Iterator[Violation]:
+    if rule.deny:
+        condition = rule.match if rule.match and rule.deny.expression == "`true`" else rule.deny
+        yield Violation(f"the policy denies {' '.join(condition.expression.split())}", field=rule.deny_field)
+    elif workload is None:
+        yield Violation(
+            "the rule requires pods, and the gate knows none in this kind", "name its pod template, or use deny"
+        )
+    else:
+        yield from (each for requirement in rule.requirements for each in requirement.violations(workload))
+
+
+def _in_namespace(value: Object, subject: Subject) -> Object:
+    return in_namespace(value, subject.namespace) if subject.namespace else value
 
 
 def _match_input(workload: WorkloadReport) -> dict[str, Any]:

@@ -24,13 +24,19 @@ CONFIGURABLE_RULES = SCHEDULING_RULES | {*FINDING_RULES, TRAP, UNBUILT, WAIVER_U
 
 
 class Rule(NamedTuple):
-    """Requirements for the workloads that `match` selects: a compiled JMESPath expression, or None for all."""
+    """Requirements for the workloads that `match` selects, and what to `deny` in the selected objects of any kind.
+
+    Both are compiled JMESPath expressions, or None. `kinds` are the only ones that they allow; it is empty for any.
+    """
 
     name: str
     severity: str
     reason: str
     match: Any
     requirements: tuple[Requirement, ...]
+    deny: Any = None
+    deny_field: str = ""  # the path that findings point to
+    kinds: frozenset[str] = frozenset()
 
     @property
     def id(self) -> str:

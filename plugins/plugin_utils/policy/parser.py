@@ -15,6 +15,7 @@ from typing import Any
 from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, SEVERITIES
+from .expressions import check_expressions, descendants, field_path
 from .field import Field, closest, suggest
 from .model import ALWAYS_ERRORS, CONFIGURABLE_RULES, POLICY_PREFIX, Policy, PolicyTest, Rule
 from .requirements import REQUIREMENTS
@@ -80,22 +81,35 @@ def _preset_rules(field: Field) -> Iterator[Rule]:
 
 def _parse_rules(field: Field) -> Iterator[Rule]:
     for rule in field.elements():
-        if not rule.mapping(("match", "name", "reason", "require", "severity")):
+        if not rule.mapping(("deny", "match", "name", "reason", "require", "severity")):
             continue
         name, require = rule.get("name"), rule.get("require")
         valid_name = isinstance(name.value, str) and _RULE_NAME.fullmatch(name.value)
         name.require(valid_name, "lowercase words with hyphens, such as not-best-effort")
         severity = rule.get("severity", ERROR).choice(SEVERITIES)
         reason = rule.get("reason").string() if "reason" in rule.value else ""
-        match = _parse_match(rule.get("match")) if "match" in rule.value else None
-        keys = require.value if require.mapping(REQUIREMENTS, allow_empty=False) else ()
+        compiled = {key: _parse_expression(rule.get(key)) for key in ("match", "deny") if key in rule.value}
+        match, deny = compiled.get("match"), compiled.get("deny")
+        kinds = check_expressions(
+            [(rule.get(key), each.parsed) for key, each in compiled.items() if each], needs_pods="deny" not in compiled
+        )
+        has_requirements = "require" in rule.value or "deny" not in compiled
+        if "deny" in compiled and has_requirements:
+            require.report("set together with deny", "one of them; write two rules")
+        keys = require.value if has_requirements and require.mapping(REQUIREMENTS, allow_empty=False) else ()
         requirements = tuple(REQUIREMENTS[key](require.get(key)) for key in keys if key in REQUIREMENTS)
         if valid_name:
-            yield Rule(name.value, severity, reason, match, requirements)
+            yield Rule(name.value, severity, reason, match, requirements, deny, _first_field(deny), kinds)
 
 
-def _parse_match(field: Field) -> Any:
-    text = field.string()
+def _first_field(expression: Any) -> str:
+    """Return the first path below `spec` that an expression reads."""
+    paths = (field_path(each) for each in descendants(expression and expression.parsed))
+    return next((each for each in paths if each.startswith("spec.")), "")
+
+
+def _parse_expression(field: Field) -> Any:
+    text = "`true`" if field.value is True and field.path.endswith(".deny") else field.string()
     if jmespath is None:
         field.report("jmespath is not installed", "the Python package jmespath on the controller")
     if jmespath is None or not text:
@@ -108,19 +122,13 @@ def _parse_match(field: Field) -> Any:
         return None
     # Both of these compile, but fail or never match when they are evaluated.
     functions = jmespath.functions.Functions.FUNCTION_TABLE
-    for function in sorted(set(_called_functions(expression.parsed)) - set(functions)):
+    called = {each["value"] for each in descendants(expression.parsed) if each["type"] == "function_expression"}
+    for function in sorted(called - set(functions)):
         field.report(f"JMESPath has no function {function}()", suggest(function, functions))
     if quoted := _DOUBLE_QUOTED_OPERAND.search(text):
         field.report(f'"{quoted[1]}" in double quotes is the name of a field', f"'{quoted[1]}' in single quotes")
+        return None
     return expression
-
-
-def _called_functions(node: Any) -> Iterator[str]:
-    if isinstance(node, Mapping):
-        if node["type"] == "function_expression":
-            yield node["value"]
-        for child in node["children"]:
-            yield from _called_functions(child)
 
 
 def _parse_severities(field: Field, rule_ids: Collection[str]) -> Iterator[tuple[str, str]]:

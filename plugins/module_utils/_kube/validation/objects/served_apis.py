@@ -84,6 +84,7 @@ _SINCE = {
     for version, minor, *kinds in map(str.split, _TABLE.strip().splitlines())
     for kind in kinds
 }
+BUILT_IN_KINDS = frozenset(kind for _version, kind in _SINCE)
 _GROUPS = frozenset(version.rpartition("/")[0] for version, _kind in _SINCE)
 
 

@@ -41,6 +41,11 @@ def fields_of(type_name: str) -> dict[str, str]:
     return dict(field.split(":", 1) for field in _STRUCTS[type_name].split())
 
 
+def has_schema(type_name: str) -> bool:
+    """Return whether `fields_of` knows a struct."""
+    return type_name in _STRUCTS
+
+
 def schema_errors(value: Any, type_name: str, errors: ErrorList, path: str = "") -> bool:
     """Add an error for each field with a wrong type, and return whether any version finds unknown fields."""
     unknown: list[bool] = []

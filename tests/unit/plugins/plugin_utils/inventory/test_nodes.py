@@ -286,9 +286,10 @@ def test_variables_override_facts():
     ids=["a worker", "beside etcd", "stacked etcd", "without the role", "own settings", "pods per core"],
 )
 def test_the_reservations_are_those_of_the_role(host, variables, expected):
-    found = inventory_nodes(
-        hostvars(**{host: {"kube_node_capacity": {"cpu": 4, "memory": "4Gi"}, **variables}}), GROUPS
-    )
+    capacity = {"kube_node_capacity": {"cpu": 4, "memory": "4Gi"}}
+    groups = {"kube_control_plane": ["m1"], "kube_node": ["n1"]}
+
+    found = inventory_nodes(hostvars(**{host: {**capacity, **variables}}), groups)
 
     (left,) = (node["status"]["allocatable"] for node in found if node["metadata"]["name"] == host)
     assert expected == (left["cpu"], int(left["memory"]) >> 20, left["pods"])

@@ -71,7 +71,7 @@ def test_match(expression: str, expected: bool) -> None:
                 'received: "null"'
             ),
         ),
-        ("replicas > '1'", "'>' not supported between instances of 'int' and 'str'"),
+        ("replicas > kind", "'>' not supported between instances of 'int' and 'str'"),
     ],
 )
 def test_a_failing_expression_is_a_finding(expression: str, reason: str) -> None:
