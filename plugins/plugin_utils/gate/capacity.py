@@ -87,7 +87,7 @@ class CapacityPlanner:
         workloads, survive = len({subject for subject, _rule in resolved}), self._request.options.schedule.survive
         scope = f" for the {workloads} workloads that lack room" if workloads > 1 else ""
         lost = f"{self._loss_keys[0]} domain" if self._loss_keys else "node"
-        return scope + (f", which also covers the loss of {plural(survive, lost)}" if survive and not left else "")
+        return scope + (f", which covers the loss of {plural(survive, lost)}" if survive and not left else "")
 
     def _shortages_of(self, result: GateResult) -> frozenset[Shortage]:
         return frozenset((each.object, each.rule) for each in result.findings if self._lacks_room(each))

@@ -95,7 +95,8 @@ def _evaluate_rule(
 def _violations(rule: Rule, workload: WorkloadReport | None) -> Iterator[Violation]:
     if rule.deny:
         condition = rule.match if rule.match and rule.deny.expression == "`true`" else rule.deny
-        yield Violation(f"the policy denies {' '.join(condition.expression.split())}", field=rule.deny_field)
+        message = f"the policy denies {' '.join(condition.expression.split())}"
+        yield Violation(message, "change the object, or waive the finding", rule.deny_field)
     elif workload is None:
         yield Violation(
             "the rule requires pods, and the gate knows none in this kind", "name its pod template, or use deny"
