@@ -72,7 +72,7 @@ def _derived_pods(pods: Pods, manifest: Object, namespace: str) -> list[PodTempl
             (spec.setdefault(parent, {}) if parent else spec)[name] = value
     own = _labels(pods, _key(manifest, namespace)[1])
     labels = {**string_map(spec.pop("labels", None)), **own}
-    container = {name: spec.pop(name) for name in ("image", "resources") if name in spec}
+    container: dict[str, Any] = {name: spec.pop(name) for name in ("image", "resources") if name in spec}
     container["name"] = pods.container
     if pods.anti_affinity:
         _add_anti_affinity(spec, mapping(field_at(manifest, pods.anti_affinity)), own)

@@ -5,7 +5,7 @@
 
 Sources: Argo Rollouts 1.9 `pkg/apis/rollouts/validation`, CloudNativePG 1.30 `pkg/specs`, the Prometheus operator 0.93
 `pkg/{alertmanager,prometheus,thanos}`, and the API references of cert-manager, External Secrets, Gateway API, KEDA and
-the Vertical Pod Autoscaler. Paths have the syntax of `objects.fields_at`.
+the Vertical Pod Autoscaler. Paths have the syntax of `objects.fields_at`. A setting is a path, or `path=value`.
 """
 
 from __future__ import annotations
@@ -33,12 +33,23 @@ class Pods(NamedTuple):
     anti_affinity: str = ""  # the path of CloudNativePG's settings for a generated term
 
 
+class Keys(NamedTuple):
+    """The keys of a generated Secret."""
+
+    fixed: tuple[str, ...] = ()
+    listed: tuple[str, ...] = ()  # the paths of more keys, or of mappings with them
+    unless: tuple[str, ...] = ()  # With one of these settings, there may be any other key.
+
+
 class Product(NamedTuple):
     """An object that the operator creates in the same namespace. In `name`, `*` matches any text."""
 
     kind: str
     name: str = "{name}"
     path: str = ""  # If this field is set, it replaces `name`.
+    keys: Optional[Keys] = None
+    needs: str = ""  # a setting without which it is not created
+    unless: tuple[str, ...] = ()  # the settings with which it is not created
 
 
 class Link(NamedTuple):
@@ -115,6 +126,15 @@ _ROLLOUT_LINKS = (
         )
     ),
 )
+_CREDENTIALS = Keys(
+    ("dbname", "fqdn-jdbc-uri", "fqdn-uri", "host", "jdbc-uri", "password", "pgpass", "port", "uri", "user", "username")
+)
+_OWN_CREDENTIALS = tuple(f"spec.bootstrap.{each}.secret.name" for each in ("initdb", "pg_basebackup", "recovery"))
+_TLS_KEYS = Keys(("ca.crt", "tls.crt", "tls.key"), unless=("spec.additionalOutputFormats", "spec.keystores"))
+_EXTERNAL_KEYS = Keys(
+    listed=("spec.data[].secretKey", "spec.target.template.data"),
+    unless=("spec.dataFrom", "spec.target.creationPolicy=Merge", "spec.target.template.templateFrom"),
+)
 _POSTGRES_PODS = Pods(
     "postgres",
     ("spec.instances",),
@@ -143,7 +163,7 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
     (ARGO, "ClusterAnalysisTemplate"): _CLUSTER_WIDE,
     (ARGO, ROLLOUT): CustomKind(links=_ROLLOUT_LINKS, saved=("replicas",)),  # It has a pod template.
     (CERT_MANAGER, "Certificate"): CustomKind(
-        creates=(Product("Secret", "", "spec.secretName"),),
+        creates=(Product("Secret", "", "spec.secretName", _TLS_KEYS),),
         links=(Link("spec.issuerRef", "Issuer", "no certificate is issued"),),
     ),
     (CERT_MANAGER, "ClusterIssuer"): _CLUSTER_WIDE,
@@ -157,7 +177,15 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
         _POSTGRES_PODS,
         creates=(
             *_named("PersistentVolumeClaim", "{name}-*"),
-            *_named("Secret", "{name}-app {name}-ca {name}-replication {name}-server {name}-superuser"),
+            Product("Secret", "{name}-app", keys=_CREDENTIALS, unless=_OWN_CREDENTIALS),
+            Product(
+                "Secret",
+                "{name}-superuser",
+                keys=_CREDENTIALS,
+                needs="spec.enableSuperuserAccess",
+                unless=("spec.superuserSecret.name",),
+            ),
+            *_named("Secret", "{name}-ca {name}-replication {name}-server"),
             *_named("Service", "{name}-any {name}-r {name}-ro {name}-rw"),
             Product("Service", "", "spec.managed.services.additional[].serviceTemplate.metadata.name"),
             Product("ServiceAccount"),
@@ -188,7 +216,7 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
     (CNPG, "ScheduledBackup"): CustomKind(links=_IN_CLUSTER),
     (EXTERNAL_SECRETS, "ClusterSecretStore"): _CLUSTER_WIDE,
     (EXTERNAL_SECRETS, "ExternalSecret"): CustomKind(
-        creates=(Product("Secret", path="spec.target.name"),),
+        creates=(Product("Secret", path="spec.target.name", keys=_EXTERNAL_KEYS),),
         links=(Link("spec.secretStoreRef", "SecretStore", "the Secret is not created"),),
     ),
     (EXTERNAL_SECRETS, "PushSecret"): CustomKind(
@@ -227,7 +255,9 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
         "thanos-ruler", "thanos-ruler", "thanos-ruler", "thanos-ruler-operated", _SELECTORS
     ),
     (VPA, "VerticalPodAutoscaler"): CustomKind(links=(Link("spec.targetRef", "Deployment", "it has no effect"),)),
-    ("bitnami.com", "SealedSecret"): CustomKind(creates=(Product("Secret"),)),
+    ("bitnami.com", "SealedSecret"): CustomKind(
+        creates=(Product("Secret", keys=Keys(listed=("spec.encryptedData", "spec.template.data"))),)
+    ),
 }
 """By API group and kind."""
 

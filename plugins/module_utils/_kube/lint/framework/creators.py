@@ -9,8 +9,8 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Optional
 
-from ...api.objects import Object, fields_at, items, mapping, mappings, text
-from ...api.operators import INSTALLERS, custom_kind
+from ...api.objects import Object, field_at, fields_at, items, mapping, mappings, text
+from ...api.operators import INSTALLERS, Keys, Product, custom_kind
 from .objects import InputObject
 
 # With one of these annotations, cert-manager creates the TLS Secrets of an Ingress or a Gateway.
@@ -25,15 +25,28 @@ class Creators:
         self._names: dict[tuple[str, str], set[str]] = {}  # by kind and namespace, like the patterns
         self._patterns: dict[tuple[str, str], list[tuple[str, InputObject]]] = {}
         self._unknown: dict[str, InputObject] = {}  # by namespace; "" stands for all
+        self.keys: dict[tuple[str, str], tuple[InputObject, Optional[set[str]]]] = {}
+        """The creator and the keys, if they are known, of each generated Secret by namespace and name."""
+        self.withheld: dict[tuple[str, str, str], str] = {}
+        """Why an object is not created, by kind, namespace and name, although it is with other settings."""
         for obj in objects:
-            for kind, name in _products(obj):
-                if "*" in name:
-                    self._patterns.setdefault((kind, obj.namespace), []).append((name, obj))
-                else:
-                    self._names.setdefault((kind, obj.namespace), set()).add(name)
+            for product in _products(obj):
+                self._add(obj, product)
             is_local = obj.group.endswith(".config.k8s.io")  # a configuration file
             if not (obj.is_built_in or is_local or custom_kind(obj.group, obj.kind)):
                 self._unknown.setdefault("" if obj.kind in INSTALLERS else obj.namespace, obj)
+
+    def _add(self, obj: InputObject, product: Product) -> None:
+        kind, name, namespace = product.kind, product.name, obj.namespace
+        if reason := _reason_against(obj, product):
+            self.withheld[kind, namespace, name] = f"{obj} does not create it {reason}"
+        elif "*" in name:
+            self._patterns.setdefault((kind, namespace), []).append((name, obj))
+        else:
+            self._names.setdefault((kind, namespace), set()).add(name)
+            if product.keys:  # Several resources can write to one Secret.
+                is_shared = (namespace, name) in self.keys
+                self.keys[namespace, name] = obj, None if is_shared else _keys(obj, product.keys)
 
     def names(self, kind: str, namespace: str) -> set[str]:
         """Return the names of the objects that are known to be created."""
@@ -51,16 +64,36 @@ class Creators:
         return self._unknown.get(namespace) or self._unknown.get("")
 
 
-def _products(obj: InputObject) -> Iterator[tuple[str, str]]:
+def _products(obj: InputObject) -> Iterator[Product]:
+    """Yield the products of an object, with their real names."""
     known = None if obj.is_built_in else custom_kind(obj.group, obj.kind)
-    for kind, default, path in known.creates if known else ():
-        names = [text(value) for _path, value in fields_at(obj.value, "", path)] if path else []
-        yield from ((kind, name) for name in names or [default.format(name=obj.name)] if name)
+    for product in known.creates if known else ():
+        names = [text(value) for _path, value in fields_at(obj.value, "", product.path)] if product.path else []
+        yield from (product._replace(name=name) for name in names or [product.name.format(name=obj.name)] if name)
     if obj.kind == "Role" and any(map(_creates_pods, mappings(obj.value.get("rules")))):  # such as build agents
-        yield "Pod", "*"
+        yield Product("Pod", "*")
     annotations = mapping(obj.metadata.get("annotations"))
     if obj.kind in ("Gateway", "Ingress") and any(map(annotations.get, _CERTIFICATE_REQUESTS)):
-        yield from (("Secret", text(name)) for _path, name in fields_at(obj.value, "", *_TLS_SECRETS))
+        yield from (Product("Secret", text(name)) for _path, name in fields_at(obj.value, "", *_TLS_SECRETS))
+
+
+def _reason_against(obj: InputObject, product: Product) -> str:
+    if product.needs and not _has_setting(obj, product.needs):
+        return f"without {product.needs}"
+    return next((f"with {setting}" for setting in product.unless if _has_setting(obj, setting)), "")
+
+
+def _has_setting(obj: InputObject, setting: str) -> bool:
+    path, _equals, value = setting.partition("=")
+    return bool(field_at(obj.value, path) == value if value else field_at(obj.value, path))
+
+
+def _keys(obj: InputObject, keys: Keys) -> Optional[set[str]]:
+    found = set(keys.fixed)
+    for _path, value in fields_at(obj.value, "", *keys.listed):
+        found.update(map(str, value) if isinstance(value, dict) else [text(value)])
+    is_open = any(_has_setting(obj, setting) for setting in keys.unless) or any("{{" in key for key in found)
+    return None if is_open or not found else found
 
 
 def _creates_pods(rule: Object) -> bool:

@@ -50,6 +50,21 @@ def check(context: CheckContext) -> Diagnostics:
             yield from _check_sub_paths(workload, reference, values)
         yield from empty_secrets.values()
     yield from _check_cluster(context, versions)
+    yield from _check_generated(context, versions)
+
+
+def _check_generated(context: CheckContext, versions: dict[tuple[str, str, str], list[Object]]) -> Diagnostics:
+    """Another version of the operator may write more keys, so this is a warning."""
+    for workload in context.workloads if context.creators.keys else ():
+        for reference in (each for each in required_references(workload) if each.kind == "Secret"):
+            creator, keys = context.creators.keys.get((workload.namespace, reference.name), (None, None))
+            if keys is None or ("Secret", workload.namespace, reference.name) in versions:
+                continue
+            for path, key, _error in _required_keys(workload, reference):
+                if key and key not in keys:
+                    cause = f"{creator} writes no key {key} to Secret {reference.name}"
+                    message = f"{cause}; without it, the pod never starts (its keys: {', '.join(sorted(keys))})"
+                    yield Diagnostic(workload, FRAGILE, f"{path}.key", message, "use one of these keys, or add it")
 
 
 def _is_placeholder(reference: Reference, values: list[Object]) -> bool:

@@ -49,10 +49,11 @@ def check(context: CheckContext) -> Diagnostics:
             if other:
                 message = f"{kind} {name} is in namespace {other}, not in {namespace}; {effect}"
                 yield Diagnostic(workload, FRAGILE, field, message, f"add the object to namespace {namespace}")
+            elif reason := context.creators.withheld.get((kind, namespace, name)):
+                yield Diagnostic(workload, FRAGILE, field, f"{message}, and {reason}; {effect}", fix)
             elif similar and (kind, namespace, similar) not in users:
-                yield Diagnostic(
-                    workload, FRAGILE, field, f"{message}; {effect}; no pod requires {kind} {similar}", fix
-                )
+                message += f"; {effect}; no pod requires {kind} {similar}"
+                yield Diagnostic(workload, FRAGILE, field, message, fix)
             else:
                 message += f", so the cluster, a hook or an operator must supply it for {first_and_more([*workloads])}"
                 yield Diagnostic(workload, BLOCKED, field, message, fix, note=True)

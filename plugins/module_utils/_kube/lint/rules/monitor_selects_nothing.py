@@ -5,18 +5,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from typing import Union
 
 from ...api.findings import DEAD
-from ...api.objects import field_at, items, mapping, mappings, string_map, text
+from ...api.objects import field_at, int_or_default, mapping, mappings, string_map, text
 from ...api.operators import MONITORING
 from ...api.selectors import Selector, selector_text, selects
 from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Object, indexed, name_of
+from ..framework.objects import InputObject, Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import first_and_more, may_be_intended, no_pod_matches
+from ..support.monitors import ServiceMonitor, monitored_namespaces, service_monitors
 from ..support.ports import declared_ports
+from ..support.selectors import service_workloads
+
+PortKey = Union[int, str]
 
 # The operator itself creates a Service with these labels.
 KUBELET_SERVICE = {"app.kubernetes.io/name": "kubelet", "k8s-app": "kubelet"}
@@ -24,48 +28,40 @@ EFFECT = "nothing is scraped"
 
 
 def check(context: CheckContext) -> Diagnostics:
-    monitors = context.of_kind("ServiceMonitor", MONITORING)
-    services: dict[str, list[Object]] = {}
-    for (namespace, _name), service in context.after_apply("Service").items() if monitors else ():
-        services.setdefault(namespace, []).append(service)
-    for monitor in monitors:
-        if (selector := pod_selector(monitor.spec.get("selector"))) is not None:
-            namespaces = _namespaces(monitor, services)
-            candidates = [service for namespace in namespaces for service in services.get(namespace, ())]
-            yield from _check_services(context, monitor, selector, namespaces, candidates)
+    for each in service_monitors(context):
+        yield from _check_service_ports(context, each) if each.selected else _without_services(context, each)
     for monitor in context.of_kind("PodMonitor", MONITORING):
         if (selector := pod_selector(monitor.spec.get("selector"))) is not None:
-            namespaces = _namespaces(monitor, [*context.pods.namespaces, *context.existing_pods.namespaces])
+            namespaces = monitored_namespaces(monitor, [*context.pods.namespaces, *context.existing_pods.namespaces])
             yield from _check_pods(context, monitor, selector, namespaces)
 
 
-def _namespaces(monitor: InputObject, everything: Iterable[str]) -> list[str]:
-    selector = mapping(monitor.spec.get("namespaceSelector"))
-    if selector.get("any") is True:
-        return sorted({monitor.namespace, *everything})
-    return [text(each) for each in items(selector.get("matchNames"))] or [monitor.namespace]
-
-
-def _check_services(
-    context: CheckContext, monitor: InputObject, selector: Selector, namespaces: list[str], services: list[Object]
-) -> Diagnostics:
-    is_operated = any(context.creators.may_create_any("Service", namespace) for namespace in namespaces)
-    if selected := [each for each in services if selects(selector, string_map(field_at(each, "metadata.labels")))]:
-        ports = {text(port.get("name")) for each in selected for port in mappings(field_at(each, "spec.ports"))}
-        owners = first_and_more([f"Service {name_of(each)}" for each in selected])
-        yield from _check_ports(monitor, "endpoints", owners, ports)
-        return
+def _without_services(context: CheckContext, monitor: ServiceMonitor) -> Diagnostics:
+    obj, selector, namespaces, candidates, _selected = monitor
     if selects(selector, KUBELET_SERVICE):
         return
+    is_operated = any(context.creators.may_create_any("Service", namespace) for namespace in namespaces)
     certain = context.is_complete("Service") and not is_operated
     # A common mistake is to repeat the Service's selector, although the monitor matches the Service's own labels.
-    meant = [each for each in services if selects(selector, string_map(field_at(each, "spec.selector")))]
-    hint = f"; Service {name_of(meant[0])} has these labels only in its selector" if meant else ""
+    meant = [
+        key[1] for key, each in candidates.items() if selects(selector, string_map(field_at(each, "spec.selector")))
+    ]
+    hint = f"; Service {meant[0]} has these labels only in its selector" if meant else ""
     message = f"no Service has the labels {selector_text(selector)}, so {EFFECT}"
     if not certain:
         message = f"no known Service has the labels {selector_text(selector)}; without one, {EFFECT}"
     fix = "select the metadata.labels of the Service, and its namespace"
-    yield Diagnostic(monitor, DEAD, "spec.selector", message + hint, fix, note=not (certain or meant))
+    yield Diagnostic(obj, DEAD, "spec.selector", message + hint, fix, note=not (certain or meant))
+
+
+def _check_service_ports(context: CheckContext, monitor: ServiceMonitor) -> Diagnostics:
+    specs = {key: mapping(each.get("spec")) for key, each in monitor.selected.items()}
+    names: set[PortKey] = {text(port.get("name")) for spec in specs.values() for port in mappings(spec.get("ports"))}
+    known = {"port": (first_and_more([f"Service {name}" for _namespace, name in specs]), names)}
+    behind = [service_workloads(context, namespace, spec) for (namespace, _name), spec in specs.items()]
+    if all(behind):
+        known["targetPort"] = _container_ports([workload for workloads in behind for workload in workloads])
+    return _check_ports(monitor.obj, "endpoints", known)
 
 
 def _check_pods(context: CheckContext, monitor: InputObject, selector: Selector, namespaces: list[str]) -> Diagnostics:
@@ -73,23 +69,33 @@ def _check_pods(context: CheckContext, monitor: InputObject, selector: Selector,
         return
     if workloads := [each for namespace in namespaces for each in context.select(namespace, selector)]:
         if not any(each.gets_sidecars for each in workloads):
-            ports = {text(port.key) for each in workloads for port in declared_ports(each.spec)}
-            yield from _check_ports(monitor, "podMetricsEndpoints", first_and_more(workloads), ports)
+            known = dict.fromkeys(["port", "portNumber", "targetPort"], _container_ports(workloads))
+            yield from _check_ports(monitor, "podMetricsEndpoints", known)
     else:
         message = no_pod_matches(context, namespaces[0], selector, EFFECT)
         note = any(may_be_intended(context, namespace, selector) for namespace in namespaces)
         yield Diagnostic(monitor, DEAD, "spec.selector", message, "select labels of the pod template", note)
 
 
-def _check_ports(monitor: InputObject, field: str, owners: str, names: set[str]) -> Diagnostics:
-    """A chart often lists the ports of optional parts, too, so a monitor with any working endpoint gets notes."""
-    endpoints = [(path, text(each.get("port"))) for path, each in indexed(monitor.spec, field, "spec")]
-    missing = [(path, port) for path, port in endpoints if port and port not in names]
-    for path, port in missing:
-        listed = ", ".join(sorted(filter(None, names))) or "none"
-        message = f"no port of {owners} is named {port}, so this endpoint is not scraped (named ports: {listed})"
-        fix = "set port to the name of a port, not to its number"
-        yield Diagnostic(monitor, DEAD, f"{path}.port", message, fix, note=len(missing) < len(endpoints))
+def _container_ports(workloads: list[Workload]) -> tuple[str, set[PortKey]]:
+    return first_and_more(workloads), {port.key for each in workloads for port in declared_ports(each.spec)}
+
+
+def _check_ports(monitor: InputObject, field: str, known: dict[str, tuple[str, set[PortKey]]]) -> Diagnostics:
+    """`known` has the owner and the ports for each field of an endpoint. The first field that is set counts."""
+    endpoints, found = indexed(monitor.spec, field, "spec"), []
+    for path, endpoint in endpoints:
+        name = next(filter(endpoint.get, known), "")
+        if name and (key := text(endpoint[name]) or int_or_default(endpoint[name])) not in known[name][1]:
+            owner, ports = known[name]
+            label, wanted = ("named ports", str) if name == "port" else ("ports", (int, str))
+            listed = ", ".join(sorted(str(each) for each in ports if each and isinstance(each, wanted))) or "none"
+            lacks = f"has no port named {key}" if name == "port" else f"declares no port {key}"
+            message = f"{owner} {lacks}, so this endpoint is not scraped ({label}: {listed})"
+            fix = "set port to the name of a port" if name == "port" else "use a port that a container declares"
+            found.append(Diagnostic(monitor, DEAD, f"{path}.{name}", message, fix))
+    # A chart often lists the ports of optional parts, too, so a monitor with a working endpoint gets notes.
+    return (each._replace(note=len(found) < len(endpoints)) for each in found)
 
 
 RULE = Rule("monitor-selects-nothing", scope=RELEASE, check=check)

@@ -5,44 +5,35 @@
 
 from __future__ import annotations
 
-from typing import Optional
-
 from ...api.findings import FRAGILE
-from ...api.objects import NAMESPACE_NAME, field_at, mapping, mappings, string_map
+from ...api.objects import NAMESPACE_NAME, field_at, mappings, string_map
 from ...api.selectors import selector_from_labels, selector_text, selects
 from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
-from ..framework.objects import InputObject, Object, Workload
+from ..framework.objects import Object, Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import first_and_more
-from ..support.network_policies import POLICY, covers, restricts, subject_selector
+from ..support.network_policies import POLICY, covers, has_other_policies, policies_by_workload, subject_selector
 from ..support.ports import Port
 from ..support.references import NETWORKING
 
 DNS_PORTS = tuple(Port(key, "UDP") for key in (53, 1053, 5353, 8053, "dns"))  # Some distributions use a high port.
 DNS_NAMESPACES = ("kube-system", "openshift-dns")
-# These policies of a pod network can allow more. A snapshot does not contain them.
-OTHER_POLICIES = ("AdminNetworkPolicy", "CiliumClusterwideNetworkPolicy", "CiliumNetworkPolicy", "GlobalNetworkPolicy")
 FIX = f"allow egress to UDP and TCP port 53 in the namespace with {NAMESPACE_NAME}: kube-system"
 
 
 def check(context: CheckContext) -> Diagnostics:
-    policies: dict[Workload, list[tuple[str, Object]]] = {}
-    for (namespace, name), policy in context.after_apply(POLICY, NETWORKING).items():
-        spec = mapping(policy.get("spec"))
-        for workload in context.select(namespace, subject_selector(spec)) if restricts(spec, "egress") else ():
-            policies.setdefault(workload, []).append((name, spec))
     blocked: dict[tuple[str, str, str, bool], list[Workload]] = {}
-    for workload, own in policies.items():
+    for workload, own in policies_by_workload(context, "egress").items():
         rules = [rule for _name, spec in own for rule in mappings(spec.get("egress"))]
         if _uses_cluster_dns(workload) and (cause := _cause(context, workload.namespace, rules)):
             # A policy for particular pods that allows nothing is meant to isolate them.
             is_isolated = not rules and all(subject_selector(spec) for _name, spec in own)
             name = max(own, key=lambda each: bool(each[1].get("egress")))[0]
             blocked.setdefault((workload.namespace, name, cause, is_isolated), []).append(workload)
-    others = any(map(context.of_kind, OTHER_POLICIES))
+    others = has_other_policies(context)
     for (namespace, name, cause, is_isolated), workloads in blocked.items():
-        policy_object: Optional[InputObject] = context.by_identity.get((NETWORKING, POLICY, namespace, name))
+        policy_object = context.by_identity.get((NETWORKING, POLICY, namespace, name))
         message = f"unless another policy allows DNS, {first_and_more(workloads)} cannot resolve names: {cause}"
         if policy_object:
             yield Diagnostic(policy_object, FRAGILE, "spec.egress", message, FIX, is_isolated or others)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Optional
 
 from ...api.findings import DEAD
-from ...api.objects import NAMESPACE_NAME, int_or_default, mapping, mappings, text
+from ...api.objects import NAMESPACE_NAME, int_or_default, mapping, text
 from ...api.selectors import Selector, selector_text, selects
 from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
@@ -16,7 +16,7 @@ from ..framework.objects import InputObject, Object, Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import first_and_more, may_be_intended, misspelled_label, no_pod_matches
 from ..support.network_policies import POLICY, covers, restricts, subject_selector
-from ..support.ports import Port, declared_ports, target_ports
+from ..support.ports import Port, declared_ports, port_aliases, target_port
 from ..support.references import NETWORKING
 from ..support.selectors import service_selectors
 
@@ -98,36 +98,24 @@ def _check_ports(
             message = f"no container of {first_and_more(workloads)} has a {protocol} port named {key}"
             fix, note = "use the name or number of a container port", len(unused) < len(entries)
             yield Diagnostic(policy, DEAD, f"{field}.port", f"{message}, so this entry allows nothing", fix, note)
-        elif forwarded := _forwarded(context, workloads, key, protocol):
+        elif forwarded := _forwarded(context, workloads, int_or_default(key), protocol):
             service, target = forwarded
-            aliases = _aliases(workloads, target)
+            aliases = port_aliases((each.spec for each in workloads), target)
             if aliases and not any(covers(other, port) for _field, other in entries for port in aliases):
                 message = f"{key} is the port of {service}, but a policy sees the port of the pods, {target.key}"
                 yield Diagnostic(policy, DEAD, f"{field}.port", message, f"set port to {target.key}")
 
 
 def _forwarded(
-    context: CheckContext, workloads: list[Workload], number: object, protocol: str
+    context: CheckContext, workloads: list[Workload], number: int, protocol: str
 ) -> Optional[tuple[InputObject, Port]]:
     """Return a Service of the workloads that forwards the port to another one, and that port."""
     for service, selector in service_selectors(context):
         if service.namespace == workloads[0].namespace and any(selects(selector, each.labels) for each in workloads):
-            targets = dict(target_ports(service.spec))
-            for path, port in indexed(service.spec, "ports", "spec"):
-                target = targets.get(f"{path}.targetPort")
-                if port.get("port") == number and target and target.protocol == protocol and target.key != number:
-                    return service, target
+            target = target_port(service.spec, number)
+            if target and target.protocol == protocol and target.key != number:
+                return service, target
     return None
-
-
-def _aliases(workloads: list[Workload], port: Port) -> set[Port]:
-    """Return a port by its number and by its name. A name that no container has leads nowhere."""
-    aliases = {port} if isinstance(port.key, int) else set()
-    for container in (container for workload in workloads for _path, container in workload.containers):
-        for each in mappings(container.get("ports")):
-            if port.key in (keys := (text(each.get("name")), int_or_default(each.get("containerPort")))):
-                aliases.update(Port(key, port.protocol) for key in keys)
-    return aliases
 
 
 RULE = Rule("network-policy-matches-nothing", scope=RELEASE, check=check)

@@ -5,13 +5,33 @@
 
 from __future__ import annotations
 
-from ...api.objects import int_or_default, integer, items, text
+from ...api.objects import int_or_default, integer, items, mapping, text
 from ...api.selectors import Selector
 from ...scheduling.cluster.terms import pod_selector
-from ..framework.objects import Object
+from ..framework.context import CheckContext
+from ..framework.objects import Object, Workload
 from .ports import Port
+from .references import NETWORKING
 
 POLICY = "NetworkPolicy"
+# These policies of a pod network can allow more. A snapshot does not contain them.
+_OTHER_POLICIES = ("AdminNetworkPolicy", "CiliumClusterwideNetworkPolicy", "CiliumNetworkPolicy", "GlobalNetworkPolicy")
+
+
+def policies_by_workload(context: CheckContext, direction: str) -> dict[Workload, list[tuple[str, Object]]]:
+    """Return the name and spec of the policies, of the manifests or the cluster, that restrict each workload."""
+    policies: dict[Workload, list[tuple[str, Object]]] = {}
+    for (namespace, name), policy in context.after_apply(POLICY, NETWORKING).items():
+        spec = mapping(policy.get("spec"))
+        for workload in context.select(namespace, subject_selector(spec)) if restricts(spec, direction) else ():
+            policies.setdefault(workload, []).append((name, spec))
+    return policies
+
+
+def has_other_policies(context: CheckContext) -> bool:
+    """Return whether the manifests have policies whose rules the gate does not read."""
+    others = (obj for obj in context.of_kind(POLICY) if obj.group != NETWORKING)
+    return any(others) or any(map(context.of_kind, _OTHER_POLICIES))
 
 
 def subject_selector(spec: Object) -> Selector:

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from typing import NamedTuple, Union
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple, Optional, Union
 
 from ...api.objects import int_or_default, mappings, text
 from ...resources.resource_lists import is_sidecar
@@ -49,3 +49,24 @@ def declared_ports(spec: Object, with_sidecars: bool = True) -> set[Port]:
 def mentions_port(settings: object, number: int) -> bool:
     """Return whether the number appears anywhere in the settings, which suggests that a process listens on it."""
     return bool(re.search(rf"\b{number}\b", str(settings)))
+
+
+def target_port(service_spec: Object, key: Union[int, str]) -> Optional[Port]:
+    """Return the port of the pods behind the number or name of a Service port."""
+    targets = dict(target_ports(service_spec))
+    for path, port in indexed(service_spec, "ports", "spec"):
+        if key and key in (port.get("name"), port.get("port")):
+            return targets.get(f"{path}.targetPort")
+    return None
+
+
+def port_aliases(specs: Iterable[Object], port: Port) -> set[Port]:
+    """Return a port of some pod specs by its number and by its name. A name that no container has leads nowhere."""
+    aliases = {port} if isinstance(port.key, int) else set()
+    lists = (spec.get(name) for spec in specs for name in ("containers", "initContainers"))
+    for declared in (
+        each for listed in lists for container in mappings(listed) for each in mappings(container.get("ports"))
+    ):
+        if port.key in (keys := (text(declared.get("name")), int_or_default(declared.get("containerPort")))):
+            aliases.update(Port(key, port.protocol) for key in keys)
+    return aliases

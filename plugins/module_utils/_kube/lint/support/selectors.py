@@ -53,6 +53,14 @@ def kept_service_selectors(context: CheckContext) -> Iterator[tuple[str, Object,
             yield namespace, service, selector
 
 
+def service_workloads(context: CheckContext, namespace: str, spec: Object) -> list[Workload]:
+    """Return the workloads behind a Service, or none unless the ports of all its pods are known."""
+    selector = _service_selector(spec)
+    workloads = context.select(namespace, selector) if selector else []
+    is_unknown = any(each.gets_sidecars for each in workloads) or context.matches_other_pods(namespace, selector)
+    return [] if is_unknown else workloads
+
+
 def _service_selector(spec: Object) -> Selector:
     labels = string_map(spec.get("selector"))
     return selector_from_labels(labels) if labels and spec.get("type") != "ExternalName" else None

@@ -108,6 +108,14 @@
       message: >-
         Secret order-app is not in the manifests; without it, Pod web cannot start; no pod requires Secret orders-app
       fix: 'add the object, correct the name, or set optional: true'
+    - severity: warning
+      certainty: fragile
+      object: Pod default/web
+      field: spec.containers[0].envFrom[1].secretRef.name
+      message: >-
+        Secret orders-superuser is not in the manifests, and Cluster orders does not create it without
+        spec.enableSuperuserAccess; without it, Pod web cannot start
+      fix: 'add the object, correct the name, or set optional: true'
 - case: an ExternalSecret with a target does not create its own name
   input:
     - apiVersion: external-secrets.io/v1
@@ -125,3 +133,30 @@
       field: spec.containers[0].envFrom[0].secretRef.name
       message: Secret web is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
       fix: 'add the object, correct the name, or set optional: true'
+- case: CloudNativePG creates no Secret for credentials that it is given
+  input:
+    - apiVersion: postgresql.cnpg.io/v1
+      kind: Cluster
+      metadata: {name: db}
+      spec: {bootstrap: {initdb: {secret: {name: owner}}}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, envFrom: [{secretRef: {name: db-app}}]}]}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: Pod default/web
+      field: spec.containers[0].envFrom[0].secretRef.name
+      message: >-
+        Secret db-app is not in the manifests, and Cluster db does not create it with
+        spec.bootstrap.initdb.secret.name; without it, Pod web cannot start
+      fix: 'add the object, correct the name, or set optional: true'
+- case: CloudNativePG with access for the superuser
+  input:
+    - {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {enableSuperuserAccess: true}}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, envFrom: [{secretRef: {name: db-superuser}}]}]}
+  expected: []

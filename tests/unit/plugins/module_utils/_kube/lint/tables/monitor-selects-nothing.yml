@@ -64,8 +64,8 @@
       certainty: dead
       object: ServiceMonitor default/web
       field: spec.endpoints[0].port
-      message: 'no port of Service web is named 80, so this endpoint is not scraped (named ports: http)'
-      fix: set port to the name of a port, not to its number
+      message: 'Service web has no port named 80, so this endpoint is not scraped (named ports: http)'
+      fix: set port to the name of a port
 - case: one of two ports is missing
   input:
     - apiVersion: v1
@@ -81,8 +81,8 @@
       certainty: dead
       object: ServiceMonitor default/web
       field: spec.endpoints[1].port
-      message: 'no port of Service web is named sidecar, so this endpoint is not scraped (named ports: http)'
-      fix: set port to the name of a port, not to its number
+      message: 'Service web has no port named sidecar, so this endpoint is not scraped (named ports: http)'
+      fix: set port to the name of a port
 - case: any namespace, and the Service of the kubelets
   input:
     - apiVersion: monitoring.coreos.com/v1
@@ -114,8 +114,8 @@
       certainty: dead
       object: PodMonitor default/web
       field: spec.podMetricsEndpoints[0].port
-      message: 'no port of Pod web is named metrics, so this endpoint is not scraped (named ports: http)'
-      fix: set port to the name of a port, not to its number
+      message: 'Pod web has no port named metrics, so this endpoint is not scraped (named ports: http)'
+      fix: set port to the name of a port
 - case: no pod has the labels
   input:
     - apiVersion: monitoring.coreos.com/v1
@@ -140,4 +140,40 @@
       spec: {selector: {matchLabels: {cnpg.io/cluster: db}}, podMetricsEndpoints: [{port: metrics}]}
   cluster:
     - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected: []
+- case: a targetPort that is the port of the Service
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web, labels: {app: web}}
+      spec: {selector: {app: web}, ports: [{name: https, port: 443, targetPort: 9443}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, ports: [{name: hook, containerPort: 9443}]}]}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}, endpoints: [{targetPort: 443}]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ServiceMonitor default/web
+      field: spec.endpoints[0].targetPort
+      message: 'Pod web declares no port 443, so this endpoint is not scraped (ports: 9443, hook)'
+      fix: use a port that a container declares
+- case: a targetPort by name and by number
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web, labels: {app: web}}
+      spec: {selector: {app: web}, ports: [{name: https, port: 443, targetPort: 9443}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, ports: [{name: hook, containerPort: 9443}]}]}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {app: web}}, endpoints: [{targetPort: hook}, {targetPort: 9443}]}
   expected: []
