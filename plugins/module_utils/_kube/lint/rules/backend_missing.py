@@ -17,7 +17,7 @@ from ..support.messages import did_you_mean, misspelled_name, not_found, similar
 def check(context: CheckContext) -> Diagnostics:
     services, certain = context.after_apply("Service"), context.is_complete("Service")
     distinct = {each._replace(field=""): each for each in reversed(backends(context))}
-    for user, field, namespace, name, port in reversed(distinct.values()):
+    for user, field, namespace, name, port, is_optional in reversed(distinct.values()):
         names = context.names("Service", namespace)
         if service := services.get((namespace, name)):
             spec = mapping(service.get("spec"))
@@ -30,7 +30,7 @@ def check(context: CheckContext) -> Diagnostics:
             typo = misspelled_name(name, names)
             hint = did_you_mean(typo or similar_name(name, names))
             message = f"{not_found('Service', namespace, name, certain)}{hint}; without it, requests fail"
-            fix, note = "add the Service, or correct the name", not (certain or typo)
+            fix, note = "add the Service, or correct the name", not typo and (is_optional or not certain)
             found = Diagnostic(user, DEAD, f"{field}.name", message, fix, note)
             yield unless_created(context, found, "Service", namespace, name)
 

@@ -10,6 +10,7 @@ from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import may_be_intended, no_pod_matches
+from ..support.selectors import is_leftover
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -23,7 +24,11 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(budget, DEAD, "spec.selector", "the budget has no selector, so it protects nothing", fix)
         elif selector is not None and not context.matches_any_pod(budget.namespace, selector):
             message = no_pod_matches(context, budget.namespace, selector, "the budget protects nothing")
-            note = may_be_intended(context, budget.namespace, selector)
+            budgets = (each for each in context.of_kind(budget.kind) if each.namespace == budget.namespace)
+            siblings = (pod_selector(each.spec.get("selector")) for each in budgets)
+            note = may_be_intended(context, budget.namespace, selector) or is_leftover(
+                context, budget.namespace, selector, siblings
+            )
             yield Diagnostic(budget, DEAD, "spec.selector", message, fix, note)
 
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Union
 
 from ...api.findings import DEAD
@@ -12,7 +13,7 @@ from ...api.objects import field_at, int_or_default, mapping, mappings, string_m
 from ...api.operators import MONITORING
 from ...api.selectors import Selector, selector_text, selects
 from ...scheduling.cluster.terms import pod_selector
-from ..framework.context import CheckContext
+from ..framework.context import ByName, CheckContext
 from ..framework.objects import InputObject, Workload, indexed
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import first_and_more, may_be_intended, no_pod_matches
@@ -42,16 +43,21 @@ def _without_services(context: CheckContext, monitor: ServiceMonitor) -> Diagnos
         return
     is_operated = any(context.creators.may_create_any("Service", namespace) for namespace in namespaces)
     certain = context.is_complete("Service") and not is_operated
-    # A common mistake is to repeat the Service's selector, although the monitor matches the Service's own labels.
-    meant = [
-        key[1] for key, each in candidates.items() if selects(selector, string_map(field_at(each, "spec.selector")))
-    ]
-    hint = f"; Service {meant[0]} has these labels only in its selector" if meant else ""
+    hint = next(_misplaced_labels(selector, candidates), "")
     message = f"no Service has the labels {selector_text(selector)}, so {EFFECT}"
     if not certain:
         message = f"no known Service has the labels {selector_text(selector)}; without one, {EFFECT}"
     fix = "select the metadata.labels of the Service, and its namespace"
-    yield Diagnostic(obj, DEAD, "spec.selector", message + hint, fix, note=not (certain or meant))
+    yield Diagnostic(obj, DEAD, "spec.selector", message + hint, fix, note=not (certain or hint))
+
+
+def _misplaced_labels(selector: Selector, services: ByName) -> Iterator[str]:
+    """A monitor matches only the labels of a Service, which are easy to confuse with two other fields."""
+    for (_namespace, name), service in services.items():
+        labels = string_map(field_at(service, "metadata.labels"))
+        for path in ("spec.selector", "metadata.annotations"):
+            if selects(selector, {**labels, **string_map(field_at(service, path))}):
+                yield f"; Service {name} has what is missing in {path}, but not in its labels"
 
 
 def _check_service_ports(context: CheckContext, monitor: ServiceMonitor) -> Diagnostics:

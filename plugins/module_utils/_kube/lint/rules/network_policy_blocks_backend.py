@@ -25,7 +25,9 @@ def check(context: CheckContext) -> Diagnostics:
     policies = policies_by_workload(context, "ingress")
     services = context.after_apply("Service") if policies else {}
     reported = set()
-    for user, field, namespace, name, port in (*backends(context), *_of_monitors(context)) if policies else ():
+    for user, field, namespace, name, port, _is_optional in (
+        (*backends(context), *_of_monitors(context)) if policies else ()
+    ):
         spec = mapping(services.get((namespace, name), {}).get("spec"))
         target = target_port(spec, port)
         for workload in service_workloads(context, namespace, spec) if target else ():

@@ -18,7 +18,7 @@ from ..support.messages import first_and_more, may_be_intended, misspelled_label
 from ..support.network_policies import POLICY, covers, restricts, subject_selector
 from ..support.ports import Port, declared_ports, port_aliases, target_port
 from ..support.references import NETWORKING
-from ..support.selectors import service_selectors
+from ..support.selectors import is_leftover, service_selectors
 
 FIX = "select labels of the pod template"
 
@@ -28,7 +28,9 @@ def check(context: CheckContext) -> Diagnostics:
         namespace, selector = policy.namespace, subject_selector(policy.spec)
         if selector and not context.matches_any_pod(namespace, selector):
             message = no_pod_matches(context, namespace, selector, "the policy has no effect")
-            note = may_be_intended(context, namespace, selector)
+            policies = (each for each in context.of_kind(POLICY, NETWORKING) if each.namespace == namespace)
+            siblings = (subject_selector(each.spec) for each in policies)
+            note = may_be_intended(context, namespace, selector) or is_leftover(context, namespace, selector, siblings)
             yield Diagnostic(policy, DEAD, "spec.podSelector", message, FIX, note)
             continue
         for direction, peers in (("ingress", "from"), ("egress", "to")):

@@ -25,6 +25,7 @@ class Backend(NamedTuple):
     namespace: str
     name: str
     port: Union[int, str]
+    is_optional: bool = False  # a webhook whose failures the API server ignores
 
 
 def backends(context: CheckContext) -> list[Backend]:
@@ -52,14 +53,16 @@ def _of_routes(context: CheckContext) -> Iterator[Backend]:
 
 
 def _of_extensions(context: CheckContext) -> Iterator[Backend]:
-    clients = [(obj, "spec", obj.spec) for obj in context.of_kind("APIService")]
+    clients = [(obj, "spec", obj.spec, False) for obj in context.of_kind("APIService")]
     for obj in context.of_kind("MutatingWebhookConfiguration") + context.of_kind("ValidatingWebhookConfiguration"):
         for path, webhook in indexed(obj.value, "webhooks"):
-            clients.append((obj, f"{path}.clientConfig", mapping(webhook.get("clientConfig"))))
+            is_optional = webhook.get("failurePolicy") == "Ignore"
+            clients.append((obj, f"{path}.clientConfig", mapping(webhook.get("clientConfig")), is_optional))
     for obj in context.of_kind("CustomResourceDefinition"):
         path = "spec.conversion.webhook.clientConfig"
-        clients.append((obj, path, mapping(field_at(obj.value, path))))
-    for obj, path, client in clients:
+        clients.append((obj, path, mapping(field_at(obj.value, path)), False))
+    for obj, path, client, is_optional in clients:
         if service := mapping(client.get("service")):
             port = int_or_default(service.get("port"), HTTPS)
-            yield Backend(obj, f"{path}.service", text(service.get("namespace")), text(service.get("name")), port)
+            namespace, name = text(service.get("namespace")), text(service.get("name"))
+            yield Backend(obj, f"{path}.service", namespace, name, port, is_optional)

@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Optional
 
 from ...api.objects import items, mapping, mappings, string_map
-from ...api.selectors import Selector, selector_from_labels, selects
+from ...api.selectors import EVERYTHING, Selector, selector_from_labels, selects
 from ..framework.context import CheckContext
 from ..framework.objects import REVISION_KEYS, InputObject, Object, Term, Workload
+from .messages import misspelled_label
 
 
 def affinity_selectors(
@@ -64,6 +65,16 @@ def service_workloads(context: CheckContext, namespace: str, spec: Object) -> li
 def _service_selector(spec: Object) -> Selector:
     labels = string_map(spec.get("selector"))
     return selector_from_labels(labels) if labels and spec.get("type") != "ExternalName" else None
+
+
+def is_leftover(context: CheckContext, namespace: str, selector: Selector, siblings: Iterable[Selector]) -> bool:
+    """Return whether a selector without matches was meant for no workload, since each matches one of its `siblings`.
+
+    Charts often keep the budget or the policy of a part that is turned off.
+    """
+    covered = {workload for each in siblings if each for workload in context.select(namespace, each)}
+    workloads = [each for each in context.pods.select(namespace, EVERYTHING) if not each.is_job]
+    return bool(workloads) and covered.issuperset(workloads) and not misspelled_label(context, namespace, selector)
 
 
 def is_empty(selector: Optional[Object]) -> bool:

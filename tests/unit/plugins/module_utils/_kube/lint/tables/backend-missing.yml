@@ -71,3 +71,18 @@
       field: spec.rules[0].backendRefs[0].name
       message: Service shop/api does not exist; without it, requests fail
       fix: add the Service, or correct the name
+- case: a webhook that may fail until a later release adds its Service
+  input:
+    - apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingWebhookConfiguration
+      metadata: {name: check}
+      webhooks: [{failurePolicy: Ignore, clientConfig: {service: {namespace: default, name: web}}}]
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Service]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: ValidatingWebhookConfiguration /check
+      field: webhooks[0].clientConfig.service.name
+      message: Service default/web does not exist; without it, requests fail
+      fix: add the Service, or correct the name

@@ -62,3 +62,23 @@
       metadata: {name: number}
       spec: 7
   expected: []
+- case: the budget of a part that is turned off
+  input:
+    - {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: c, image: i}]}}
+    - apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: web}
+      spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}
+    - apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: witness}
+      spec: {maxUnavailable: 1, selector: {matchLabels: {app: witness}}}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: PodDisruptionBudget default/witness
+      field: spec.selector
+      message: no pod matches app=witness, so the budget protects nothing
+      fix: set spec.selector to labels of the pod template

@@ -15,8 +15,8 @@
       object: ServiceMonitor default/web
       field: spec.selector
       message: >-
-        no known Service has the labels app=web; without one, nothing is scraped; Service web has these labels only in
-        its selector
+        no known Service has the labels app=web; without one, nothing is scraped; Service web has what is missing in
+        spec.selector, but not in its labels
       fix: select the metadata.labels of the Service, and its namespace
 - case: the Service is in another namespace
   input:
@@ -177,3 +177,19 @@
       metadata: {name: web}
       spec: {selector: {matchLabels: {app: web}}, endpoints: [{targetPort: hook}, {targetPort: 9443}]}
   expected: []
+- case: the label is an annotation
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: web, annotations: {prometheus.io/scrape: 'true'}}}
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {matchLabels: {prometheus.io/scrape: 'true'}}}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: ServiceMonitor default/web
+      field: spec.selector
+      message: >-
+        no known Service has the labels prometheus.io/scrape=true; without one, nothing is scraped; Service web has
+        what is missing in metadata.annotations, but not in its labels
+      fix: select the metadata.labels of the Service, and its namespace

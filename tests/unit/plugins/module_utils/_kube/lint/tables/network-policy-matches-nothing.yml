@@ -182,3 +182,40 @@
       field: spec.egress
       message: the egress rules are ignored, because policyTypes lacks Egress
       fix: remove the rules, or add Egress, which denies all other egress
+- case: the policy of a part that is turned off
+  input:
+    - {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: c, image: i}]}}
+    - apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: web}
+      spec: {podSelector: {matchLabels: {app: web}}}
+    - apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: dashboards}
+      spec: {podSelector: {matchLabels: {app: dashboards}}}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: NetworkPolicy default/dashboards
+      field: spec.podSelector
+      message: no pod matches app=dashboards, so the policy has no effect
+      fix: select labels of the pod template
+- case: only the default policy selects the pod
+  input:
+    - {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: c, image: i}]}}
+    - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
+    - apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata: {name: frontend}
+      spec: {podSelector: {matchLabels: {app: frontend}}}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: NetworkPolicy default/frontend
+      field: spec.podSelector
+      message: no pod matches app=frontend, so the policy has no effect
+      fix: select labels of the pod template
