@@ -58,7 +58,7 @@ class ActionModule(ActionBase):
         )
         params = {**plain(params), **defaults}
         options = GateOptions.from_params(params)
-        if options.state != GATED and self._connection.transport != "local":
+        if (options.state != GATED or options.dry_run == "server") and self._connection.transport != "local":
             return {**result, "failed": True, "msg": NOT_LOCAL.format(self._connection.transport)}
         omitted = set(DETAILS) - set(params["return_values"] or ())
         detail = Detail.BRIEF if "findings" in omitted and not self._display.verbosity else Detail.LINES

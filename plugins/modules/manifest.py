@@ -53,6 +53,20 @@ options:
       - Required to apply or delete a kustomization. Without it, the gate checks only the manifests beside it.
     type: bool
     default: false
+  crds:
+    description:
+      - Files or directories with the CRDs of custom resources, which another release installs. They are not applied.
+      - CEL rules, and admission policies, need the library C(cel-expr-python) on the controller.
+    type: list
+    elements: path
+    default: []
+  dry_run:
+    description:
+      - With V(server) and O(state=gated), also send the objects to the live cluster in a server-side dry run.
+      - The other states always start with one.
+    type: str
+    choices: [none, server]
+    default: none
   server_side:
     description:
       - Whether the manifests are applied with server-side apply, which has conflicts but no limit of 256 KiB.

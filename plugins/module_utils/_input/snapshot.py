@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from .._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
-from .._kube.api.documents import Documents
+from .._kube.api.documents import Document, Documents
 from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
 from .._kube.scheduling.framework import Profile
@@ -90,6 +90,21 @@ def fetch_live(cluster: ClusterInput) -> ClusterInput:
 
         lists, warnings, version = live_objects(cluster.access)
     return cluster._replace(snapshot=Snapshot(lists, cluster.snapshot.complete, version), warnings=warnings)
+
+
+def read_crds(paths: Sequence[str]) -> list[Document]:
+    """Return the CRDs in the files of the option `crds`. Raise InputError if a path has none."""
+    crds, problems = [], []
+    for path in paths:
+        documents, unreadable, _skipped = _load([path], "crds")
+        found = [each for each in documents if each.value.get("kind") == "CustomResourceDefinition"]
+        if not found:
+            cause = "".join(f" ({entry['file']}: {entry['message']})" for entry in unreadable[:1])
+            problems.append(Problem("crds", f"{path} has no CRD{cause}", "CustomResourceDefinitions"))
+        crds += found
+    if problems:
+        raise InputError(problems)
+    return crds
 
 
 def _load(paths: Sequence[str], option: str) -> Documents:

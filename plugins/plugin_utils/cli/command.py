@@ -12,7 +12,8 @@ import sys
 from argparse import Namespace
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from typing import TextIO
+from functools import partial
+from typing import TYPE_CHECKING, TextIO
 
 from ...module_utils._clients.api_reader import ApiReader
 from ...module_utils._input.manifests import StandardInput, files_at
@@ -25,6 +26,9 @@ from ..gate.run import Detail, run_gate
 from ..reports import FORMATS, text
 from ..reports.wording import plural
 from .arguments import build_parser
+
+if TYPE_CHECKING:
+    from ..gate.apply import RunK8s
 
 ACCEPTED, REJECTED, UNUSABLE = 0, 1, 2
 MAX_PROCESSES = 8
@@ -44,7 +48,7 @@ def run(argv: Sequence[str]) -> int:
     try:
         problems: list[Problem] = []
         options = _options(flags, problems)
-        outcome = run_gate(options, problems=problems, detail=_detail(flags))
+        outcome = run_gate(options, _dry_run(flags), problems=problems, detail=_detail(flags))
         _write(sys.stderr, "".join(f"warning: {one_line(each)}\n" for each in outcome.warnings))
         _write(sys.stdout, _render(outcome.result, flags))
     except InputError as error:
@@ -77,7 +81,7 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
         kustomize=bool(flags.kustomize),
         feature_gates=dict(flags.feature_gates or ()),
         pod_template_paths=dict(flags.pod_template_paths or ()),
-        live=flags.live or flags.context is not None or flags.kubeconfig is not None,
+        live=flags.live or flags.context is not None or flags.kubeconfig is not None or None,
     )
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     options = GateOptions.from_params(params)._replace(processes=min(cores, MAX_PROCESSES))
@@ -96,6 +100,15 @@ def _with_context(options: GateOptions, flags: Namespace, problems: list[Problem
     access = options.cluster.access._replace(reader=ApiReader(Connection(context).get, StatusError))
     manifests = options.manifests._replace(namespace=flags.namespace or context.namespace or "default")
     return options._replace(cluster=options.cluster._replace(access=access), manifests=manifests)
+
+
+def _dry_run(flags: Namespace) -> RunK8s | None:
+    if flags.dry_run != "server":
+        return None
+    from .kubectl import dry_run
+
+    access = {"context": flags.context, "kubeconfig": flags.kubeconfig}
+    return partial(dry_run, [f"--{name}={value}" for name, value in access.items() if value is not None])
 
 
 def _top_level(path: str, problems: list[Problem]) -> list[str]:

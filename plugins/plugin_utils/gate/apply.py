@@ -122,6 +122,8 @@ def with_server_results(result: GateResult, sent: Sequence[ObjectResult], dry_ru
     def is_settled(finding: Finding) -> bool:
         if finding.rule == "cel-not-evaluated":  # One finding covers all objects of a kind.
             return finding.object.kind not in untested_kinds
+        if finding.rule == "admission-not-checked":  # With a field, it is about pods, which a dry run does not create.
+            return not (finding.field or untested_kinds)
         return finding.rule == "unknown" and (finding.object, finding.field) in validated
 
     kept = [each for each in result.findings if not is_settled(each)]

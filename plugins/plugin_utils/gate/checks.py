@@ -22,6 +22,7 @@ from ...module_utils._kube.results.validity import ValidityChecker, ValidityResu
 from ...module_utils._kube.validation.custom.catalog import Catalog
 from ...module_utils._kube.validation.objects.any_object import has_spec_validation
 from ...module_utils._kube.validation.schema.check import SchemaCache
+from ..cel.runtime import evaluate
 from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import PolicyTest
 from .causes import with_causes
@@ -71,7 +72,7 @@ def _builtin_checks(request: Request) -> GateResult:
     paths = with_operator_pods(paths, (each.value for each in loaded.documents), namespace)
     request = request._replace(manifests=request.manifests._replace(template_paths=paths))
     schemas = SchemaCache()
-    catalog = catalog_of(loaded.documents, request.snapshot, gates)
+    catalog = catalog_of([*request.crds, *loaded.documents], request.snapshot, gates, evaluate, namespace)
     objects, usable = _validate(request, schemas, catalog)
     result = with_workloads(
         _describe_input(request, usable, catalog)._replace(objects=objects), request, usable, schemas
@@ -151,6 +152,7 @@ def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterato
         schedule=options.schedule if case.cluster else ScheduleOptions(),
         chart=None,
         values=[],
+        dry_run="none",
         policy=None,
         policy_test=False,
         report=[],

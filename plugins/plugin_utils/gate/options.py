@@ -36,6 +36,8 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     **_K8S_ARGUMENT_SPEC,
     "chart": {"type": "path"},
     "create_namespace": {"type": "bool", "default": False},
+    "crds": {"type": "list", "elements": "path", "default": []},
+    "dry_run": {"type": "str", "choices": ["none", "server"], "default": "none"},
     "kustomize": {"type": "bool", "default": False},
     "mode": {"type": "str", "choices": ["each", "sequence"], "default": "sequence"},
     "node_memory": {"type": "str"},
@@ -61,6 +63,8 @@ class GateOptions(NamedTuple):
     k8s_arguments: Mapping[str, Any]
     chart: str | None
     create_namespace: bool
+    crds: Sequence[str]
+    dry_run: str
     kustomize: bool
     node_memory: str | None
     node_swap: str | None
@@ -84,7 +88,9 @@ class GateOptions(NamedTuple):
             params = {**params, "apply": True, "server_side_apply": settings}
         return cls(
             manifests=ManifestOptions.from_params(params),
-            cluster=ClusterOptions.from_params(params, live_by_default=params["state"] == PRESENT),
+            cluster=ClusterOptions.from_params(
+                params, live_by_default=params["state"] == PRESENT or params["dry_run"] == "server"
+            ),
             schedule=read_schedule_options(params),
             k8s_arguments={name: params[name] for name in passed_through if params[name] is not None},
             apply_method=_apply_method(params),

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ...module_utils._input.manifest_options import ManifestInput, parse_bytes
-from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster
+from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster, read_crds
 from ...module_utils._kube.api.documents import DEFINITION, Document, Documents
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
@@ -40,6 +40,7 @@ class Request(NamedTuple):
     policy: Policy
     reports: Sequence[ReportFile]
     unbuilt: Sequence[Kustomization]
+    crds: Sequence[Document] = ()
 
     @property
     def snapshot(self) -> Snapshot:
@@ -64,6 +65,9 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     cluster = None if options.state == ABSENT else _read_cluster(options, collector)
     manifests, unbuilt = collector.collect(lambda: _read_manifests(options, cluster), _NO_MANIFESTS)
     reports = parse_reports(options.report, _input_files(options, manifests.documents), collector)
+    crds: Sequence[Document] = collector.collect(lambda: read_crds(options.crds), [])
+    if options.dry_run == "server" and options.state == GATED and not options.cluster.live:
+        collector.problems.append(Problem("dry_run", "server without a live cluster", "access to one, and no snapshot"))
     collector.problems += _chart_problems(options)
     collector.raise_if_any()
 
@@ -83,7 +87,9 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
             manifests.documents.documents.extend(_new_namespace(manifests, cluster.snapshot))
         objects = (document.value for document in manifests.documents.documents)
         cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
-    return Request(options, manifests, cluster, NodeMemory(memory, swap), policy or Policy(), reports, unbuilt)
+    return Request(
+        options, manifests, cluster, NodeMemory(memory, swap), policy or Policy(), reports, unbuilt, crds=crds
+    )
 
 
 def _chart_problems(options: GateOptions) -> Iterator[Problem]:
@@ -183,3 +189,4 @@ def _input_files(options: GateOptions, loaded: Documents) -> Iterator[str]:
     yield from (str(entry["file"]) for entry in loaded.unreadable)
     yield from (each for each in (options.policy, options.cluster.scheduler_config) if isinstance(each, str))
     yield from options.cluster.snapshot
+    yield from options.crds

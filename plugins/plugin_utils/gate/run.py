@@ -66,6 +66,10 @@ def run_gate(
     sent: list[ObjectResult] | None = None
     if run_k8s and options.state != GATED and not result.has_errors:
         result, sent = _apply(request, result, run_k8s, check_mode)
+    elif run_k8s and options.state == GATED and options.dry_run == "server":
+        from .dry_run import with_dry_run
+
+        result = with_dry_run(request, result, run_k8s)
 
     result = _with_excerpts(result, options, Detail.TEXT if request.reports else detail)
     failures = write_reports(request.reports, result)

@@ -8,7 +8,11 @@ Sources: kubectl 1.37 `pkg/cmd/apply`; Helm 4 `pkg/kube/client.go`; fluxcd/pkg `
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from collections.abc import Iterable
+from typing import NamedTuple, Optional
+
+from .managers import managers_of
+from .objects import Object, field_at, mapping, text
 
 
 class ApplyMethod(NamedTuple):
@@ -36,3 +40,32 @@ ARGO_CD_SERVER_SIDE = ApplyMethod("Argo CD", "argocd-controller", server_side=Tr
 """An Application with the sync option `ServerSideApply=true`."""
 PATCH = ApplyMethod("kubernetes.core.k8s", "OpenAPI-Generator")
 """A patch, which never removes a field."""
+HELM_3 = ApplyMethod("Helm 3", "helm")
+
+_BY_MANAGER = {each.manager: each for each in (SERVER_SIDE, HELM, FLUX, FLUX_HELM, ARGO_CD_SERVER_SIDE)}
+
+
+def default_method(manifests: Iterable[Object]) -> ApplyMethod:
+    """Return the method for a release of which only the objects are known: Helm if they have its label."""
+    labels = (mapping(field_at(each, "metadata.labels")) for each in manifests)
+    return HELM if any(each.get("app.kubernetes.io/managed-by") == "Helm" for each in labels) else CLIENT_SIDE
+
+
+def method_for(
+    manifest: Object, stored: Optional[Object], given: Optional[ApplyMethod], default: ApplyMethod
+) -> ApplyMethod:
+    """Return how one object is applied: with the `given` method, as it was the last time, or with the default."""
+    managers = [each for each in managers_of(stored) if not each.subresource]
+    previous = [_BY_MANAGER[each.name] for each in managers if each.applies and each.name in _BY_MANAGER]
+    names = {each.name for each in managers}
+    patched = (each for each in (HELM, FLUX_HELM, ARGO_CD, CLIENT_SIDE) if each.manager in names)
+    method = given or next(iter(previous), None) or next(patched, default)
+    if method in (HELM, FLUX_HELM) and method.manager in names and method not in previous:
+        return HELM_3._replace(manager=method.manager)
+    options = text(mapping(field_at(manifest, "metadata.annotations")).get("argocd.argoproj.io/sync-options"))
+    if method == ARGO_CD or (given is None and method.annotates):
+        if "Replace=true" in options:
+            return ARGO_CD._replace(annotates=False)
+        if "ServerSideApply=true" in options:
+            return ARGO_CD_SERVER_SIDE
+    return ARGO_CD if method == ARGO_CD_SERVER_SIDE and "ServerSideApply=false" in options else method

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from .applied_fields import APPLIED_FIELDS, LAST_APPLIED, applied_fields
+from .managers import MANAGERS, managers_record
 from .objects import Object, field_at, items, mapping, mappings, text
 
 API_VERSION, KIND = "quorum.kube/v1", "ClusterSnapshot"
@@ -47,9 +48,9 @@ DROPPED_CONTAINER_FIELDS = frozenset(
 )
 _DROPPED_VOLUME_SOURCES = frozenset(["configMap", "downwardAPI", "emptyDir", "projected", "secret"])
 _CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
-# These kinds have immutable fields that a manifest can omit.
+# These kinds have immutable fields that a manifest can omit, or replicas.
 _WITH_APPLIED_FIELDS = frozenset(["CSIDriver", "Job", "PersistentVolume", "PersistentVolumeClaim", "Pod"]).union(
-    ["PriorityClass", "ResourceClaimTemplate", "ResourceQuota", "Service", "StatefulSet", "StorageClass"]
+    ["Deployment", "PriorityClass", "ResourceClaimTemplate", "ResourceQuota", "Service", "StatefulSet", "StorageClass"]
 )
 _KEPT_ANNOTATION_DOMAINS = ("kubernetes.io", "k8s.io", "quorum.kube")
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
@@ -74,13 +75,26 @@ def header_kinds(document: Object) -> Iterator[str]:
 
 def prune_object(document: Object) -> dict[str, Any]:
     """Return the object without commands, environments, probes, mounts, addresses and third-party annotations."""
+    result = _pruned(document)
+    is_applied = "ownerReferences" not in result["metadata"] and document.get("kind") not in ("CSINode", "Node")
+    if is_applied and (managers := managers_record(document, result)):
+        result["metadata"].setdefault("annotations", {})[MANAGERS] = managers
+    if document.get("kind") in ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"):
+        result["webhooks"] = [  # A URL may contain a token.
+            {**each, "clientConfig": _pick(mapping(each.get("clientConfig")), ["service"])}
+            for each in mappings(document.get("webhooks"))
+        ]
+    return result
+
+
+def _pruned(document: Object) -> dict[str, Any]:
     result = {**document, "metadata": _metadata(mapping(document.get("metadata")))}
     kind, spec, status = document.get("kind"), mapping(document.get("spec")), mapping(document.get("status"))
     # No manifest updates an object that has an owner. In other Pods and Jobs, every field counts, as it is immutable.
     has_owner = "ownerReferences" in result["metadata"]
     if not has_owner and kind in _WITH_APPLIED_FIELDS and (applied := applied_fields(document)) is not None:
         applied.pop("metadata", None)
-        if kind == "StatefulSet":
+        if kind in ("Deployment", "StatefulSet"):
             applied.get("spec", {}).pop("template", None)
         result["metadata"].setdefault("annotations", {})[APPLIED_FIELDS] = json.dumps(applied, sort_keys=True)
     if kind == "Pod":
@@ -114,6 +128,11 @@ def prune_custom_resource(document: Object, fields: Sequence[str]) -> dict[str, 
     metadata = _pick(mapping(document.get("metadata")), ("labels", "name", "namespace"))
     metadata["annotations"] = {PARTIAL: "true"}
     return {**_pick(document, ("apiVersion", "kind")), "metadata": metadata, "spec": spec}
+
+
+def is_partial(stored: Object) -> bool:
+    """Return whether an object comes from `prune_custom_resource`."""
+    return PARTIAL in mapping(field_at(stored, "metadata.annotations"))
 
 
 def redacted(value: str) -> str:
@@ -181,11 +200,14 @@ def _short_conditions(status: Object) -> dict[str, Any]:
 
 def _metadata(metadata: Object) -> dict[str, Any]:
     kept = _pick(metadata, _KEPT_METADATA)
-    annotations = {name: value for name, value in mapping(metadata.get("annotations")).items() if _is_kept(name)}
+    annotations = {
+        name: value for name, value in mapping(metadata.get("annotations")).items() if is_kept_annotation(name)
+    }
     return {**kept, "annotations": annotations} if annotations else kept
 
 
-def _is_kept(annotation: str) -> bool:
+def is_kept_annotation(annotation: str) -> bool:
+    """Return whether a snapshot has the annotations with this key."""
     domain, slash, _name = text(annotation).partition("/")
     known = any(domain == each or domain.endswith(f".{each}") for each in _KEPT_ANNOTATION_DOMAINS)
     return bool(slash) and known and annotation != LAST_APPLIED
@@ -249,6 +271,7 @@ def _redact_parameters(value: Any) -> Any:
 
 _PRUNED_KINDS: dict[object, Callable[[Object, Object], dict[str, Any]]] = {
     "DeviceClass": lambda spec, _status: {"spec": _redact_parameters(spec)},
+    "MutatingAdmissionPolicy": lambda spec, _status: {"spec": _pick(spec, ("matchConditions", "matchConstraints"))},
     "Node": lambda _spec, status: {"status": _pick(status, _KEPT_NODE_STATUS)},
     "NodePool": _node_pool,
     "ResourceClaim": _resource_claim,

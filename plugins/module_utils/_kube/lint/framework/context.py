@@ -9,13 +9,13 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Optional
 
-from ...api.apply_methods import ApplyMethod
+from ...api.apply_methods import ApplyMethod, default_method, method_for
 from ...api.documents import Document
 from ...api.errors import InputError
-from ...api.objects import NAMESPACE_NAME, PodTerm, field_at, mapping, string_map
+from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ...api.operator_pods import with_operator_pods
 from ...api.selectors import EVERYTHING, Selector, selects
-from ...api.snapshot_fields import PARTIAL
+from ...api.snapshot_fields import is_partial
 from ...api.versions import FeatureGates, default_feature_gates
 from ...api.workloads import WORKLOADS, TemplatePaths, api_group, is_workload, pod_templates
 from ...resources.limit_ranges import LimitRange, parse_limit_range
@@ -156,9 +156,17 @@ class CheckContext:
     def stored(self, obj: InputObject) -> Optional[Object]:
         """Return the object of the cluster that a manifest updates, or None if it is new or unknown."""
         value = self.existing(obj.kind).get((obj.namespace, obj.name))
-        if PARTIAL in mapping(field_at(value, "metadata.annotations")):
+        if value and is_partial(value):
             return None
         return value if value and ("apiVersion" not in value or api_group(value) == obj.group) else None
+
+    def method_of(self, obj: InputObject) -> ApplyMethod:
+        """Return how an object is applied."""
+        return method_for(obj.value, self.stored(obj), self.apply_method, self._default_method)
+
+    @cached_property
+    def _default_method(self) -> ApplyMethod:
+        return default_method(obj.value for obj in self.objects)
 
     def kept(self, kind: str, group: str = "") -> ByName:
         """Return the objects of a kind in the cluster that the manifests do not replace."""

@@ -9,16 +9,19 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
+from ...api.cel import Evaluate, no_runtime
 from ...api.documents import Document
 from ...api.findings import Subject
 from ...api.objects import int_or_default, items, mapping, string_map, text
+from ...api.snapshot_fields import is_partial
 from ...api.versions import FeatureGates
 from ...api.workloads import JOB_KINDS, PodTemplateRef, api_group
 from ...scheduling.cluster.pod import PodInfo
-from ...scheduling.cluster.snapshot import Snapshot
+from ...scheduling.cluster.snapshot import Snapshot, in_namespace, namespaced_name
 from ...scheduling.cluster.terms import PREFERRED, REQUIRED
 from ...scheduling.results.replicas import NEW_REVISION, REVISION_LABELS
 from ...validation.custom.catalog import CRD, Catalog
+from ...validation.custom.rules import UNKNOWN
 from ...validation.objects.served_apis import is_built_in_group
 
 Object = Mapping[str, Any]
@@ -169,10 +172,26 @@ class Workload:
         return mapping(mapping(self.spec.get("affinity")).get(kind)), self.field(f"affinity.{kind}")
 
 
-def catalog_of(documents: Iterable[Document], snapshot: Optional[Snapshot], gates: FeatureGates) -> Catalog:
-    """Return the CRDs of the cluster and the manifests."""
+def catalog_of(
+    documents: Iterable[Document],
+    snapshot: Optional[Snapshot],
+    gates: FeatureGates,
+    evaluate: Evaluate = no_runtime,
+    namespace: str = "default",
+) -> Catalog:
+    """Return the CRDs of the cluster and the manifests. Without a cluster, every custom resource counts as new."""
+    cluster = snapshot or Snapshot(())
+    installed = Catalog(cluster.of(CRD), gates)
+
+    def stored(manifest: Object) -> object:
+        key = namespaced_name(manifest if installed.is_cluster_scoped(manifest) else in_namespace(manifest, namespace))
+        for each in cluster.of(manifest["kind"]):
+            if namespaced_name(each) == key and api_group(each) == api_group(manifest):
+                return each if each["apiVersion"] == manifest["apiVersion"] and not is_partial(each) else UNKNOWN
+        return UNKNOWN if installed.crd_of(manifest) and not cluster.is_complete(manifest["kind"]) else None
+
     manifests = (each.value for each in documents if PATCH not in each.value)
-    return Catalog([*(snapshot.of(CRD) if snapshot else ()), *manifests], gates)
+    return Catalog([*cluster.of(CRD), *manifests], gates, evaluate, stored)
 
 
 def indexed(parent: object, name: str, path: str = "") -> Sequence[tuple[str, Object]]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from ...api.findings import STYLE
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.applying import remove_replicas
 from ..support.autoscalers import autoscalers_by_target
 
 
@@ -16,7 +17,7 @@ def check(context: CheckContext) -> Diagnostics:
         workload = context.by_key.get(target)
         if workload and (replicas := workload.owner.spec.get("replicas")):  # For zero, see autoscaler-disabled.
             message = f"{autoscaler.obj} manages the replicas, but every apply resets them to {replicas}"
-            yield Diagnostic(workload, STYLE, "spec.replicas", message, "remove spec.replicas from the manifest")
+            yield Diagnostic(workload, STYLE, "spec.replicas", message, remove_replicas(context, workload.owner))
 
 
 RULE = Rule("autoscaler-and-replicas", scope=RELEASE, check=check)

@@ -15,6 +15,7 @@ from ...scheduling.simulation.rollout_limits import deployment_limits
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.applying import stop_before_start
 from ..support.claims import claim_references, or_shared_claim
 from ..support.domains import eligible_domains, one_per_domain
 from ..support.rollouts import hanging_rollout
@@ -47,7 +48,7 @@ def _check_replicas(context: CheckContext, workload: Workload, field: str, claim
 
 
 def _check_rollout(context: CheckContext, workload: Workload, field: str, claim: Claim) -> Diagnostics:
-    fix, rollout = "set spec.strategy.type to Recreate", context.rollouts.get(workload.key)
+    fix, rollout = stop_before_start(context, workload.owner), context.rollouts.get(workload.key)
     attaches = context.storage.attaches_to_one_node(claim)
     if "ReadWriteOncePod" in claim.access_modes:
         message = (

@@ -35,7 +35,7 @@ def _check_deployment(context: CheckContext, workload: Workload) -> Diagnostics:
         if constraint.across_revisions and constraint.domains in (None, workload.replicas):
             pods, note = (workload.replicas or 0) + 1, constraint.domains is None
             message = f"a rollout with maxUnavailable 0 hangs unless {pods} pods fit at once: {constraint}"
-            fix = "set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate"
+            fix = "set spec.strategy.rollingUpdate.maxUnavailable to 1"
             diagnostic = Diagnostic(workload, FRAGILE if note else BLOCKED, constraint.field, message, fix, note)
             yield rollout_without_room(context, diagnostic) if context.cluster and not note else diagnostic
 

@@ -9,6 +9,7 @@ from ...api.findings import FRAGILE
 from ...scheduling.simulation.rollouts import BEFORE
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.applying import stop_before_start
 from ..support.rollouts import hanging_rollout
 
 FIXES = {
@@ -32,7 +33,7 @@ def check(context: CheckContext) -> Diagnostics:
             else:
                 limits = f"maxSurge {rollout.limits.surge}, maxUnavailable {rollout.limits.unavailable}"
                 problem = f"the rollout hangs after {rollout.updated} of {rollout.desired} pods ({limits})"
-            fix = "set spec.strategy.type to Recreate" if rollout.attached_claim else FIXES[workload.kind]
+            fix = stop_before_start(context, workload.owner) if rollout.attached_claim else FIXES[workload.kind]
             yield hanging_rollout(context, workload, f"{problem}: {rollout.message}", fix)
 
 

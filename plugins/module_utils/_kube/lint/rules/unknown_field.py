@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+import re
 from difflib import get_close_matches
 
-from ...api.findings import DEAD
-from ...api.objects import text
+from ...api.apply_methods import HELM_3
+from ...api.findings import BLOCKED, DEAD
+from ...api.objects import fields_at, text
 from ...validation.objects.served_apis import is_built_in
 from ...validation.objects.strategies import strategy_of
 from ...validation.schema.added_fields import ADDED_IN
@@ -37,7 +39,9 @@ def check(context: CheckContext) -> Diagnostics:
         for path, known in result.unknown_fields:
             name = path.rpartition(".")[2]
             similar = get_close_matches(name, known, n=1, cutoff=0.75)
-            yield Diagnostic(obj, DEAD, path, MESSAGE + did_you_mean("".join(similar)), FIX, value=name)
+            yield Diagnostic(
+                obj, _certainty(context, obj, path), path, MESSAGE + did_you_mean("".join(similar)), FIX, value=name
+            )
     for workload in context.decoded_workloads:
         if workload.owner.group not in BUILT_IN_GROUPS:
             yield from _check_fields(context, workload.owner, workload.spec, "PodSpec", workload.field(""))
@@ -50,7 +54,16 @@ def _check_fields(context: CheckContext, obj: InputObject, value: Object, schema
         similar = get_close_matches(name, fields_of(parent_type), n=1, cutoff=0.75) if parent_type else []
         since = ADDED_IN.get(f"{parent_type}.{name}")
         hint = f"; it is new in Kubernetes 1.{since}" if since else did_you_mean("".join(similar))
-        yield Diagnostic(obj, DEAD, prefix + path, MESSAGE + hint, FIX, value=name)
+        certainty = DEAD if prefix else _certainty(context, obj, path)  # A CRD may add fields to a pod spec.
+        yield Diagnostic(obj, certainty, prefix + path, MESSAGE + hint, FIX, value=name)
+
+
+def _certainty(context: CheckContext, obj: InputObject, path: str) -> str:
+    """Helm 3 only warns, and client-side apply ignores an unknown field that is null."""
+    method = context.method_of(obj)
+    is_null = not any(each == path for each, _value in fields_at(obj.value, "", re.sub(r"\[\d+\]", "[]", path)))
+    is_plain = path.rpartition(".")[2].isalnum()
+    return DEAD if method.tool == HELM_3.tool or (is_null and is_plain and not method.server_side) else BLOCKED
 
 
 RULE = Rule("unknown-field", scope=OBJECT, check=check, group=TRAP)

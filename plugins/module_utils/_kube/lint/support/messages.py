@@ -9,6 +9,7 @@ from bisect import bisect
 from collections.abc import Sequence
 from difflib import get_close_matches
 
+from ...api.cel import INSTALL_RUNTIME, NO_RUNTIME
 from ...api.selectors import Selector, selector_text
 from ..framework.context import CheckContext
 
@@ -104,3 +105,8 @@ def _closest_workload(context: CheckContext, namespace: str, selector: Selector)
         if matches := context.pods.select(other, selector):
             return f"; {matches[0]} matches, but is in namespace {other}"
     return ""
+
+
+def ask_the_server(reason: str) -> str:
+    """Return the fix for something that the gate has not evaluated for this reason."""
+    return INSTALL_RUNTIME if reason == NO_RUNTIME else "ask the API server with a server-side dry run"

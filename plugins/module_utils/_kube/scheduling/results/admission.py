@@ -16,6 +16,7 @@ from ...resources.defaulting import default_pod_spec
 from ...resources.limit_ranges import LimitRange, is_limit_range, parse_limit_range
 from ...validation.field import ErrorList
 from ...validation.schema.check import schema_errors
+from ..cluster.injection import Injection
 from ..cluster.snapshot import Document, Snapshot, namespaced_name
 
 BUILT_IN_PRIORITIES = {"system-cluster-critical": 2_000_000_000, "system-node-critical": 2_000_001_000}
@@ -29,6 +30,7 @@ class Admission:
     """API defaulting and admission with the objects of a snapshot. Malformed objects raise one InputError."""
 
     def __init__(self, snapshot: Snapshot, gates: FeatureGates) -> None:
+        self.injection = Injection(snapshot)
         self._gates = gates
         self._priority_classes = snapshot.by_name("PriorityClass")
         self._runtime_classes = snapshot.by_name("RuntimeClass")

@@ -52,7 +52,8 @@ class Replica(NamedTuple):
 
 def create_replicas(template: PodTemplateRef, admission: Admission, cluster: Cluster) -> Iterator[Replica]:
     """Yield the admitted pods in the order of creation. A template with zero replicas yields one."""
-    spec = with_daemon_tolerations(template.spec) if template.kind == "DaemonSet" else template.spec
+    spec = admission.injection.spec_of(template)
+    spec = with_daemon_tolerations(spec) if template.kind == "DaemonSet" else spec
     spec, missing = admission.admit(spec, template.namespace)
     revision = dict.fromkeys(REVISION_LABELS.get(template.kind, ()), NEW_REVISION)
     labels = {**string_map(template.metadata.get("labels")), **revision}

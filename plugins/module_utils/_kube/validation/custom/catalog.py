@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple, Optional
+from typing import Any, Callable, NamedTuple, Optional
 
+from ...api.cel import Evaluate, no_runtime
 from ...api.objects import Object, field_at, mapping, text
 from ...api.operators import custom_kind
 from ...api.scopes import CLUSTER_SCOPED
@@ -19,11 +20,12 @@ from ..metadata import validate_generic_meta
 from ..objects.any_object import not_served_errors
 from ..options import ValidationOptions
 from ..schema.check import schema_errors, unknown_fields
-from .custom_resource import CelRule, cel_rules, resource_warnings, validate_resource
+from .custom_resource import pruned_nulls, resource_warnings, validate_resource
 from .decoding import Definition, all_schemas, decode_definition, schema_of
 from .definition import definition_warnings, validate_definition
 from .keywords import structure_errors
 from .pruning import UnknownField
+from .rules import CelRule, RuleValidator, blocks_rules, cel_rules
 
 CRD = "CustomResourceDefinition"
 
@@ -35,12 +37,25 @@ class CustomResult(NamedTuple):
     warnings: Sequence[tuple[str, str]] = ()
     unknown_fields: Sequence[UnknownField] = ()
     rules: Sequence[CelRule] = ()
+    resource: Optional[Object] = None  # a custom resource after pruning and defaulting
+    nulls: Sequence[tuple[str, str]] = ()  # the path and type of each null that pruning removes
 
 
 class Catalog:
-    """Indexes the CRDs among `objects`; a later one replaces an earlier one. Each is decoded on first use."""
+    """Indexes the CRDs among `objects`; a later one replaces an earlier one. Each is decoded on first use.
 
-    def __init__(self, objects: Iterable[Object], gates: FeatureGates) -> None:
+    `stored` returns the object that a custom resource updates: None if it is new, or `rules.UNKNOWN`.
+    """
+
+    def __init__(
+        self,
+        objects: Iterable[Object],
+        gates: FeatureGates,
+        evaluate: Evaluate = no_runtime,
+        stored: Callable[[Object], Any] = lambda _manifest: None,
+    ) -> None:
+        self.evaluate = evaluate
+        self._stored = stored
         self._options = ValidationOptions(gates)
         self._crds = {
             (group, text(field_at(each, "spec.names.kind"))): each
@@ -124,7 +139,20 @@ class Catalog:
             metadata.pop("namespace", None)
         manifest = {**manifest, "metadata": metadata}
         validate_generic_meta(context, manifest)
-        unknown, rules = validate_resource(context, manifest, version)
+        resource, unknown = validate_resource(context, manifest, version)
+        rules = RuleValidator(context.errors, self.evaluate, context.gates)
+        if not blocks_rules(context.errors):
+            rules.validate(_with_name_only(resource), _with_name_only(self._stored(manifest)), schema_of(version))
+        warnings = [*resource_warnings(manifest, spec, version, context.gates)]
         return CustomResult(
-            context.errors, [*resource_warnings(manifest, spec, version, context.gates)], unknown, rules
+            context.errors, warnings, unknown, rules.skipped, resource, [*pruned_nulls(manifest, version)]
         )
+
+
+def _with_name_only(resource: Any) -> Any:
+    """Rules see no other metadata. The API server generates the name before it evaluates them."""
+    if not isinstance(resource, dict):
+        return resource
+    name, prefix = (text(field_at(resource, f"metadata.{field}")) for field in ("name", "generateName"))
+    names = {"name": name or f"{prefix[:58]}xxxxx", "generateName": prefix}
+    return {**resource, "metadata": {field: value for field, value in names.items() if value}}

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import Any
 
 from ...api.objects import Object, field_at, int_or_default, items, mapping, text
 from ...api.versions import FeatureGates
@@ -17,7 +17,7 @@ from ..field import ErrorList, go_json, go_quote
 from ..metadata import unqualified_finalizer_errors, validate_annotations, validate_labels
 from ..schema.check import schema_errors
 from ..server_warnings.values import Warnings
-from .decoding import EMBEDDED, LIST_KEYS, LIST_TYPE, RULES, schema_of
+from .decoding import EMBEDDED, LIST_KEYS, LIST_TYPE, schema_of
 from .definition import kind_errors
 from .pruning import UnknownField, coerce, with_schemas
 from .values import ValueValidator
@@ -25,21 +25,10 @@ from .values import ValueValidator
 _MAX_REPLICAS = (1 << 31) - 1
 
 
-class CelRule(NamedTuple):
-    """A rule that applies to a field. `text` is its message or, without one, its expression."""
-
-    path: str
-    text: str
-
-
-def cel_rules(schema: Object, path: str) -> list[CelRule]:
-    return [CelRule(path, rule.get("message") or rule.get("rule", "")) for rule in schema.get(RULES, ())]
-
-
 def validate_resource(
     context: ValidationContext, manifest: Object, version: Object
-) -> tuple[list[UnknownField], list[CelRule]]:
-    """Validate all but the metadata, and return the unknown fields and the CEL rules that apply.
+) -> tuple[Object, list[UnknownField]]:
+    """Validate all but the metadata and the CEL rules. Return the pruned and defaulted object, and the unknown fields.
 
     `version` is an entry of `spec.versions` with a structural schema.
     """
@@ -54,15 +43,21 @@ def validate_resource(
         if not 0 <= replicas <= _MAX_REPLICAS:
             expected = "a non-negative integer" if replicas < 0 else f"less than or equal to {_MAX_REPLICAS}"
             errors.invalid(replicas_path, replicas, f"should be {expected}")
-    rules = []
     for value, schema, path in with_schemas(resource, root, ""):
         if schema.get(EMBEDDED) and path and isinstance(value, dict):
             _validate_embedded(context, value, path)
         if schema.get(LIST_TYPE) in ("map", "set"):
             _validate_distinct(errors, items(value), schema.get(LIST_KEYS), path)
-        if value is not None:
-            rules += cel_rules(schema, path)
-    return unknown, rules
+    return resource, unknown
+
+
+def pruned_nulls(manifest: Object, version: Object) -> Iterator[tuple[str, str]]:
+    """Yield the path and the type of each field that is null, although its schema neither allows nor replaces that."""
+    ignored = ("metadata", "status") if "status" in version.get("subresources", ()) else ("metadata",)
+    fields = {name: value for name, value in manifest.items() if name not in ignored}
+    for value, schema, path in with_schemas(fields, schema_of(version), ""):
+        if value is None and schema.get("type") and not (schema.get("nullable") or "default" in schema):
+            yield path, schema["type"]
 
 
 def _validate_embedded(context: ValidationContext, value: Object, path: str) -> None:

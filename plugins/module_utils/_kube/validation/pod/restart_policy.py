@@ -27,11 +27,7 @@ def validate_restart_policy(context: ValidationContext, container: Object, path:
         return
     if gates.enabled("ContainerRestartRules"):
         _validate_policy_and_rules(context, policy, rules, path)
-    elif (
-        policy is not None
-        and gates.enabled("SidecarContainers")
-        and not gates.has("restart policies of containers are listed")
-    ):
+    elif policy is not None and not gates.has("restart policies of containers are listed"):
         context.errors.forbidden(f"{path}.restartPolicy", "may not be set for non-init containers")
 
 

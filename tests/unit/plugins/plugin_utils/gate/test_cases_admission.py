@@ -64,7 +64,7 @@ def test_the_crd_of_the_manifests_replaces_that_of_the_cluster():
 
     assert [
         ("error", "invalid", "days", "Invalid value: 0: days in body should be greater than or equal to 1"),
-        ("warning", "trap", "dais", unknown),
+        ("error", "trap", "dais", unknown),
     ] == rows(run_default(definition=manifests, cluster_objects=[*CLUSTER, CRD]))
 
 

@@ -14,6 +14,7 @@ import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import FINDING_RULES, run_rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.objects import catalog_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (
     ScheduleOptions,
     ScheduleReport,
@@ -21,6 +22,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule
     schedule_report,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.plugin_utils.cel.runtime import evaluate
 
 PAGE = next(
     parent / "docs" / "relations.md" for parent in Path(__file__).resolve().parents if (parent / "galaxy.yml").is_file()
@@ -85,7 +87,9 @@ def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
     section = sections().get(rule, "")
     assert section, f"docs/relations.md has no section {rule}"
     documents, snapshot = example(section)
-    context = CheckContext(documents, snapshot)
+    context = CheckContext(
+        documents, snapshot, catalog=catalog_of(documents, snapshot, default_feature_gates(), evaluate)
+    )
     if rule in SIMULATED:
         assert snapshot is not None
         schedule = simulate(documents, snapshot)

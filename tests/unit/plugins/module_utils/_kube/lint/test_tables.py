@@ -4,6 +4,7 @@
 """One table per rule: inputs, and the complete findings of the rule.
 
 `input` is the manifests, `cluster` a snapshot, `rollouts` and `survival` the results of the simulations.
+`version` is that of Kubernetes, and `method` a name in apply_methods.py.
 The rules of the group `trap` share the table in test_traps.py.
 """
 
@@ -15,11 +16,14 @@ from typing import Any, NamedTuple
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api import apply_methods
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint import rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import FINDING_RULES, RULES, to_finding
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.objects import catalog_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simulation.rollout_limits import (
     RolloutLimits,
@@ -29,6 +33,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.simul
     Survival,
     UnplacedPod,
 )
+from ansible_collections.quorum.kube.plugins.plugin_utils.cel.runtime import evaluate
 
 TABLES = Path(__file__).parent / "tables"
 BY_ID = {rule.id: rule for rule in RULES}
@@ -54,7 +59,16 @@ def context_of(case: dict[str, Any]) -> CheckContext:
     snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
     rollouts = [rollout_of(row) for row in case.get("rollouts", ())]
     survival = [survival_of(row) for row in case.get("survival", ())]
-    return CheckContext(documents, snapshot, rollouts=rollouts, survival=survival)
+    gates = parse_feature_gates(case.get("version"), None)
+    return CheckContext(
+        documents,
+        snapshot,
+        gates,
+        rollouts=rollouts,
+        survival=survival,
+        catalog=catalog_of(documents, snapshot, gates, evaluate),
+        apply_method=getattr(apply_methods, case["method"]) if "method" in case else None,
+    )
 
 
 def rollout_of(row: dict[str, Any]) -> RolloutResult:

@@ -15,7 +15,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._kube.results.validity
 CHECKER = ValidityChecker(parse_feature_gates("1.37", None), {}, "default")
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 TERMS = f"spec.affinity.nodeAffinity.{REQUIRED}.nodeSelectorTerms"
-IMPOSSIBLE, DEAD, FRAGILE = "impossible", "dead rule", "fragile"
+IMPOSSIBLE, BLOCKED, DEAD, FRAGILE = "impossible", "blocked", "dead rule", "fragile"
 
 
 def pod(labels: dict[str, str] | None = None, **spec: Any) -> dict[str, Any]:
@@ -161,7 +161,7 @@ ROWS = [
             ("fraction-of-a-byte", FRAGILE, "spec.containers[0].resources.requests[memory]"),
         ],
     ),
-    ("a misspelled field", pod(toleration=[]), [("unknown-field", DEAD, "spec.toleration")]),
+    ("a misspelled field", pod(toleration=[]), [("unknown-field", BLOCKED, "spec.toleration")]),
     ("an invalid object has warnings too", pod(nodeName="A"), [("node-name", FRAGILE, "spec.nodeName")]),
     ("no warnings if a type is wrong", pod(nodeName=1), []),
     (

@@ -22,7 +22,9 @@
       object: Deployment default/web
       field: spec.replicas
       message: HorizontalPodAutoscaler web manages the replicas, but every apply resets them to 2
-      fix: remove spec.replicas from the manifest
+      fix: >-
+        remove spec.replicas from the manifest; if the workload runs, first delete it from the last applied
+        configuration (kubectl apply edit-last-applied deployment/web -n default)
 - case: only the autoscaler sets the replicas
   input:
     - kind: HorizontalPodAutoscaler

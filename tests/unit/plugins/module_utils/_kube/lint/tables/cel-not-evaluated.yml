@@ -28,8 +28,10 @@
       certainty: blocked
       object: Backup default/daily
       field: ""
-      message: '2 CEL rules not evaluated for Backup daily and 1 more: "self > 0" at days, "is immutable" at days'
-      fix: "ask the API server: use state: present in check mode, or kubectl apply --dry-run=server"
+      message: >-
+        1 CEL rule not evaluated for Backup daily and 1 more (it needs the stored object, which the snapshot lacks):
+        "is immutable" at days
+      fix: ask the API server with a server-side dry run
 - case: the CRD itself
   input: *cluster
   expected:

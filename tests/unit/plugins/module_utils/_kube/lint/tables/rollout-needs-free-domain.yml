@@ -30,7 +30,7 @@
       message: >-
         once its pods run, a rollout with maxUnavailable 0 hangs unless 3 pods fit at once:
         required anti-affinity allows one pod per node, and the pods can use 2 nodes
-      fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
+      fix: set spec.strategy.rollingUpdate.maxUnavailable to 1
 - case: the number of nodes is unknown
   input:
     - kind: Deployment
@@ -53,7 +53,7 @@
       object: Deployment default/web
       field: spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0]
       message: "a rollout with maxUnavailable 0 hangs unless 3 pods fit at once: required anti-affinity allows one pod per node"
-      fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
+      fix: set spec.strategy.rollingUpdate.maxUnavailable to 1
 - case: the old pod holds the host port on the only selected node
   input:
     - kind: Deployment
@@ -72,7 +72,7 @@
       object: Deployment default/web
       field: spec.template.spec.containers
       message: "a rollout with maxUnavailable 0 hangs unless 2 pods fit at once: host port 80 allows one pod per node, and the pods can use 1 node"
-      fix: set spec.strategy.rollingUpdate.maxUnavailable to 1, or spec.strategy.type to Recreate
+      fix: set spec.strategy.rollingUpdate.maxUnavailable to 1
 - case: maxUnavailable 1, Recreate, anti-affinity per revision, and a third node
   input:
     - kind: Deployment

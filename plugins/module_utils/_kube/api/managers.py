@@ -1,0 +1,85 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The field managers of a stored object (`metadata.managedFields`, sigs.k8s.io/structured-merge-diff 6 fieldpath)."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any, NamedTuple, Optional
+
+from .objects import Object, field_at, mapping, mappings, text
+
+MANAGERS = "snapshot.quorum.kube/managers"
+_KEY_DEFAULTS = {"protocol": "TCP"}
+
+
+class Manager(NamedTuple):
+    """An entry of `managedFields`. `applies` is set for server-side apply; `fields` has the format FieldsV1."""
+
+    name: str
+    applies: bool
+    subresource: str
+    fields: Object
+
+    def owns(self, path: str) -> bool:
+        """Return whether it has set a field, or a part of it. The path has no lists."""
+        return field_at(self.fields, ".".join(f"f:{name}" for name in path.split("."))) is not None
+
+
+def managers_of(stored: Optional[Object]) -> list[Manager]:
+    """Return the managers of an object from the API server or from a snapshot, without those of its status."""
+    entries = field_at(stored, "metadata.managedFields")
+    with suppress(RecursionError, ValueError):
+        entries = entries or json.loads(text(mapping(field_at(stored, "metadata.annotations")).get(MANAGERS)))
+    return [
+        Manager(text(each.get("manager")), each.get("operation") == "Apply", subresource, mapping(each.get("fieldsV1")))
+        for each in mappings(entries)
+        if (subresource := text(each.get("subresource"))) != "status"
+    ]
+
+
+def managers_record(stored: Object, pruned: Object) -> str:
+    """Return the annotation `MANAGERS`, which names only the fields that the pruned object still has."""
+    entries = [
+        {
+            "fieldsV1": _present(each.fields, pruned),
+            "manager": each.name,
+            "operation": "Apply" if each.applies else "Update",
+            "subresource": each.subresource,
+        }
+        for each in managers_of(stored)
+    ]
+    return json.dumps(entries, separators=(",", ":"), sort_keys=True) if entries else ""
+
+
+def _present(fields: Object, value: Any) -> dict[str, Any]:
+    children = ((key, _child(value, key)[1]) for key in fields)
+    return {key: _present(mapping(fields[key]), child) for key, child in children if child is not None}
+
+
+def owned_values(fields: Object, new: Any, old: Any, path: str = "") -> Iterator[tuple[str, Any, Any]]:
+    """Yield the path and both values of each owned field that a manifest and the stored object have."""
+    for key, children in fields.items():
+        (step, wanted), current = _child(new, key), _child(old, key)[1]
+        if wanted is None or current is None:
+            continue
+        if mapping(children):
+            yield from owned_values(children, wanted, current, path + step)
+        else:
+            yield (path + step)[1:], wanted, current
+
+
+def _child(value: Any, key: str) -> tuple[str, Any]:
+    """Return the step in a field path and the value, for a field `f:name` or the item `k:{…}` of a list."""
+    prefix, _colon, name = text(key).partition(":")
+    if prefix == "f":
+        return (f".{name}" if name.isalnum() else f"[{name}]"), mapping(value).get(name)
+    with suppress(RecursionError, ValueError):
+        keys = mapping(json.loads(name)) if prefix == "k" else {}
+        for index, item in enumerate(mappings(value) if keys else ()):
+            if all(item.get(each, _KEY_DEFAULTS.get(each)) == keys[each] for each in keys):
+                return f"[{index}]", item
+    return "", None

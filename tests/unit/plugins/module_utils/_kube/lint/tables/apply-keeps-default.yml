@@ -1,0 +1,33 @@
+---
+- case: Recreate with server-side apply
+  input: &input0
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        strategy: {type: Recreate}
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: web, image: example.com/web:1}]}
+  cluster: &cluster1
+    - apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: web
+        managedFields:
+          - {manager: helm, operation: Apply, fieldsV1: {"f:spec": {"f:selector": {}}}}
+      spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 25%}}}
+  expected:
+    - severity: error
+      certainty: blocked
+      object: Deployment default/web
+      field: spec.strategy.rollingUpdate
+      message: 'Forbidden: may not be specified when strategy `type` is ''Recreate'' (Helm keeps the value
+        that the API server has set as a default)'
+      fix: 'first run: kubectl patch deployment web -n default -p ''{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'''
+- case: Recreate with client-side apply
+  method: CLIENT_SIDE
+  input: *input0
+  cluster: *cluster1
+  expected: []
