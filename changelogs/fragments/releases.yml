@@ -1,3 +1,10 @@
 ---
 minor_changes:
   - manifest - the new options ``chart``, ``values`` and ``create_namespace`` check a Helm chart as ``helm install`` renders it.
+  - manifest - with ``state=gated``, the gate finds the charts, kustomizations and releases of Flux and Argo CD in ``src``,
+    and builds and checks each alone. Findings name their ``release``, and the template or patch in ``source``.
+  - manifest - the new option ``exclude`` skips paths, and ``baseline`` reports only the findings that an earlier report lacks.
+  - manifest - files in a directory that are no manifests are skipped and counted. Encrypted and substituted values are unknown.
+  - manifest - the brief report of an accepted release only counts its notes.
+bugfixes:
+  - manifest - a document may define a YAML anchor again, and the output of ``helm template`` may repeat a key.

@@ -57,7 +57,7 @@ class ActionModule(ActionBase):
             required_by={"node_swap": "node_memory"},
         )
         params = {**plain(params), **defaults}
-        options = GateOptions.from_params(params)
+        options = GateOptions.from_params(params)._replace(infers_namespace="namespace" not in self._task.args)
         if (options.state != GATED or options.dry_run == "server") and self._connection.transport != "local":
             return {**result, "failed": True, "msg": NOT_LOCAL.format(self._connection.transport)}
         omitted = set(DETAILS) - set(params["return_values"] or ())

@@ -13,6 +13,7 @@ author:
   - The quorum.kube authors (@quorum-kube)
 description:
   - Checks all manifests together for validity, QoS class, scheduling, relations between objects, and a policy.
+  - With O(state=gated), finds the charts, kustomizations and releases of Flux and Argo CD, and checks each alone.
   - To apply, runs a server-side dry run, calls M(kubernetes.core.k8s) in dependency order, and waits for the rollout.
   - If a check or the dry run finds an error, the task fails and changes nothing.
 options:
@@ -49,8 +50,8 @@ options:
     default: [eviction, findings, objects, pods, results, rollouts, survival]
   kustomize:
     description:
-      - Whether to build the kustomizations in O(src) with C(kustomize) or C(kubectl), which download remote bases.
-      - Required to apply or delete a kustomization. Without it, the gate checks only the manifests beside it.
+      - Whether C(kustomize) or C(kubectl) may download remote bases, and read bases outside O(src).
+      - Required to apply or delete a kustomization.
     type: bool
     default: false
   crds:
@@ -87,6 +88,16 @@ options:
     description: Whether O(namespace) is created first if neither the cluster nor the manifests have it.
     type: bool
     default: false
+  exclude:
+    description:
+      - Globs of files and directories in O(src) to skip, such as V(tests) or V(clusters/staging).
+      - A glob may match anywhere in a path. Only C(**) matches a slash.
+    type: list
+    elements: str
+    default: []
+  baseline:
+    description: An earlier V(json) report. Its findings move to RV(known_findings), and do not fail the task.
+    type: path
   pod_network:
     description:
       - The cluster's C(kube_network), or V(routed-without-policy) if C(kube_network_policy) is false.
@@ -252,6 +263,28 @@ findings:
     lines:
       description: The C(line) of the field and, with O(report), the surrounding C(text). Null without a file.
       type: dict
+    release:
+      description: The name in RV(releases), or empty.
+      type: str
+    source:
+      description: The C(file) and C(line) to edit. For a built object, that is its template, patch or base.
+      type: dict
+known_findings:
+  description: The findings that O(baseline) has, with the keys of RV(findings).
+  returned: if the options are valid
+  type: list
+  elements: dict
+releases:
+  description: The releases in O(src) and O(chart). Empty if the input is one release of plain manifests.
+  returned: if the options are valid
+  type: list
+  elements: dict
+  sample: [{name: overlays/prod, status: accepted, objects: 4, not_checked: ""}]
+skipped_files:
+  description: The files in the directories of O(src) that are no manifests, or that their kustomization does not list.
+  returned: if the options are valid
+  type: list
+  elements: str
 summary:
   description: Numbers of findings, pod templates and pods, and the result of O(policy_test).
   returned: if the options are valid

@@ -45,7 +45,7 @@ def test_a_helm_chart(sh):
 
     assert "gate: accepted" in sh("helm template chart | kubectl-gate -f -")
     assert "spec.replicas" in sh("helm template chart --set replicaCount=-1 | kubectl-gate -f -", 1)
-    assert "is an unrendered Helm chart" in sh("kubectl-gate -f chart 2>&1", 2)
+    assert "gate: accepted" in sh("kubectl-gate -f chart")
     assert "no object" in sh("helm template missing | kubectl-gate -f - 2>&1", 2)
 
 
@@ -55,4 +55,4 @@ def test_a_kustomization(sh):
     sh("sed -i /^apiVersion/d prod/kustomization.yaml")  # It is optional.
 
     assert "gate: accepted (no findings)" in sh("kubectl-gate -k manifests")
-    assert "Deployment default/UPPER-web  prod/kustomization.yaml" in sh("kubectl-gate -k prod", 1)
+    assert "Deployment default/UPPER-web  manifests/" in sh("kubectl-gate -k prod", 1)

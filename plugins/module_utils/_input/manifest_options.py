@@ -15,7 +15,7 @@ from .._kube.api.quantity import QuantityError, parse_quantity
 from .._kube.api.template_paths import parse_template_paths
 from .._kube.api.versions import FeatureGates, default_feature_gates, parse_feature_gates
 from .._kube.api.workloads import TemplatePaths, is_workload
-from .manifests import ObjectFilter, load
+from .manifests import FileFilter, ObjectFilter, load
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "src": {"type": "list", "elements": "path", "default": []},
@@ -51,7 +51,7 @@ class ManifestOptions(NamedTuple):
     def from_params(cls, params: Mapping[str, Any]) -> ManifestOptions:
         return cls._make(params[name] for name in cls._fields)
 
-    def read(self, include: ObjectFilter, processes: int = 1) -> ManifestInput:
+    def read(self, include: ObjectFilter, processes: int = 1, select: FileFilter = list) -> ManifestInput:
         """Load the workloads and the objects that `include` accepts. Raise one `InputError` with all problems."""
         collector = ProblemCollector()
         if dns1123_label_errors(self.namespace):
@@ -62,7 +62,7 @@ class ManifestOptions(NamedTuple):
         paths: TemplatePaths = collector.collect(lambda: parse_template_paths(self.pod_template_paths), {})
         documents = collector.collect(
             lambda: load(
-                self.src, self.definition, lambda value: include(value) or is_workload(value, paths), processes
+                self.src, self.definition, lambda value: include(value) or is_workload(value, paths), processes, select
             ),
             Documents([], [], {}),
         )

@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any, BinaryIO, Optional
 
-from .._kube.api.documents import DEFINITION, STDIN, Document, Documents
+from .._kube.api.documents import DEFINITION, STDIN, Document, Documents, HelmSource
 from .._kube.api.errors import InputError, Problem
 from .._kube.api.interning import Interner
 from .._kube.api.objects import Object
@@ -31,10 +31,12 @@ _BYTES_PER_PROCESS = 256 * 1024  # Less does not pay for the fork.
 _RARE_LINE_BREAKS = tuple(map(str.encode, "\x85\u2028\u2029"))
 
 _SEPARATOR = re.compile(rb"^---(?=\s|$)", re.MULTILINE)
+_HELM_COMMENT = re.compile(rb"^# Source: ([^\s/]+/(?:\S+/)?(?:templates|crds)/\S+)", re.MULTILINE)
 _JSON_START = re.compile(rb'\s*(?:\{\s*"|\[\s*["{\[])')
 _WILDCARD = re.compile(r"[*?\[]")
 
 ObjectFilter = Callable[[Object], bool]
+FileFilter = Callable[[list[str]], list[str]]
 
 
 class StandardInput(bytes):
@@ -47,15 +49,19 @@ def source_name(definition: Any) -> str:
 
 
 def load(
-    src: Iterable[str] = (), definition: Any = None, include: Optional[ObjectFilter] = None, processes: int = 1
+    src: Iterable[str] = (),
+    definition: Any = None,
+    include: Optional[ObjectFilter] = None,
+    processes: int = 1,
+    select: FileFilter = list,
 ) -> Documents:
     """Load files, directories and globs, then `definition` (text, a mapping or a list of them), and flatten Lists.
 
     Objects that `include` rejects are only counted. Paths without manifests raise an `InputError`. A large input is
-    parsed by up to `processes` processes.
+    parsed by up to `processes` processes. `select` chooses among the files of `src`.
     """
     result = Documents([], [], {})
-    for document in _documents(src, definition, result.unreadable, processes):
+    for document in _documents(select(_files(src)), definition, result.unreadable, processes):
         if include is None or include(document.value):
             result.documents.append(document)
         else:
@@ -67,21 +73,22 @@ def load(
 def load_interned(src: Iterable[str]) -> Documents:
     """Load a cluster snapshot, and store equal fields of its objects only once."""
     result, interner = Documents([], [], {}), Interner()
-    for document in _documents(src, None, result.unreadable):
+    for document in _documents(_files(src), None, result.unreadable):
         result.documents.append(document._replace(value=interner.intern(document.value)))
     return result
 
 
 def _documents(
-    src: Iterable[str], definition: Any, unreadable: list[dict[str, Any]], processes: int = 1
+    files: list[str], definition: Any, unreadable: list[dict[str, Any]], processes: int = 1
 ) -> Iterator[Document]:
-    sources = [*_read_all(_files(src), processes), (source_name(definition), _parse_definition(definition, processes))]
+    sources = [*_read_all(files, processes), (source_name(definition), _parse_definition(definition, processes))]
     for file, documents in sources:
         for each in chain.from_iterable(map(_objects, documents)):
             if each.message:
                 unreadable.append({"file": file, "document": each.number, "line": each.line, "message": each.message})
             else:
-                yield Document(each.value, file, each.number, each.line)
+                helm = HelmSource(each.template, each.duplicate_keys) if each.template else None
+                yield Document(each.value, file, each.number, each.line, helm)
 
 
 def _objects(document: ParsedDocument) -> Iterator[ParsedDocument]:
@@ -95,7 +102,9 @@ def _objects(document: ParsedDocument) -> Iterator[ParsedDocument]:
             line = document.item_lines[index] if len(objects) == len(document.item_lines) else document.line
             kind = value.get("kind")
             message = "kind is missing" if not kind else "" if isinstance(kind, str) else "kind is not a string"
-            yield ParsedDocument(document.number, line, value, message)
+            yield ParsedDocument(
+                document.number, line, value, message, (), False, document.duplicate_keys, document.template
+            )
     elif document.value is not None:
         yield document._replace(message=f"the document is a {_type_name(document.value)}, expected a mapping")
 
@@ -174,18 +183,37 @@ def _parse_text(text: bytes, processes: int) -> list[ParsedDocument]:
         return as_json
     if not yaml_text.HAS_YAML:
         raise InputError([Problem("PyYAML", "not installed for this Python", "the package python3-yaml or PyYAML")])
-    documents = [_with_hint(each, text, 0) for each in _parse_parts(text, processes) or yaml_text.parse_yaml(text)]
+    is_helm = b"# Source: " in text and _HELM_COMMENT.search(text) is not None
+    parsed = _parse_parts(text, processes, is_helm) or yaml_text.parse_yaml(text, 0, is_helm)
+    documents = [_with_hint(each, text, 0) for each in parsed]
     if documents and documents[-1].message and (starts := [match.start() for match in _SEPARATOR.finditer(text, 1)]):
         # A syntax error stops the parser. To read the other documents, split the text as kubectl does.
         documents = []
         for start, end in zip([0, *starts], [*starts, len(text)]):
             part, line_offset, count = text[start:end], text.count(b"\n", 0, start), len(documents)
-            parsed = yaml_text.parse_yaml(part, line_offset)
+            parsed = yaml_text.parse_yaml(part, line_offset, is_helm)
             documents += [_with_hint(each, part, line_offset)._replace(number=count + each.number) for each in parsed]
+    if is_helm:
+        return list(_with_templates(documents, text))
     return as_json if _JSON_START.match(text) and any(each.message for each in documents) else documents
 
 
-def _parse_parts(text: bytes, processes: int) -> list[ParsedDocument]:
+def _with_templates(documents: Iterable[ParsedDocument], text: bytes) -> Iterator[ParsedDocument]:
+    """Add the comment `# Source:` above each document. A file of `crds/` has only one for all its documents."""
+    lines, previous, template = text.split(b"\n"), 0, ""
+    for document in documents:
+        line = document.line or previous
+        comments = _HELM_COMMENT.findall(b"\n".join(lines[previous:line]))
+        template = comments[-1].decode(errors="replace") if comments else template if "/crds/" in template else ""
+        # An empty document starts at the next separator, which is above the next comment.
+        previous = max(previous, line - 1)
+        if document.duplicate_keys and not template:
+            yield document._replace(message=f'duplicate key "{document.duplicate_keys[0]}"')
+        else:
+            yield document._replace(template=template)
+
+
+def _parse_parts(text: bytes, processes: int, allows_duplicates: bool) -> list[ParsedDocument]:
     """Parse a large YAML text in parallel. Return nothing if the result could differ from that of one parser."""
     count = min(processes, len(text) // _BYTES_PER_PROCESS)
     if count < 2 or text.count(b"\r") != text.count(b"\r\n") or any(each in text for each in _RARE_LINE_BREAKS):
@@ -195,7 +223,7 @@ def _parse_parts(text: bytes, processes: int) -> list[ParsedDocument]:
 
     def parse(index: int) -> list[ParsedDocument]:
         start, end = bounds[index : index + 2]
-        return list(yaml_text.parse_yaml(text[start:end], text.count(b"\n", 0, start)))
+        return list(yaml_text.parse_yaml(text[start:end], text.count(b"\n", 0, start), allows_duplicates))
 
     parts = parallel_map(parse, range(len(bounds) - 1), count)
     documents = [each._replace(number=number) for number, each in enumerate(chain.from_iterable(parts), start=1)]

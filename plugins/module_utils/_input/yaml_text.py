@@ -14,6 +14,7 @@ import binascii
 import operator
 import re
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any, NamedTuple, Optional
 
 from .._kube.api.yaml_scalars import MERGE, NON_FINITE, NON_STRING_INITIALS, NULL, resolve_scalar
@@ -50,22 +51,64 @@ class ParsedDocument(NamedTuple):
     item_lines: tuple[int, ...] = ()
     """The first line of each item of a List."""
     invalid_json: bool = False
+    duplicate_keys: tuple[str, ...] = ()
+    template: str = ""
+    """The template that Helm has rendered it from."""
 
 
-def parse_yaml(text: bytes, line_offset: int = 0) -> Iterator[ParsedDocument]:
-    """Yield the documents of a text that starts after `line_offset` lines. A syntax error ends the sequence."""
+def parse_yaml(text: bytes, line_offset: int = 0, allows_duplicates: bool = False) -> Iterator[ParsedDocument]:
+    """Yield the documents of a text that starts after `line_offset` lines. A syntax error ends the sequence.
+
+    With `allows_duplicates`, the last value of a key wins, as in Helm.
+    """
     number = 1
     builder = _AliasBuilder if b"&" in text else _Builder
     try:
         if _may_overflow(text) and (deep := _first_too_deep(text, line_offset)):
             yield deep
             return
-        loader = _Loader(text)
-        while loader.check_node():
-            yield _document(loader.get_node(), number, builder(line_offset))
+        for node in compose(text):
+            yield _document(node, number, builder(line_offset, allows_duplicates))
             number += 1
     except YAMLError as error:
         yield _syntax_error(error, number, line_offset)
+    except RecursionError:
+        yield ParsedDocument(number, line_offset + 1, message=TOO_DEEP)
+
+
+def compose(text: bytes) -> Iterator[Any]:
+    """Yield the root node of each document, or raise `YAMLError`.
+
+    YAML lets a document define an anchor again (1.2.2, section 3.2.2.2), but PyYAML's composers do not.
+    """
+    loader, count = _Loader(text), 0
+    try:
+        while loader.check_node():
+            yield loader.get_node()
+            count += 1
+    except YAMLError as error:
+        if "duplicate anchor" not in str(getattr(error, "context", "")):
+            raise
+        composer = _redefining_composer(_Loader(text))
+        yield from islice(iter(lambda: composer.get_node() if composer.check_node() else None, None), count, None)
+
+
+def _redefining_composer(parser: Any) -> Any:
+    from yaml.composer import Composer
+    from yaml.events import AliasEvent
+
+    class Redefining(_Resolver, Composer):
+        get_event, peek_event = parser.get_event, parser.peek_event
+
+        def compose_node(self, parent: Any, index: Any) -> Any:
+            if not isinstance(event := parser.peek_event(), AliasEvent):
+                self.anchors.pop(event.anchor, None)
+            return super().compose_node(parent, index)
+
+        def check_event(self, *choices: Any) -> bool:  # libyaml's own compares the exact classes.
+            return isinstance(parser.peek_event(), choices)
+
+    return Redefining()
 
 
 class _UnreadableError(Exception):
@@ -104,7 +147,9 @@ def _document(node: Any, number: int, builder: _Builder) -> ParsedDocument:
         return ParsedDocument(number, builder.line_offset + error.line, message=str(error))
     except RecursionError:
         return ParsedDocument(number, line, message="nested too deeply")
-    return ParsedDocument(number, line, value, item_lines=_item_lines(node, value, builder))
+    return ParsedDocument(
+        number, line, value, item_lines=_item_lines(node, value, builder), duplicate_keys=tuple(builder.duplicates)
+    )
 
 
 def _item_lines(node: Any, value: Any, builder: _Builder) -> tuple[int, ...]:
@@ -127,8 +172,10 @@ def _syntax_error(error: Any, number: int, line_offset: int) -> ParsedDocument:
 class _Builder:
     """Converts nodes to values in documents without anchors."""
 
-    def __init__(self, line_offset: int) -> None:
+    def __init__(self, line_offset: int, allows_duplicates: bool) -> None:
         self.line_offset = line_offset
+        self.duplicates: dict[str, None] = {}
+        self._allows_duplicates = allows_duplicates
 
     def line(self, node: Any) -> int:
         return int(self.line_offset + node.start_mark.line + 1)
@@ -154,7 +201,9 @@ class _Builder:
             else:
                 key = _key(key_node)
             if key in result:
-                raise self._duplicate(node, key, key_node)
+                if not self._allows_duplicates:
+                    raise self._duplicate(node, key, key_node)
+                self.duplicates[key] = None
             if isinstance(value_node, ScalarNode):
                 result[key] = value_node.value if value_node.tag is None else _scalar(value_node)
             else:
@@ -179,8 +228,8 @@ class _Builder:
 class _AliasBuilder(_Builder):
     """Builds each aliased node once, but counts every use to limit the expanded size."""
 
-    def __init__(self, line_offset: int) -> None:
-        super().__init__(line_offset)
+    def __init__(self, line_offset: int, allows_duplicates: bool) -> None:
+        super().__init__(line_offset, allows_duplicates)
         self._built: dict[int, tuple[Any, int]] = {}
         self._open: set[int] = set()
         self._size = 0

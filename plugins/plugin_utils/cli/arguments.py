@@ -12,12 +12,13 @@ from ..reports import FORMATS
 
 USAGE = "kubectl gate (-f PATH | -k DIR | --chart DIR) [options]"
 DESCRIPTION = """\
-Predict what Kubernetes does with manifests. All of them are checked together,
-as one release. The command never changes a cluster.
+Predict what Kubernetes does with manifests, charts and GitOps repositories.
+Each release is built and checked alone. The command never changes a cluster.
 
 examples:
-  kubectl gate -R -f manifests/
+  kubectl gate -R -f .
   kubectl gate -k overlays/prod --context prod
+  kubectl gate --chart shop --values prod.yaml -n shop --create-namespace
   helm template . | kubectl gate -f -
 """
 EPILOG = "exit code: 0 accepted, 1 errors found, 2 wrong use or unreadable input"
@@ -36,6 +37,7 @@ def build_parser() -> ArgumentParser:
     add("-k", "--kustomize", action="append", metavar="DIR", help="build a kustomization with kustomize or kubectl")
     add("--chart", metavar="DIR", help="render a chart with helm, for the cluster's version and APIs")
     add("--values", action="append", metavar="FILE", help="values of --chart")
+    add("--exclude", action="append", metavar="GLOB", help="skip the files and releases below matching paths")
     add("--create-namespace", action="store_true", help="the namespace is created first, as by Helm or Argo CD")
     add("-n", "--namespace", metavar="NAME", help="namespace of objects that have none")
     add("--pod-template-paths", action="append", type=_pair, metavar="KIND=PATH", help="pods in a custom resource")
@@ -57,6 +59,7 @@ def build_parser() -> ArgumentParser:
     add("--policy-test", action="store_true", help="run the test cases of the policy")
     add("--server-side", action="store_true", help="the release is applied with server-side apply")
     add("--dry-run", choices=("none", "server"), help="also ask the live cluster, with kubectl")
+    add("--baseline", metavar="FILE", help="report only the findings that this JSON report lacks")
     add("--rollout", action="store_true", help="simulate the next rollout of new workloads")
     add("--survive", type=int, metavar="N", help="simulate the loss of N nodes")
     add("--survive-key", metavar="LABEL", help="lose domains of this node label instead, such as zones")

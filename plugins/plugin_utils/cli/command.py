@@ -20,9 +20,9 @@ from ...module_utils._input.manifests import StandardInput, files_at
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
-from ..gate.kustomize import KUSTOMIZATION_FILES
 from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..gate.run import Detail, run_gate
+from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES
 from ..reports import FORMATS, text
 from ..reports.wording import plural
 from .arguments import build_parser
@@ -33,7 +33,10 @@ if TYPE_CHECKING:
 ACCEPTED, REJECTED, UNUSABLE = 0, 1, 2
 MAX_PROCESSES = 8
 _FLAGS = {**{name: "--" + name.replace("_", "-") for name in GATE_ARGUMENT_SPEC}, "src": "-f", "definition": "-f -"}
-_EXPECTED = {"snapshot, cluster_objects, or access to a live cluster": "--snapshot, --context, --kubeconfig or --live"}
+_EXPECTED = {
+    "chart": "--chart",
+    "snapshot, cluster_objects, or access to a live cluster": "--snapshot, --context, --kubeconfig or --live",
+}
 
 
 def run(argv: Sequence[str]) -> int:
@@ -84,7 +87,11 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
         live=flags.live or flags.context is not None or flags.kubeconfig is not None or None,
     )
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    options = GateOptions.from_params(params)._replace(processes=min(cores, MAX_PROCESSES))
+    options = GateOptions.from_params(params)._replace(
+        infers_namespace=flags.namespace is None,
+        listed_directories=[path for path in paths if os.path.isdir(path) and path not in src],
+        processes=min(cores, MAX_PROCESSES),
+    )
     return _with_context(options, flags, problems) if options.cluster.live else options
 
 
@@ -115,7 +122,8 @@ def _top_level(path: str, problems: list[Problem]) -> list[str]:
     """Replace a directory by its own files, as kubectl does without -R, but never skip the others silently."""
     files = list(files_at(path)) if os.path.isdir(path) else []
     own = [file for file in files if file == os.path.join(path, os.path.basename(file))]
-    if own == files or os.path.join(path, "Chart.yaml") in own:  # The gate rejects a chart, with or without -R.
+    markers = (os.path.join(path, name) for name in (CHART_FILE, *KUSTOMIZATION_FILES))
+    if own == files or any(each in own for each in markers):  # These decide about their subdirectories.
         return [path]
     if own:
         skipped = plural(len(files) - len(own), "file")

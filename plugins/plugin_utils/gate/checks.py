@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date
 
 from ...module_utils._kube.api.documents import Document
@@ -25,35 +25,70 @@ from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..cel.runtime import evaluate
 from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import PolicyTest
+from .baseline import without_known
 from .causes import with_causes
 from .findings import LACK_OF_ROOM, MISSING_NODES, lacks_room, unreadable_finding
 from .fragments import with_fragments
+from .helm_output import duplicate_key_findings, with_templates
 from .kinds import is_fully_validated, served_by_extension
 from .kustomize import unbuilt_findings
 from .request import Request, read_request
+from .unknown_values import check_with_unknown_values
 from .workloads import with_workloads
 
+AskServer = Callable[[Request, GateResult], GateResult]
 
-def run_checks(request: Request, today: date) -> GateResult:
-    """Return the result of all checks. `today` decides which waivers have expired."""
+
+def run_checks(request: Request, today: date, ask_server: AskServer | None = None) -> GateResult:
+    """Return the result of all checks. `today` decides which waivers have expired. `ask_server` gets each release."""
     if request.options.state == ABSENT:  # Objects to delete only have to be readable.
         result = _describe_input(request, request.manifests.documents.documents, Catalog((), request.manifests.gates))
         return result.with_findings(map(unreadable_finding, result.unreadable))
-    policy = request.policy
+    if request.repository:
+        from .releases import check_releases
 
+        result = check_releases(request, request.repository, lambda each: _check_release(each, today, ask_server))
+    else:
+        result = _check_release(request, today, ask_server)
+    result = result._replace(skipped_files=request.selection.skipped)
+    if request.options.policy_test:
+        policy = request.policy
+        failures = [finding for case in policy.test_cases for finding in _run_policy_test(request, case, today)]
+        counts = PolicyTestCounts(len(policy.test_cases), len(policy.rules), len(failures))
+        result = result._replace(policy_test=counts).with_findings(failures)
+    return result if request.baseline is None else without_known(result, request.baseline)
+
+
+def _check_release(request: Request, today: date, ask_server: AskServer | None) -> GateResult:
     def check(changed: Request) -> GateResult:
-        return apply_policy(policy, _checks_with_autoscalers(changed), today)
+        return apply_policy(request.policy, _checks_of_input(changed), today)
 
     result = check(request)
     if request.cluster and any(map(lacks_room, result.findings)):
         from .advice import with_advice
 
         result = with_advice(request, result, check)
-    if not request.options.policy_test:
+    if ask_server:
+        result = ask_server(request, result)
+    if request.is_built:
         return result
-    failures = [finding for case in policy.test_cases for finding in _run_policy_test(request, case, today)]
-    counts = PolicyTestCounts(len(policy.test_cases), len(policy.rules), len(failures))
-    return result._replace(policy_test=counts).with_findings(failures)
+    return result._replace(findings=with_templates(result.findings, result.documents, request.manifests.gates))
+
+
+def _checks_of_input(request: Request) -> GateResult:
+    """Add what follows from how the manifests were produced, and leave out what is unknown before they are applied."""
+    loaded, namespace = request.manifests.documents, request.manifests.namespace
+
+    def check(documents: list[Document]) -> GateResult:
+        manifests = request.manifests._replace(documents=loaded._replace(documents=documents))
+        return _checks_with_autoscalers(request._replace(manifests=manifests))
+
+    if request.options.state == GATED:
+        result = check_with_unknown_values(loaded.documents, check, request.is_substituted)
+    else:
+        result = check(loaded.documents)
+    findings = [*result.findings, *duplicate_key_findings(loaded.documents, namespace), *request.failures]
+    return result._replace(findings=findings)
 
 
 def _checks_with_autoscalers(request: Request) -> GateResult:
@@ -150,6 +185,7 @@ def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterato
         manifests=options.manifests._replace(src=[], definition=case.objects),
         cluster=cluster if case.cluster else cluster._replace(snapshot_complete=False, scheduler_config=None),
         schedule=options.schedule if case.cluster else ScheduleOptions(),
+        baseline=None,
         chart=None,
         values=[],
         dry_run="none",

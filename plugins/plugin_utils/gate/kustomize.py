@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read directories with a kustomization: build them, or approximate the build from the manifests beside it."""
+"""Read the kustomizations of one release: build them to apply them, or approximate them if no program is installed."""
 
 from __future__ import annotations
 
@@ -20,10 +20,11 @@ from ...module_utils._kube.api.objects import Object, items, mapping, mappings, 
 from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ...module_utils._kube.api.workloads import api_group
 from ..policy.model import UNBUILT
+from ..releases.files import KUSTOMIZATION_FILES, without_files
 
-HOW_TO_BUILD = "kube_gate_kustomize=true (task: kustomize: true; kubectl gate: -k), which needs kustomize or kubectl"
+HOW_TO_BUILD = "kube_gate_kustomize=true (task: kustomize: true), which needs kustomize or kubectl"
+INSTALL_BUILDER = "kustomize or kubectl in PATH"
 BUILD_SECONDS = 120
-KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml")
 _GROUP = "kustomize.config.k8s.io"
 _BUILDERS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _PATCHES = ("patches", "patchesJson6902", "patchesStrategicMerge")
@@ -69,6 +70,11 @@ def find_kustomizations(loaded: Documents) -> list[Kustomization]:
     ]
 
 
+def has_builder() -> bool:
+    """Return whether a program that builds kustomizations is installed."""
+    return any(shutil.which(each[0]) for each in _BUILDERS)
+
+
 def build(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documents:
     """Replace the files of the kustomizations by their output. Raise `InputError` if a build fails.
 
@@ -76,7 +82,7 @@ def build(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documen
     """
     files, included = _files(loaded), {path for each in kustomizations for path in each.resources()}
     inside = {file for each in kustomizations for file in files if each.contains(file)}
-    result = _without(loaded, inside | {file for file in files if _absolute(file) in included})
+    result = without_files(loaded, inside | {file for file in files if _absolute(file) in included})
     for each in kustomizations:
         outer = (other for other in kustomizations if not each.contains(other.file))
         is_part = any(other.contains(each.file) or _absolute(each.file.parent) in other.resources() for other in outer)
@@ -94,7 +100,7 @@ def approximate(loaded: Documents, kustomizations: Sequence[Kustomization]) -> D
         _absolute(each.file.parent / name) for each in kustomizations for name in (each.file.name, *_words(each.value))
     }
     inputs -= included
-    result = _without(loaded, {file for file in _files(loaded) if _absolute(file) in inputs})
+    result = without_files(loaded, {file for file in _files(loaded) if _absolute(file) in inputs})
     documents = result.documents
     for each in kustomizations:
         own = set(filter(each.contains, _files(result)))
@@ -114,7 +120,7 @@ def unbuilt_findings(findings: Iterable[Finding], kustomizations: Sequence[Kusto
     for each in kustomizations:
         subject = Subject("Kustomization", "", "", _absolute(each.file).parent.name, str(each.file))
         message = "the manifests beside it were checked without its bases, patches and generators"
-        yield Finding(UNBUILT, WARNING, subject, message, f"build it with {HOW_TO_BUILD}")
+        yield Finding(UNBUILT, WARNING, subject, message, "install kustomize or kubectl")
 
 
 def _run_builder(directory: Path) -> bytes:
@@ -122,7 +128,7 @@ def _run_builder(directory: Path) -> bytes:
 
     command = next((each for each in _BUILDERS if shutil.which(each[0])), None)
     if command is None:
-        raise InputError([Problem("kustomize", f"no program to build {directory}", "kustomize or kubectl in PATH")])
+        raise InputError([Problem("kustomize", f"no program to build {directory}", INSTALL_BUILDER)])
     try:
         return subprocess.run(  # noqa: S603
             [*command, _absolute(directory)], capture_output=True, check=True, timeout=BUILD_SECONDS
@@ -186,11 +192,6 @@ def _parse(source: str) -> list[Object]:
 
 def _files(loaded: Documents) -> set[str]:
     return {*(each.file for each in loaded.documents), *(entry["file"] for entry in loaded.unreadable)} - INLINE_SOURCES
-
-
-def _without(loaded: Documents, files: set[str]) -> Documents:
-    documents = [each for each in loaded.documents if each.file not in files]
-    return Documents(documents, [entry for entry in loaded.unreadable if entry["file"] not in files], loaded.skipped)
 
 
 def _absolute(path: str | Path) -> Path:

@@ -34,10 +34,12 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     **ARGUMENT_SPEC,
     **SCHEDULE_ARGUMENT_SPEC,
     **_K8S_ARGUMENT_SPEC,
+    "baseline": {"type": "path"},
     "chart": {"type": "path"},
     "create_namespace": {"type": "bool", "default": False},
     "crds": {"type": "list", "elements": "path", "default": []},
     "dry_run": {"type": "str", "choices": ["none", "server"], "default": "none"},
+    "exclude": {"type": "list", "elements": "str", "default": []},
     "kustomize": {"type": "bool", "default": False},
     "mode": {"type": "str", "choices": ["each", "sequence"], "default": "sequence"},
     "node_memory": {"type": "str"},
@@ -61,10 +63,12 @@ class GateOptions(NamedTuple):
     cluster: ClusterOptions
     schedule: ScheduleOptions
     k8s_arguments: Mapping[str, Any]
+    baseline: str | None
     chart: str | None
     create_namespace: bool
     crds: Sequence[str]
     dry_run: str
+    exclude: Sequence[str]
     kustomize: bool
     node_memory: str | None
     node_swap: str | None
@@ -78,6 +82,8 @@ class GateOptions(NamedTuple):
     wait_sleep: int
     wait_timeout: int
     apply_method: ApplyMethod | None = None  # None if only the objects can show how they are applied.
+    infers_namespace: bool = False  # The user has named none, so the output of Helm may show it.
+    listed_directories: Sequence[str] = ()  # Without -R, kubectl-gate puts their own files into `src`.
     processes: int = 1  # Only kubectl-gate forks. Ansible's workers have threads.
 
     @classmethod

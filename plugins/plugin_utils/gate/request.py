@@ -8,30 +8,54 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from os.path import expanduser
+from os.path import abspath, exists, expanduser, isfile
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...module_utils._input.manifest_options import ManifestInput, parse_bytes
 from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster, read_crds
 from ...module_utils._kube.api.documents import DEFINITION, Document, Documents
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
+from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
 from ...module_utils._kube.kubelet.cgroups import NodeMemory
 from ...module_utils._kube.results.gate import ABSENT, GATED
 from ...module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ..policy.model import Policy
-from .kustomize import HOW_TO_BUILD, Kustomization, approximate, build, find_kustomizations
+from ..releases.files import CHART_FILE, Selection, has_alternatives
+from .baseline import Baseline, read_baseline
+from .helm_output import rendered_namespace, without_tests
+from .kustomize import (
+    HOW_TO_BUILD,
+    INSTALL_BUILDER,
+    Kustomization,
+    approximate,
+    build,
+    find_kustomizations,
+    has_builder,
+)
 from .options import GateOptions
 from .report_files import ReportFile, parse_reports
 
-_Manifests = tuple[ManifestInput, Sequence[Kustomization]]
-_NO_MANIFESTS: _Manifests = ManifestInput(Documents([], [], {}), default_feature_gates(), {}, ""), ()
+if TYPE_CHECKING:
+    from ..releases.model import Build
+    from ..releases.repository import Repository
+
+
+class _Manifests(NamedTuple):
+    """The files as they are written. Without `has_releases`, they are one release."""
+
+    manifests: ManifestInput = ManifestInput(Documents([], [], {}), default_feature_gates(), {}, "")
+    unbuilt: Sequence[Kustomization] = ()
+    has_releases: bool = False
 
 
 class Request(NamedTuple):
-    """The loaded input of the gate. `cluster` lacks the running pods that the manifests replace."""
+    """The loaded input of the gate. `cluster` lacks the running pods that the manifests replace.
+
+    If the input is more than one release of plain manifests, `builds` has each release of the `repository`.
+    """
 
     options: GateOptions
     manifests: ManifestInput
@@ -40,6 +64,13 @@ class Request(NamedTuple):
     policy: Policy
     reports: Sequence[ReportFile]
     unbuilt: Sequence[Kustomization]
+    selection: Selection
+    baseline: Baseline | None = None
+    repository: Repository | None = None
+    builds: Sequence[Build] = ()
+    failures: Sequence[Finding] = ()  # of the build
+    is_built: bool = False  # by helm or kustomize
+    is_substituted: bool = False  # Flux replaces the variables.
     crds: Sequence[Document] = ()
 
     @property
@@ -48,9 +79,8 @@ class Request(NamedTuple):
 
     def is_final(self, file: str) -> bool:
         """Return whether no unknown kustomization can complete the manifests of a file."""
-        return (
-            self.options.state != GATED or self.options.kustomize or any(each.contains(file) for each in self.unbuilt)
-        )
+        is_complete = self.options.state != GATED or self.options.kustomize or self.is_built
+        return is_complete or any(each.contains(file) for each in self.unbuilt)
 
 
 def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Request:
@@ -63,7 +93,11 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     if policy and options.policy_test and not policy.test_cases:
         collector.problems.append(Problem("policy_test", "the policy has no case", "test cases in the policy"))
     cluster = None if options.state == ABSENT else _read_cluster(options, collector)
-    manifests, unbuilt = collector.collect(lambda: _read_manifests(options, cluster), _NO_MANIFESTS)
+    selection = Selection(options.manifests.src, options.listed_directories, options.exclude)
+    manifests, unbuilt, has_releases = collector.collect(
+        lambda: _read_manifests(options, cluster, selection), _Manifests()
+    )
+    baseline = collector.collect(lambda: read_baseline(options.baseline) if options.baseline else None, None)
     reports = parse_reports(options.report, _input_files(options, manifests.documents), collector)
     crds: Sequence[Document] = collector.collect(lambda: read_crds(options.crds), [])
     if options.dry_run == "server" and options.state == GATED and not options.cluster.live:
@@ -75,21 +109,50 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         cluster = fetch_live(cluster)
         version = options.manifests.kubernetes_version or _known_version(cluster)
         manifests = manifests._replace(gates=parse_feature_gates(version, options.manifests.feature_gates))
-    if options.chart:
-        from ..releases.helm import render
-
-        snapshot = cluster.snapshot if cluster else Snapshot(())
-        built = render(options.chart, options.values, manifests.namespace, manifests.gates, snapshot)
-        manifests.documents.documents.extend(built.documents)
-        manifests.documents.unreadable.extend(built.unreadable)
-    if cluster:
-        if options.create_namespace:
-            manifests.documents.documents.extend(_new_namespace(manifests, cluster.snapshot))
-        objects = (document.value for document in manifests.documents.documents)
-        cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
-    return Request(
-        options, manifests, cluster, NodeMemory(memory, swap), policy or Policy(), reports, unbuilt, crds=crds
+    node = NodeMemory(memory, swap)
+    request = Request(
+        options, manifests, cluster, node, policy or Policy(), reports, unbuilt, selection, baseline, crds=crds
     )
+    return _with_builds(request) if has_releases else as_one_release(request)
+
+
+def as_one_release(request: Request) -> Request:
+    """Return the request with the objects that the cluster gets, and without the running pods that they replace."""
+    options, manifests, cluster = request.options, request.manifests, request.cluster
+    documents = manifests.documents.documents
+    if options.state == GATED:
+        documents = without_tests(documents)
+        if options.infers_namespace and (namespace := rendered_namespace(documents)):
+            manifests = manifests._replace(namespace=namespace)
+    if cluster:
+        if options.create_namespace and documents:
+            documents = [*documents, *_new_namespace(manifests, cluster.snapshot)]
+        objects = (document.value for document in documents)
+        cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
+    manifests = manifests._replace(documents=manifests.documents._replace(documents=documents))
+    return request._replace(manifests=manifests, cluster=cluster)
+
+
+def _with_builds(request: Request) -> Request:
+    from ..releases.discovery import Discovery
+    from ..releases.helm import Capabilities
+    from ..releases.model import Chart
+    from ..releases.repository import Repository
+
+    options, manifests = request.options, request.manifests
+    repository = Repository(request.selection, manifests.documents)
+    crds = [
+        each.value
+        for each in (*request.crds, *manifests.documents.documents)
+        if each.value["kind"] == "CustomResourceDefinition"
+    ]
+    cluster = Capabilities.of(manifests.gates, [*request.snapshot.of("CustomResourceDefinition"), *crds])
+    values = [abspath(expanduser(each)) for each in options.values]
+    chart = Chart(abspath(expanduser(options.chart)), files=values, is_named=True) if options.chart else None
+    builds = Discovery(repository, cluster, manifests.namespace, online=options.kustomize).run(chart)
+    if not builds:
+        raise InputError([Problem("src", "no release", "manifests, a kustomization or a chart")])
+    return request._replace(repository=repository, builds=builds)
 
 
 def _chart_problems(options: GateOptions) -> Iterator[Problem]:
@@ -97,6 +160,10 @@ def _chart_problems(options: GateOptions) -> Iterator[Problem]:
         yield Problem("values", "requires a chart", "chart")
     if options.chart and options.state != GATED:
         yield Problem("chart", f"state is {options.state}", "gated, because only Helm can install a chart")
+    if options.chart and not any(map(isfile, (expanduser(options.chart), expanduser(f"{options.chart}/{CHART_FILE}")))):
+        yield Problem("chart", f"{options.chart} is not a chart", f"a directory with {CHART_FILE}, or an archive")
+    for file in (each for each in options.values if not exists(expanduser(each))):
+        yield Problem("values", f"{file} does not exist", "a values file")
 
 
 def _new_namespace(manifests: ManifestInput, snapshot: Snapshot) -> list[Document]:
@@ -134,14 +201,24 @@ def _read_cluster(options: GateOptions, collector: ProblemCollector) -> ClusterI
     return None
 
 
-def _read_manifests(options: GateOptions, cluster: ClusterInput | None) -> _Manifests:
-    """Return the manifests, and the kustomizations among them that were not built."""
+def _read_manifests(options: GateOptions, cluster: ClusterInput | None, selection: Selection) -> _Manifests:
+    """To apply them, all files must be the manifests of one release."""
     source = options.manifests
     if cluster and not source.kubernetes_version:
         source = source._replace(kubernetes_version=_known_version(cluster))
         if cluster.live:  # Its version is still unknown, so only report the feature gates that no version accepts.
             source = source._replace(feature_gates=dict(filter(_is_never_valid, (source.feature_gates or {}).items())))
-    manifests = source.read(lambda _value: True, options.processes)
+    select = selection.without_charts if options.state == GATED else selection.without_excluded
+    manifests = source.read(lambda _value: True, options.processes, select)
+    if options.state == GATED:
+        manifests = manifests._replace(documents=selection.manifests(manifests.documents))
+        documents = manifests.documents.documents
+        needs_programs = options.chart or selection.charts or selection.declares_releases(documents)
+        # Without a program, a kustomization can still be approximated.
+        if needs_programs or (
+            has_builder() if selection.kustomizations else has_alternatives(selection.found(documents))
+        ):
+            return _Manifests(manifests, has_releases=True)
     if found := find_kustomizations(manifests.documents):
         manifests = manifests._replace(
             documents=(build if options.kustomize else approximate)(manifests.documents, found)
@@ -149,14 +226,15 @@ def _read_manifests(options: GateOptions, cluster: ClusterInput | None) -> _Mani
     unbuilt = [] if options.kustomize else found
     problems = list(_unrendered_charts(source.src, manifests.documents))
     if unbuilt and (options.state != GATED or not manifests.documents.documents):  # Never apply an approximation.
-        problems += (Problem(str(each.file), "the kustomization is not built", HOW_TO_BUILD) for each in unbuilt)
+        expected = INSTALL_BUILDER if options.state == GATED else HOW_TO_BUILD
+        problems += (Problem(str(each.file), "the kustomization is not built", expected) for each in unbuilt)
     # An empty input usually means that an earlier step of the pipeline has failed.
-    elif not (manifests.documents.documents or manifests.documents.unreadable or options.policy_test or options.chart):
+    elif not (manifests.documents.documents or manifests.documents.unreadable or options.policy_test):
         option = "src" if source.definition is None else "definition"
         problems.append(Problem(option, "no object", "at least one manifest"))
     if problems:
         raise InputError(problems)
-    return manifests, unbuilt
+    return _Manifests(manifests, unbuilt)
 
 
 def _known_version(cluster: ClusterInput) -> str | None:
@@ -177,7 +255,7 @@ def _unrendered_charts(src: Sequence[str], loaded: Documents) -> Iterator[Proble
     """Yield a problem for each top-level Helm chart among the files."""
     reported: list[Path] = []
     for file in map(Path, sorted({str(entry["file"]) for entry in loaded.unreadable})):
-        if file.name == "Chart.yaml" and not any(map(file.is_relative_to, reported)):
+        if file.name == CHART_FILE and not any(map(file.is_relative_to, reported)):
             reported.append(file.parent)
             places = (f"src[{index}]" for index, path in enumerate(src) if file.is_relative_to(expanduser(path)))
             found = f"{file.parent} is an unrendered Helm chart ({file.name})"
@@ -190,3 +268,4 @@ def _input_files(options: GateOptions, loaded: Documents) -> Iterator[str]:
     yield from (each for each in (options.policy, options.cluster.scheduler_config) if isinstance(each, str))
     yield from options.cluster.snapshot
     yield from options.crds
+    yield from options.values

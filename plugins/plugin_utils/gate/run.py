@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import date
 from enum import Enum, auto
+from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from ...module_utils._input.manifests import source_name
@@ -15,10 +16,12 @@ from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.results.apply import ObjectResult
 from ...module_utils._kube.results.gate import GATED, GateResult
+from ..policy.model import UNKNOWN_VALUE
 from ..reports.excerpts import find_excerpts
 from ..reports.text import brief_candidates
 from ..reports.wording import finding_counts, policy_test_counts
 from .checks import run_checks
+from .helm_output import document_key
 from .options import GateOptions
 from .report_files import create_directories, write_reports
 from .request import Request, read_request
@@ -42,7 +45,7 @@ class GateRun(NamedTuple):
     changes: list[ObjectResult]
     report_failures: list[str]
     message: str
-    warnings: list[str]  # What could not be read from the live cluster.
+    warnings: list[str]  # What could not be read from the live cluster, and patterns without effect.
 
     @property
     def passed(self) -> bool:
@@ -62,22 +65,19 @@ def run_gate(
     """
     request = read_request(options, problems)
     create_directories(request.reports)
-    result = run_checks(request, date.today())
+    asks_server = options.state == GATED and options.dry_run == "server"
+    result = run_checks(request, date.today(), partial(_dry_run, run_k8s) if run_k8s and asks_server else None)
     sent: list[ObjectResult] | None = None
     if run_k8s and options.state != GATED and not result.has_errors:
         result, sent = _apply(request, result, run_k8s, check_mode)
-    elif run_k8s and options.state == GATED and options.dry_run == "server":
-        from .dry_run import with_dry_run
-
-        result = with_dry_run(request, result, run_k8s)
 
     result = _with_excerpts(result, options, Detail.TEXT if request.reports else detail)
     failures = write_reports(request.reports, result)
     parts = [policy_test_counts(result), finding_counts(result.summary()), _describe_changes(result, sent), *failures]
     changes = [each for each in sent or () if each.changed]
-    return GateRun(
-        result, changes, failures, "; ".join(filter(None, parts)), request.cluster.warnings if request.cluster else []
-    )
+    warnings = [*(request.cluster.warnings if request.cluster else ())]
+    warnings += (f"the pattern {each} excludes nothing" for each in request.selection.unused_patterns)
+    return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)
 
 
 def _with_excerpts(result: GateResult, options: GateOptions, detail: Detail) -> GateResult:
@@ -86,6 +86,15 @@ def _with_excerpts(result: GateResult, options: GateOptions, detail: Detail) -> 
     inline = {source_name(definition): text} if isinstance(text, str) else {}
     findings = brief_candidates(result) if detail is Detail.BRIEF else result.findings
     return result._replace(excerpts=find_excerpts(findings, inline, detail is Detail.TEXT, options.processes))
+
+
+def _dry_run(run_k8s: RunK8s, request: Request, result: GateResult) -> GateResult:
+    """The API server would reject a value that is still encrypted or a placeholder, so such objects stay out."""
+    from .dry_run import with_dry_run
+
+    unknown = {document_key(each.object) for each in result.findings if each.rule == UNKNOWN_VALUE}
+    known = [each for each in result.documents if document_key(each) not in unknown]
+    return with_dry_run(request, result._replace(documents=known), run_k8s)._replace(documents=result.documents)
 
 
 def _apply(

@@ -16,11 +16,14 @@ from .requirements.survive_node_loss import SurviveNodeLoss
 POLICY_PREFIX = "policy/"
 NEEDS_NEW_NODE = "needs-new-node"
 UNBUILT = "unbuilt-kustomization"
+NOT_BUILT, NOT_CHECKED = "release-not-built", "release-not-checked"
+DUPLICATE_KEY, UNKNOWN_VALUE = "duplicate-key", "unknown-value"
+INPUT_RULES = frozenset([DUPLICATE_KEY, NOT_BUILT, NOT_CHECKED, UNKNOWN_VALUE])
 WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invalid", "waiver-unused"
 # The API server rejects invalid objects anyway, and a waiver must not waive its own errors.
 ALWAYS_ERRORS = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])
 SCHEDULING_RULES = frozenset([NEEDS_NEW_NODE, "preempts", "unknown", "unschedulable", "waiting"])
-CONFIGURABLE_RULES = SCHEDULING_RULES | {*FINDING_RULES, TRAP, UNBUILT, WAIVER_UNUSED}
+CONFIGURABLE_RULES = SCHEDULING_RULES | INPUT_RULES | {*FINDING_RULES, TRAP, UNBUILT, WAIVER_UNUSED}
 
 
 class Rule(NamedTuple):

@@ -7,46 +7,33 @@ from __future__ import annotations
 
 import os
 import shutil
+import subprocess
 from collections.abc import Sequence
 
+from .model import BuildError
+
 BUILD_SECONDS = 120
-# Both programs are written in Go, which sends every request to these proxies. Port 0 accepts no connection.
-NO_PROXY_ADDRESS = "127.0.0.1:0"
+# Both programs are written in Go, which sends all requests but those for loopback to these proxies.
+DEAD_PROXY = "127.0.0.1:0"  # Port 0 accepts no connection.
 _OFFLINE = {
-    **dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY"), f"http://{NO_PROXY_ADDRESS}"),
+    **dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY"), f"http://{DEAD_PROXY}"),
+    "GIT_ALLOW_PROTOCOL": "none",
     **dict.fromkeys(("HELM_PLUGINS", "HOME", "KUBECONFIG", "PATH"), "/nonexistent"),  # No plugin, credentials or git.
 }
-
-
-class BuildError(Exception):
-    """A release does not build. `file` and `line` are the place of the cause, if it is known."""
-
-    def __init__(self, message: str, fix: str = "", file: str = "", line: int | None = None) -> None:
-        super().__init__(message)
-        self.fix, self.file, self.line = fix, file, line
-
-
-class MissingProgramError(BuildError):
-    """The program that builds a release is not installed."""
 
 
 def run_program(command: Sequence[str], online: bool = False) -> bytes:
     """Return the output of a program from PATH. Raise `BuildError` with its message if it fails.
 
-    Unless it is `online`, the program gets none of the caller's environment, and can neither download nor start git.
+    Unless it is `online`, the program gets none of the caller's environment, and cannot download.
     """
-    import subprocess
-
     name, *arguments = command
     if not (path := shutil.which(name)):
-        raise MissingProgramError(f"{name} is not in PATH", f"install {name}")
-    # The shim of a version manager, such as asdf or mise, needs the environment to find the program.
-    is_shim = os.path.basename(os.path.dirname(path)) == "shims" or _is_script(path)
-    offline = {**os.environ, **_OFFLINE, **_shim_variables()} if is_shim else _OFFLINE
+        raise BuildError(f"{name} is not in PATH", f"install {name}")
     try:
         return subprocess.run(  # noqa: S603
             [path, *arguments],
-            env=None if online else offline,
+            env=None if online else _offline_environment(path),
             stdin=subprocess.DEVNULL,
             capture_output=True,
             check=True,
@@ -62,13 +49,8 @@ def run_program(command: Sequence[str], online: bool = False) -> bytes:
         raise BuildError(f"{name} cannot start: {error}") from None
 
 
-def _is_script(path: str) -> bool:
-    try:
-        with open(path, "rb") as file:
-            return file.read(2) == b"#!"
-    except OSError:
-        return False
-
-
-def _shim_variables() -> dict[str, str]:
-    return {"NO_PROXY": "", "no_proxy": "", **{name: os.environ.get(name, "") for name in ("HOME", "PATH")}}
+def _offline_environment(program: str) -> dict[str, str]:
+    """The shim of a version manager, such as asdf or mise, needs HOME and PATH to find the program."""
+    with open(program, "rb") as file:
+        is_shim = file.read(2) == b"#!" or os.path.basename(os.path.realpath(program)) in ("mise", "snap")
+    return {**_OFFLINE, **{name: os.environ.get(name, "") for name in ("HOME", "PATH") if is_shim}}

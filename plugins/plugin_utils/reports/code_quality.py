@@ -26,7 +26,8 @@ def render(result: GateResult) -> str:
     issues = []
     seen: Counter[object] = Counter()
     for finding in (each for each in result.findings if not each.is_waived):
-        path = os.path.normpath(finding.object.file)  # GitLab does not find a path that starts with "./".
+        file, line = result.place_of(finding)
+        path = os.path.normpath(file)  # GitLab does not find a path that starts with "./".
         # GitLab shows one issue per fingerprint. Without the line, it survives edits elsewhere in the file.
         identity = finding.rule, finding.object.title, path, finding.field
         seen[identity] += 1
@@ -36,7 +37,7 @@ def render(result: GateResult) -> str:
             "description": one_paragraph(finding),
             "severity": _SEVERITIES[finding.severity],
             "fingerprint": hashlib.sha256(json.dumps([*identity, seen[identity]]).encode()).hexdigest()[:32],
-            "location": {"path": path, "lines": {"begin": result.line_of(finding) or 1}},
+            "location": {"path": path, "lines": {"begin": line or 1}},
         }
         issues.append(issue)
     return safe_json(json.dumps(issues, indent=2, ensure_ascii=False)) + "\n"

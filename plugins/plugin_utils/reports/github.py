@@ -11,7 +11,7 @@ from __future__ import annotations
 import os
 
 from ...module_utils._kube.api.documents import INLINE_SOURCES
-from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding
+from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Place
 from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
 from .wording import one_paragraph
@@ -22,12 +22,12 @@ _PROPERTY_ESCAPES = str.maketrans({"%": "%25", ":": "%3A", ",": "%2C"})
 
 def render(result: GateResult) -> str:
     """Return a workflow command for each finding that is not waived."""
-    return "".join(_annotation(each, result.line_of(each)) for each in result.findings if not each.is_waived)
+    return "".join(_annotation(each, result.place_of(each)) for each in result.findings if not each.is_waived)
 
 
-def _annotation(finding: Finding, line: int | None) -> str:
+def _annotation(finding: Finding, place: Place) -> str:
     properties = {"title": finding.rule}
-    if finding.object.file not in ("", *INLINE_SOURCES):
-        properties.update(file=os.path.normpath(finding.object.file), line=str(line or 1))
+    if place.file not in ("", *INLINE_SOURCES):
+        properties.update(file=os.path.normpath(place.file), line=str(place.line or 1))
     listed = ",".join(f"{name}={one_line(value).translate(_PROPERTY_ESCAPES)}" for name, value in properties.items())
     return f"::{_COMMANDS[finding.severity]} {listed}::{one_line(one_paragraph(finding)).replace('%', '%25')}\n"

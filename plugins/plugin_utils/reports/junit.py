@@ -50,8 +50,8 @@ def _case_body(result: GateResult, findings: list[Finding]) -> Iterator[str]:
 def _describe(result: GateResult, findings: Iterable[Finding]) -> str:
     lines = []
     for finding in findings:
-        file, line = finding.object.file or "(no file)", result.line_of(finding)
-        parts = (f"{file}:{line}" if line else file, finding.severity, finding.rule, finding.field)
+        file, line = result.place_of(finding)
+        parts = (f"{file}:{line}" if line else file or "(no file)", finding.severity, finding.rule, finding.field)
         lines.append(": ".join([*filter(None, parts), finding.message]))
         if finding.fix:
             lines.append(f"  fix: {finding.fix}")

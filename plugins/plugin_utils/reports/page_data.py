@@ -113,14 +113,16 @@ class _Packer:
         groups = {each: number for number, group in enumerate(ranked_groups(result.findings)) for each in group}
         for finding in result.findings[:MAX_FINDINGS]:
             subject, waiver, excerpt = finding.object, finding.waived, result.excerpts.get(finding)
+            file, line = result.place_of(finding)
+            excerpt = excerpt if (file, line) == (subject.file, result.line_of(finding)) else None
             lines = excerpt.text if excerpt and characters <= MAX_EXCERPT_CHARACTERS else []
             characters += sum(map(len, lines))
             yield [
                 self._subject[subject],
                 SEVERITIES.index(finding.severity),
                 *self.texts(finding.rule, subject.kind, subject.namespace, subject.name),
-                *self.texts(finding.field, statement(finding), finding.fix, finding.certainty, subject.file),
-                result.line_of(finding) or 0,
+                *self.texts(finding.field, statement(finding), finding.fix, finding.certainty, file),
+                line or 0,
                 excerpt.first if excerpt and lines else 0,
                 self.texts(*lines),
                 [self.text[waiver.reason], waiver.until, int(finding.is_waived)] if waiver else [],

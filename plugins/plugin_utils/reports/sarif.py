@@ -17,17 +17,18 @@ from typing import Any
 from urllib.parse import quote
 
 from ...module_utils._kube.api.documents import INLINE_SOURCES
-from ...module_utils._kube.api.findings import SEVERITIES, Finding
+from ...module_utils._kube.api.findings import SEVERITIES, Finding, Place
 from ...module_utils._kube.api.log_text import safe_json
 from ...module_utils._kube.lint.engine import FINDING_RULES
 from ...module_utils._kube.lint.framework.rule import TRAP
 from ...module_utils._kube.results.gate import GateResult
-from ..policy.model import SCHEDULING_RULES
+from ..policy.model import INPUT_RULES, SCHEDULING_RULES
 
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 HOME = "https://github.com/quorum-kube/quorum.kube"
 _HELP_PAGES = {
     "invalid": "validation.md",
+    **dict.fromkeys(INPUT_RULES, "releases.md"),
     TRAP: "relations.md#trap",
     **dict.fromkeys(SCHEDULING_RULES, "scheduling.md"),
     **{rule: f"relations.md#{rule}" for rule in FINDING_RULES},
@@ -42,7 +43,7 @@ def render(result: GateResult) -> str:
         "tool": {"driver": driver},
         "columnKind": "unicodeCodePoints",
         "invocations": [{"executionSuccessful": not result.unreadable}],
-        "results": [_result(each, rules.index(each.rule), result.line_of(each)) for each in result.findings],
+        "results": [_result(each, rules.index(each.rule), result.place_of(each)) for each in result.findings],
         "properties": {"kubernetesRelease": result.version},
     }
     log = {"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}
@@ -62,16 +63,17 @@ def _rule(rule: str, findings: Sequence[Finding]) -> dict[str, Any]:
     }
 
 
-def _result(finding: Finding, rule_index: int, line: int | None) -> dict[str, Any]:
+def _result(finding: Finding, rule_index: int, place: Place) -> dict[str, Any]:
     subject = finding.object
     # Without the line, so that the fingerprint survives edits elsewhere in the file.
-    identity = f"{finding.rule}\n{subject.title}\n{subject.file}\n{finding.field}".encode(errors="backslashreplace")
+    parts = [finding.rule, subject.title, subject.file, finding.field, *filter(None, [finding.release])]
+    identity = "\n".join(parts).encode(errors="backslashreplace")
     entry = {
         "ruleId": finding.rule,
         "ruleIndex": rule_index,
         "level": finding.severity,
         "message": {"text": f"{subject.title}: {finding.message}" + (f" Fix: {finding.fix}" if finding.fix else "")},
-        "locations": [_location(finding, line)],
+        "locations": [_location(finding, place)],
         "partialFingerprints": {"finding/v1": hashlib.sha256(identity).hexdigest()[:32]},
         "properties": {"certainty": finding.certainty, "field": finding.field},
     }
@@ -82,13 +84,13 @@ def _result(finding: Finding, rule_index: int, line: int | None) -> dict[str, An
     return entry
 
 
-def _location(finding: Finding, line: int | None) -> dict[str, Any]:
+def _location(finding: Finding, place: Place) -> dict[str, Any]:
     subject = finding.object
     full_name = f"{subject.title} {finding.field}" if finding.field else subject.title
     logical = {"logicalLocations": [{"fullyQualifiedName": full_name, "name": subject.name, "kind": "resource"}]}
-    if subject.file in ("", *INLINE_SOURCES):
+    if place.file in ("", *INLINE_SOURCES):
         return logical
-    path = PurePath(subject.file)  # A relative path stays relative (3.4.4, RFC 3986).
+    path = PurePath(place.file)  # A relative path stays relative (3.4.4, RFC 3986).
     uri = path.as_uri() if path.is_absolute() else quote(path.as_posix(), errors="surrogateescape")
-    region = {} if line is None else {"region": {"startLine": line}}
+    region = {} if place.line is None else {"region": {"startLine": place.line}}
     return {**logical, "physicalLocation": {"artifactLocation": {"uri": uri}, **region}}

@@ -5,26 +5,31 @@
 
 from __future__ import annotations
 
+import os
 import textwrap
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, dropwhile
 from typing import NamedTuple
 
-from ...module_utils._kube.api.findings import Finding, Subject
+from ...module_utils._kube.api.findings import NOTE, Finding, Subject
 from ...module_utils._kube.api.log_text import one_line
-from ...module_utils._kube.results.gate import GATED, GateResult
+from ...module_utils._kube.results.gate import GATED, GateResult, ReleaseResult
 from ...module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ...module_utils._kube.results.workload import WorkloadReport
+from ..policy.model import NOT_CHECKED
 from .groups import ranked_groups, statement, urgency
 from .wording import finding_counts, plural, policy_test_counts, release_status
 
 SCREEN_LINES = 32  # Ansible adds up to 25 lines of its own.
 MAX_NAMED = 2  # The other objects of a group are only counted.
+MAX_GROUPS_OF_RELEASE = 5
 MIN_WIDTH = 60
 MIN_COLUMN_WIDTH = 16
 MAX_NODES = 10
 MAX_WORKLOADS = 100  # Above this, the table omits workloads that are valid and fit.
 _STYLES = {"error": "31;1", "warning": "33", "note": "36", "waived": "2", "good": "32", "dim": "2", "bold": "1"}
+_STATUS_STYLES = {"accepted": "good", "not checked": "warning", "rejected": "error"}
 Cell = tuple[str, str]  # Text and style.
 _PROBLEM_CELLS = {NO: ("no node", "error"), WAITING: ("waiting", "warning"), UNKNOWN: ("unknown", "warning")}
 
@@ -32,17 +37,21 @@ _PROBLEM_CELLS = {NO: ("no node", "error"), WAITING: ("waiting", "warning"), UNK
 def render(result: GateResult, color: bool = False, width: int = 100) -> str:
     """Return the complete report for a terminal of the given width."""
     report = _Report(result, color, max(width, MIN_WIDTH))
+    if _lists_releases(result):
+        return _join(report.releases(brief=False), report.workloads(), report.skipped(), report.totals())
     findings = report.findings([each] for each in sorted(result.findings, key=urgency))
-    return _join(*findings, report.workloads(), report.eviction(), report.totals())
+    return _join(*findings, report.workloads(), report.eviction(), report.skipped(), report.totals())
 
 
 def render_brief(result: GateResult, color: bool = False, width: int = 100) -> str:
     """Return as many groups of equal findings as fit in `SCREEN_LINES`, at least one, and count the others.
 
-    The table of workloads appears if there are nodes to run on, and room for it.
+    The table of workloads appears if there are nodes to run on, and room for it. Several releases get a line each.
     """
     report = _Report(result, color, max(width, MIN_WIDTH))
-    groups, totals = ranked_groups(result.findings), list(report.totals())
+    if _lists_releases(result):
+        return _join(report.releases(brief=True), report.totals())
+    groups, totals = ranked_groups(_urgent(result.findings)), list(report.totals())
 
     def page(count: int, table: Iterable[str] = ()) -> str:
         return _join(*report.findings(groups[:count]), report.omitted(groups[count:]), table, totals)
@@ -59,7 +68,26 @@ def render_brief(result: GateResult, color: bool = False, width: int = 100) -> s
 
 def brief_candidates(result: GateResult) -> list[Finding]:
     """Return the findings whose line `render_brief` may show."""
-    return [group[0] for group in ranked_groups(result.findings)[:SCREEN_LINES]]
+    by_release = _by_release(result.findings).values()
+    return [group[0] for each in by_release for group in ranked_groups(each)[:SCREEN_LINES]]
+
+
+def _lists_releases(result: GateResult) -> bool:
+    return len(result.releases) > 1 or any(each.not_checked for each in result.releases)
+
+
+def _by_release(findings: Iterable[Finding]) -> dict[str, list[Finding]]:
+    by_release = defaultdict(list)
+    for finding in findings:
+        by_release[finding.release].append(finding)
+    return by_release
+
+
+def _urgent(findings: Sequence[Finding]) -> Sequence[Finding]:
+    """A note may help to explain an error. In an accepted release, it is only counted."""
+    return (
+        findings if any(each.is_blocking for each in findings) else [each for each in findings if each.severity != NOTE]
+    )
 
 
 class _Report(NamedTuple):
@@ -67,12 +95,33 @@ class _Report(NamedTuple):
     color: bool
     width: int
 
+    def releases(self, brief: bool) -> Iterator[str]:
+        """Yield a line for each release with its findings below. What needs attention comes last."""
+        by_release, statuses = _by_release(self.result.findings), self.result.release_statuses()
+        inner, sections = self._replace(width=self.width - 2), []
+        for release in self.result.releases:
+            findings, status = by_release[release.name], statuses[release.name]
+            shown = [each for each in (_urgent(findings) if brief else findings) if each.rule != NOT_CHECKED]
+            groups = ranked_groups(shown) if brief else [[each] for each in sorted(shown, key=urgency)]
+            limit = MAX_GROUPS_OF_RELEASE if brief else len(groups)
+            lines = [*chain.from_iterable(inner.findings(groups[:limit])), *inner.omitted(groups[limit:])]
+            lines = [*self._release(release, status, findings, brief), *(textwrap.indent(each, "  ") for each in lines)]
+            sections.append((status == "rejected", bool(groups), status, ["", *lines] if groups else lines))
+        sections.sort(key=lambda each: each[:3])
+        yield from dropwhile(lambda line: not line, chain.from_iterable(each[3] for each in sections))
+        for section in self.findings([each] for each in by_release[""]):  # of the policy's test cases
+            yield from ("", *section)
+
     def findings(self, groups: Iterable[Sequence[Finding]]) -> list[Iterator[str]]:
-        """Return a section for each object. A group appears under the object of its first finding."""
-        by_object: dict[Subject, list[Sequence[Finding]]] = {}
+        """Return a section for each object and file. A group appears under the object of its first finding."""
+        by_object: dict[tuple[Subject, str], list[Sequence[Finding]]] = {}
         for group in groups:
-            by_object.setdefault(group[0].object, []).append(group)
-        return [self._object(*each) for each in by_object.items()]
+            by_object.setdefault((group[0].object, self._file(group[0])), []).append(group)
+        return [self._object(*key, each) for key, each in by_object.items()]
+
+    def skipped(self) -> Iterator[str]:
+        if self.result.skipped_files:
+            yield from self._wrap(", ".join(map(os.path.normpath, self.result.skipped_files)), "", "skipped: ")
 
     def omitted(self, groups: Iterable[Sequence[Finding]]) -> Iterator[str]:
         by_label: dict[str, Counter[str]] = defaultdict(Counter)
@@ -110,17 +159,39 @@ class _Report(NamedTuple):
         result, summary = self.result, self.result.summary()
         if result.policy_test:
             yield policy_test_counts(result)
+        if _lists_releases(result):
+            statuses = sorted(Counter(result.release_statuses().values()).items())
+            yield f"{plural(len(result.releases), 'release')}: " + ", ".join(
+                f"{count} {name}" for name, count in statuses
+            )
+        if result.skipped_files:
+            yield f"{plural(len(result.skipped_files), 'file')} skipped: no manifest, or not in its kustomization"
         if summary.pods or not result.policy_test:
             classes = ", ".join(f"{count} {name}" for name, count in summary.classes.items() if count)
             yield plural(summary.pods, "pod template") + (f": {classes}" if classes else "")
         counts = finding_counts(summary)
+        if result.known_findings:
+            counts += f"; {len(result.known_findings)} more in the baseline"
         if result.skipped_kinds and result.state == GATED and not result.has_errors:
             counts += f"; only metadata checked for {plural(sum(result.skipped_kinds.values()), 'object')}"
         yield self._paint("error" if result.has_errors else "good", f"gate: {release_status(result)}") + f" ({counts})"
 
-    def _object(self, subject: Subject, groups: Sequence[Sequence[Finding]]) -> Iterator[str]:
-        yield self._heading(_title(subject), one_line(subject.file), "")
-        lines = [str(self.result.line_of(group[0]) or "") for group in groups]
+    def _release(self, release: ReleaseResult, status: str, findings: Sequence[Finding], brief: bool) -> Iterator[str]:
+        counts = finding_counts(self.result._replace(findings=findings, workloads=()).summary())
+        details = release.not_checked or ", ".join([plural(release.objects, "object"), *[counts] * bool(findings)])
+        label = self._paint(_STATUS_STYLES[status], status.ljust(11))
+        yield f"{label}  {one_line(release.name)}  {self._paint('dim', one_line(details))}"
+        for each in findings:
+            if each.rule == NOT_CHECKED and each.fix and not (brief and each.severity == NOTE):
+                yield from self._wrap(each.fix, " " * 13, "fix: ")
+
+    def _file(self, finding: Finding) -> str:
+        file = self.result.place_of(finding).file
+        return f"{file}, from {finding.source.file}" if finding.source and finding.source.file != file else file
+
+    def _object(self, subject: Subject, file: str, groups: Sequence[Sequence[Finding]]) -> Iterator[str]:
+        yield self._heading(_title(subject), one_line(file), "")
+        lines = [str(self.result.place_of(group[0]).line or "") for group in groups]
         gutter = max(map(len, lines))
         indent = " " * (gutter + 13)
         for group, line in zip(groups, lines, strict=True):

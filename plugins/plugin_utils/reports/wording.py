@@ -18,6 +18,7 @@ def plural(count: int, noun: str) -> str:
 def one_paragraph(finding: Finding) -> str:
     """Return the object, field, message and fix of a finding, for a comment in a code review."""
     text = ": ".join(filter(None, (finding.object.title, finding.field, statement(finding))))
+    text += f" (release {finding.release})" if finding.release and finding.source else ""
     return f"{text.removesuffix('.')}. Fix: {finding.fix}" if finding.fix else text
 
 
@@ -40,6 +41,8 @@ def policy_test_counts(result: GateResult) -> str:
 
 def release_status(result: GateResult) -> str:
     """Return what happened to the release."""
+    if result.releases and not result.has_errors and all(each.not_checked for each in result.releases):
+        return "nothing checked"
     if result.applied is None:
         return "rejected" if result.has_errors else "accepted"
     if result.state == ABSENT:

@@ -14,6 +14,13 @@ INLINE_SOURCES = frozenset([DEFINITION, STDIN])
 """The values of `Document.file` that are not files."""
 
 
+class HelmSource(NamedTuple):
+    """What the output of `helm template` shows about an object: its template, such as `shop/templates/web.yaml`."""
+
+    template: str
+    duplicate_keys: tuple[str, ...] = ()
+
+
 class Document(NamedTuple):
     """An object and its source. `line` is None if it was not read from text."""
 
@@ -21,6 +28,7 @@ class Document(NamedTuple):
     file: str
     document: int
     line: Optional[int]
+    helm: Optional[HelmSource] = None
 
     @property
     def source(self) -> dict[str, Any]:

@@ -63,6 +63,13 @@ class Subject(NamedTuple):
         }
 
 
+class Place(NamedTuple):
+    """A file, and a line of it if that is known."""
+
+    file: str
+    line: Optional[int]
+
+
 class Waiver(NamedTuple):
     """An exemption from a finding. `until` is its last valid day, as `YYYY-MM-DD`."""
 
@@ -72,7 +79,10 @@ class Waiver(NamedTuple):
 
 
 class Finding(NamedTuple):
-    """The result of a check: what is wrong, where, and how to fix it."""
+    """The result of a check: what is wrong, where, and how to fix it.
+
+    `source` is the template or patch to edit, if the object was built. `release` is set if the gate has found releases.
+    """
 
     rule: str
     severity: str
@@ -82,6 +92,8 @@ class Finding(NamedTuple):
     field: str = ""
     certainty: str = ""
     waived: Optional[Waiver] = None
+    source: Optional[Place] = None
+    release: str = ""
 
     @classmethod
     def from_certainty(

@@ -9,8 +9,8 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.documents import Document
-from ..api.findings import SEVERITIES, Finding, sort_findings
+from ..api.documents import INLINE_SOURCES, Document
+from ..api.findings import SEVERITIES, Finding, Place, sort_findings
 from ..scheduling.simulation.rollouts import RolloutResult
 from ..scheduling.simulation.survival import Survival
 from .apply import ObjectResult, RolloutFailure
@@ -35,6 +35,14 @@ class PolicyTestCounts(NamedTuple):
     cases: int
     rules: int
     unexpected: int
+
+
+class ReleaseResult(NamedTuple):
+    """A release that the gate has found. `not_checked` is the reason why it has no objects to check, if any."""
+
+    name: str
+    objects: int
+    not_checked: str = ""
 
 
 class Summary(NamedTuple):
@@ -68,6 +76,9 @@ class GateResult(NamedTuple):
     policy_test: Optional[PolicyTestCounts] = None
     applied: Optional[Sequence[ObjectResult]] = None
     rollout_failures: Sequence[RolloutFailure] = ()
+    releases: Sequence[ReleaseResult] = ()
+    skipped_files: Sequence[str] = ()  # They are no manifests, or no release uses them.
+    known_findings: Sequence[Finding] = ()  # The baseline has them.
 
     @property
     def has_errors(self) -> bool:
@@ -83,6 +94,19 @@ class GateResult(NamedTuple):
         excerpt = self.excerpts.get(finding)
         return excerpt.line if excerpt else finding.object.line
 
+    def place_of(self, finding: Finding) -> Place:
+        """Return the place for a comment in a code review. Rendered text in a file may be all that a project has."""
+        source, own = finding.source, Place(finding.object.file, self.line_of(finding))
+        return source if source and (source.line or own.line is None or own.file in INLINE_SOURCES) else own
+
+    def release_statuses(self) -> dict[str, str]:
+        """Return `accepted`, `rejected` or `not checked` for the name of each release."""
+        rejected = {finding.release for finding in self.findings if finding.is_blocking}
+        return {
+            name: "rejected" if name in rejected else "not checked" if not_checked else "accepted"
+            for name, _objects, not_checked in self.releases
+        }
+
     def summary(self) -> Summary:
         """Count the pod templates, pods and findings."""
         pods = [workload.qos for workload in self.workloads if workload.qos]
@@ -96,12 +120,15 @@ class GateResult(NamedTuple):
 
     def as_dict(self) -> dict[str, Any]:
         """Return the values that the `manifest` action and the JSON report share."""
-        lines = {finding: excerpt._asdict() for finding, excerpt in self.excerpts.items()}
+        statuses = self.release_statuses()
         policy_test = {"policy_test": self.policy_test._asdict()} if self.policy_test else {}
         return {
             "release": self.version,
             "summary": {**self.summary()._asdict(), **policy_test},
-            "findings": [{**each.as_dict(), "lines": lines.get(each)} for each in self.findings],
+            "findings": list(map(self._finding_entry, self.findings)),
+            "known_findings": list(map(self._finding_entry, self.known_findings)),
+            "releases": [{**each._asdict(), "status": statuses[each.name]} for each in self.releases],
+            "skipped_files": list(self.skipped_files),
             "objects": [each.as_dict() for each in self.objects],
             "pods": [
                 {**each.qos.as_dict(), **_pod_counts(each), "priority": each.priority}
@@ -119,6 +146,11 @@ class GateResult(NamedTuple):
             "hanging": [each.as_dict() for each in self.rollout_failures],
             "applied": None if self.applied is None else [each.as_dict() for each in self.applied],
         }
+
+    def _finding_entry(self, finding: Finding) -> dict[str, Any]:
+        excerpt, source = self.excerpts.get(finding), finding.source or self.place_of(finding)
+        lines = excerpt._asdict() if excerpt else None
+        return {**finding.as_dict(), "lines": lines, "release": finding.release, "source": source._asdict()}
 
 
 def _pod_counts(workload: WorkloadReport) -> dict[str, int]:

@@ -6,32 +6,19 @@
 from __future__ import annotations
 
 import io
-import os
-import shutil
-import subprocess
 import sys
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils.cli import command
 
-BUILDERS = ("helm", "kustomize")
-FETCH = Path(__file__).resolve().parents[4] / "assets" / "fetch"
-
-
-@pytest.fixture(scope="session")
-def path_with_builders():
-    """Return a PATH with helm and kustomize. They are downloaded once if they are not installed."""
-    if all(map(shutil.which, BUILDERS)):
-        return os.environ["PATH"]
-    return os.pathsep.join([*subprocess.check_output([FETCH, *BUILDERS], text=True).splitlines(), os.environ["PATH"]])
-
 
 @pytest.fixture
-def kubectl_gate(tmp_path, monkeypatch, capsys, path_with_builders):
+def kubectl_gate(tmp_path, monkeypatch, capsys, builders):
     """Return a function that writes `files`, runs the command, and returns its exit code, output and errors."""
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("PATH", path_with_builders)
     monkeypatch.setenv("COLUMNS", "120")
 
     def run(arguments, files=None, stdin=""):
@@ -42,3 +29,26 @@ def kubectl_gate(tmp_path, monkeypatch, capsys, path_with_builders):
         return command.run(arguments.split() if isinstance(arguments, str) else arguments), *capsys.readouterr()
 
     return run
+
+
+@pytest.fixture
+def web_server():
+    """Return a server on loopback with its `url`. It records the paths of its `requests`, and serves a ConfigMap."""
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self):
+            server.requests.append(self.path)
+            self.send_response(200)
+            self.end_headers()
+            self.wfile.write(b'{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "remote"}}')
+
+        def log_message(self, *_arguments):
+            pass
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.url, server.requests = f"http://127.0.0.1:{server.server_port}", []
+        thread = threading.Thread(target=server.serve_forever, args=[0.01])
+        thread.start()
+        yield server
+        server.shutdown()
+        thread.join()

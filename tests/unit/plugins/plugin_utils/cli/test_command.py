@@ -92,6 +92,7 @@ def test_a_closed_stream_does_not_change_the_exit_code(gate, monkeypatch, stream
         assert code == gate(f"-f {path}")[0]
 
 
+@pytest.mark.usefixtures("builders")
 def test_a_chart_gets_no_advice_to_read_its_subdirectories(gate):
     Path("m/Chart.yaml").write_text("{apiVersion: v2, name: m, version: 1.2.3}")
 

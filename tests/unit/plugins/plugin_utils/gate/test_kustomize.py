@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import shutil
-
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import run_default
@@ -31,7 +29,7 @@ FILES = {
     "prod/replicas.yaml": "- {op: add, path: /spec/replicas, value: -1}",
 }
 UNBUILT = ("warning", "unbuilt-kustomization", "")
-needs_builder = pytest.mark.skipif(not any(map(shutil.which, ["kubectl", "kustomize"])), reason="needs kubectl")
+needs_builder = pytest.mark.usefixtures("builders")
 
 
 @pytest.fixture(autouse=True)
@@ -40,6 +38,7 @@ def project(tmp_path, monkeypatch):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(content)
     monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PATH", "")
 
 
 def findings(src, **params):
@@ -70,7 +69,9 @@ def test_an_error_counts_unless_a_patch_may_fix_it(tmp_path, patches, severity):
 
 @pytest.mark.parametrize(("src", "state"), [("base", "present"), ("base", "absent"), ("prod", "gated")])
 def test_changes_and_overlays_without_manifests_need_a_build(src, state):
-    with pytest.raises(InputError, match=r"is not built \(expected kube_gate_kustomize=true"):
+    expected = "kustomize or kubectl in PATH" if state == "gated" else "kube_gate_kustomize=true"
+
+    with pytest.raises(InputError, match=rf"is not built \(expected {expected}"):
         findings(src, state=state, live=False)
 
 
@@ -81,8 +82,10 @@ def test_a_build_applies_the_patches(src):
 
 
 @needs_builder
-def test_the_approximation_has_the_selector_and_pods_of_the_build():
-    built, unbuilt = (run_default(src=["base"], kustomize=each).workloads[0].template for each in (True, False))
+def test_the_approximation_has_the_selector_and_pods_of_the_build(monkeypatch):
+    built = run_default(src=["base"]).workloads[0].template
+    monkeypatch.setenv("PATH", "")
+    unbuilt = run_default(src=["base"]).workloads[0].template
 
     assert (built.namespace, built.owner["spec"]) == (unbuilt.namespace, unbuilt.owner["spec"])
 
@@ -92,12 +95,10 @@ def test_a_failed_build_shows_the_reason(tmp_path):
     (tmp_path / "base/web.yaml").unlink()
 
     with pytest.raises(InputError, match=r"web\.yaml: no such file"):
-        findings("prod", kustomize=True)
+        findings("prod", kustomize=True, state="present", live=False)
 
 
-def test_a_build_needs_a_program(monkeypatch):
-    monkeypatch.setenv("PATH", "")
-
+def test_a_build_needs_a_program():
     with pytest.raises(InputError, match="kustomize or kubectl in PATH"):
         findings("base", kustomize=True)
 

@@ -115,7 +115,7 @@ def test_feature_gates_follow_the_version_of_the_live_cluster(monkeypatch, expec
         assert server_version == str(read_request(options(**given)).manifests.gates.version)
 
 
-def test_charts_must_be_rendered(tmp_path):
+def test_charts_must_be_rendered_to_apply_them(tmp_path):
     chart = tmp_path / "shop"
     for directory in (chart / "templates", chart / "charts" / "db"):
         directory.mkdir(parents=True)
@@ -125,7 +125,7 @@ def test_charts_must_be_rendered(tmp_path):
 
     found = f"{chart} is an unrendered Helm chart (Chart.yaml)"
     expected = f"a file with the output of `helm template {chart}`"
-    assert [Problem("src[0]", found, expected)] == problems_of(src=[str(chart)])
+    assert [Problem("src[0]", found, expected)] == problems_of(src=[str(chart)], state="present", live=False)
 
 
 def test_a_kustomization_that_the_cluster_knows_is_an_object_like_others(tmp_path):

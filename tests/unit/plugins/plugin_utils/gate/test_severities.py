@@ -64,10 +64,11 @@ def test_a_patch_needs_both_the_content_and_the_path_of_one(tmp_path, file, cont
     assert expected == check_files(tmp_path, {file: PATCH % container}, state=state)
 
 
+@pytest.mark.usefixtures("builders")
 def test_a_base_that_its_kustomization_leaves_incomplete_is_invalid(tmp_path):
     files = {"base/web.yml": PATCH % "{name: a}", "base/kustomization.yml": "resources: [web.yml]"}
 
-    assert ["error invalid", "warning unbuilt-kustomization"] == check_files(tmp_path, files)
+    assert ["error invalid"] == check_files(tmp_path, files)
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,266 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The releases that objects of Flux and Argo CD declare.
+
+Sources: the API references of Flux 2.7 (Kustomization v1, HelmRelease v2, ArtifactGenerator v1beta1), and Argo CD 3.1,
+"Application Specification Reference".
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
+from typing import Any, NamedTuple
+
+from ...module_utils._input.yaml_text import parse_yaml
+from ...module_utils._kube.api.apply_methods import ARGO_CD, ARGO_CD_SERVER_SIDE, FLUX, FLUX_HELM
+from ...module_utils._kube.api.documents import Document
+from ...module_utils._kube.api.findings import Subject
+from ...module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, string_map, text
+from ...module_utils._kube.api.urls import without_credentials
+from .files import APPLICATION, APPLICATION_SET, CHART_FILE, FLUX_KUSTOMIZATION, HELM_RELEASE, is_below, kind_of
+from .kustomize import kustomization_file
+from .model import Chart, Files, Kustomization, Release, Unavailable, Variables
+from .repository import Repository
+
+Source = Files | Kustomization | Chart | Unavailable
+_OVERRIDES = ("components", "images", "namePrefix", "nameSuffix", "patches")
+_BOOTSTRAP_SOURCE = "flux-system"  # `flux bootstrap` gives this name to the repository that it runs from.
+
+
+class Declaration(NamedTuple):
+    """An object that may declare releases, and the other objects of its own release."""
+
+    document: Document
+    siblings: Sequence[Document]
+    repository: Repository
+
+    @property
+    def spec(self) -> Object:
+        return mapping(self.document.value.get("spec"))
+
+    @property
+    def subject(self) -> Subject:
+        return Subject.from_object(self.document.value, self.document.source)
+
+    def find(self, reference: Object) -> Object:
+        """Return the object that a reference with `kind` and `name` means, or nothing if it is unknown."""
+        kind, name = text(reference.get("kind")), text(reference.get("name"))
+        return self.repository.find(kind, name, self.document, self.siblings) or {}
+
+    def release(self, source: Source, **settings: Any) -> Release:
+        path = f" ({self.repository.shown(source.path)})" if source.path else ""
+        return Release(self.subject.title + path, self.subject, source, is_declared=True, **settings)
+
+
+def declared_releases(declaration: Declaration) -> Iterator[Release]:
+    """Yield the releases of an object of Flux or Argo CD. Other objects have none."""
+    kind = kind_of(declaration.document.value)
+    if kind == FLUX_KUSTOMIZATION:
+        yield _flux_kustomization(declaration)
+    elif kind == HELM_RELEASE:
+        yield _helm_release(declaration)
+    elif kind == APPLICATION:
+        yield from _application(declaration)
+    elif kind == APPLICATION_SET:
+        reason = "its generators are not run; the directories that it deploys are checked without its settings"
+        yield declaration.release(Unavailable(reason))
+
+
+def _flux_kustomization(declaration: Declaration) -> Release:
+    spec = declaration.spec
+    path = _flux_path(declaration, mapping(spec.get("sourceRef")), text(spec.get("path")))
+    if isinstance(path, Unavailable):
+        return declaration.release(path)
+    overrides = {key: spec[key] for key in _OVERRIDES if spec.get(key)}
+    if namespace := text(spec.get("targetNamespace")):
+        overrides["namespace"] = namespace
+    variables = _variables(declaration, mapping(spec["postBuild"])) if spec.get("postBuild") else None
+    return declaration.release(Kustomization(path, overrides, variables), apply_method=FLUX)
+
+
+def _flux_path(declaration: Declaration, reference: Object, path: str) -> str | Unavailable:
+    kind, name = text(reference.get("kind")), text(reference.get("name"))
+    url = text(field_at(declaration.find(reference), "spec.url"))
+    if kind == "ExternalArtifact":
+        for source, original in _artifact_origins(declaration, name, os.path.normpath(path.lstrip("/"))):
+            return _flux_path(declaration, source, original)
+    if kind == "GitRepository":
+        return declaration.repository.locate(path, url, declaration.document, is_own=name == _BOOTSTRAP_SOURCE)
+    return Unavailable(
+        f"its source is remote: {without_credentials(url) or f'{kind} {name}'}" if kind else "it has no source"
+    )
+
+
+def _artifact_origins(declaration: Declaration, name: str, path: str) -> Iterator[tuple[Object, str]]:
+    """Yield the Git source and the path from which an ArtifactGenerator copies a directory of an artifact."""
+    near = declaration.repository.documents(list(declaration.repository.files)).documents
+    for generator in (
+        each.value for each in (*declaration.siblings, *near) if each.value["kind"] == "ArtifactGenerator"
+    ):
+        sources = {
+            each.get("alias"): each
+            for each in mappings(field_at(generator, "spec.sources"))
+            if isinstance(each.get("alias"), str)
+        }
+        artifacts = (each for each in mappings(field_at(generator, "spec.artifacts")) if each.get("name") == name)
+        for copy in (each for artifact in artifacts for each in mappings(artifact.get("copy"))):
+            alias, _slash, origin = text(copy.get("from")).removeprefix("@").partition("/")
+            target = os.path.normpath(text(copy.get("to")).removeprefix("@artifact").lstrip("/"))
+            rest, source = os.path.relpath(path, target), sources.get(alias, {})
+            if origin.endswith("**") and not rest.startswith(os.pardir) and source.get("kind") == "GitRepository":
+                yield source, os.path.join(origin.removesuffix("**"), rest)
+
+
+def _variables(declaration: Declaration, settings: Object) -> Variables:
+    """The values of a Secret are never used, so that no message can show them."""
+    values: dict[str, str] = {}
+    complete = True
+    for reference in mappings(settings.get("substituteFrom")):
+        found = declaration.find(reference) if reference.get("kind") == "ConfigMap" else {}
+        is_known = bool(found) and "sops" not in found
+        values.update(string_map(found.get("data")) if is_known else {})
+        complete &= is_known
+    values.update(string_map(settings.get("substitute")))
+    return Variables({name: value.replace("\n", "") for name, value in values.items()}, complete)
+
+
+def _helm_release(declaration: Declaration) -> Release:
+    spec, subject = declaration.spec, declaration.subject
+    chart, reference = mapping(field_at(spec, "chart.spec")), mapping(spec.get("chartRef"))
+    if reference.get("kind") == "HelmChart":
+        chart = mapping(declaration.find(reference).get("spec"))
+    reference = mapping(chart.get("sourceRef")) or reference
+    path = _flux_path(declaration, reference, text(chart.get("chart")))
+    if isinstance(path, Unavailable):
+        return declaration.release(path)
+    root = path.removesuffix(os.path.normpath(text(chart.get("chart")).lstrip("/")))
+    files = [os.path.normpath(os.path.join(root, text(each).lstrip("/"))) for each in items(chart.get("valuesFiles"))]
+    values, unknown = [], ["its post-renderer"] if spec.get("postRenderers") else []
+    for entry in mappings(spec.get("valuesFrom")):
+        found = declaration.find(entry) if entry.get("kind") == "ConfigMap" and not entry.get("targetPath") else {}
+        if known := _parse_values(mapping(found.get("data")).get(text(entry.get("valuesKey")) or "values.yaml")):
+            values.append(known)
+        else:
+            unknown.append(f"{text(entry.get('kind'))} {text(entry.get('name'))}")
+    target = text(spec.get("targetNamespace"))
+    source = Chart(
+        path,
+        text(spec.get("releaseName")) or "-".join(filter(None, (target, subject.name)))[:53].rstrip("-"),
+        list(filter(os.path.exists, files)) if chart.get("ignoreMissingValuesFiles") else files,
+        list(filter(None, [*values, mapping(spec.get("values"))])),
+        unknown=" or ".join(unknown),
+    )
+    creates = field_at(spec, "install.createNamespace") is True
+    return declaration.release(
+        source, namespace=target or subject.namespace, create_namespace=creates, apply_method=FLUX_HELM
+    )
+
+
+def _application(declaration: Declaration) -> Iterator[Release]:
+    spec = declaration.spec
+    options = items(field_at(spec, "syncPolicy.syncOptions"))
+    sources = list(mappings(spec.get("sources"))) or [mapping(spec.get("source"))]
+    for source in (each for each in sources if each.get("path") or each.get("chart") or not each.get("ref")):
+        yield declaration.release(
+            _argo_source(declaration, source, sources),
+            namespace=text(field_at(spec, "destination.namespace")),
+            create_namespace="CreateNamespace=true" in options,
+            apply_method=ARGO_CD_SERVER_SIDE
+            if {"ServerSideApply=true", "Replace=true"} & set(map(text, options))
+            else ARGO_CD,
+        )
+
+
+def _argo_source(declaration: Declaration, source: Object, sources: Sequence[Object]) -> Source:
+    repository, url = declaration.repository, text(source.get("repoURL"))
+    if source.get("chart") or url.startswith("oci://"):
+        return Unavailable(f"its source is remote: {without_credentials(url)}")
+    path = (
+        repository.locate(text(source.get("path")), url, declaration.document)
+        if url
+        else Unavailable("it has no source")
+    )
+    if isinstance(path, Unavailable):
+        return path
+    if "plugin" in source:
+        return Unavailable(
+            "it needs a plugin of Argo CD, which the gate never runs", "check its output with -f -", path=path
+        )
+    if os.path.isfile(os.path.join(path, CHART_FILE)) and "kustomize" not in source:
+        return _argo_chart(declaration, path, mapping(source.get("helm")), sources)
+    if kustomization_file(path):
+        return Kustomization(path, _argo_overrides(mapping(source.get("kustomize"))))
+    settings = mapping(source.get("directory"))
+    if os.path.isdir(path) and any(name.endswith(".jsonnet") for name in os.listdir(path)):
+        return Unavailable("it is written in Jsonnet", "check its output with -f -", path=path)
+    names = [os.path.relpath(file, path) for file in repository.files if is_below(file, path)]
+    names = [name for name in names if settings.get("recurse") or os.sep not in name]
+    names = [name for name in names if _matches(name, text(settings.get("include")) or "*")]
+    return Files(
+        path, [os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude")))]
+    )
+
+
+def _argo_chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[Object]) -> Chart:
+    repository = declaration.repository
+    urls = {f"${text(each.get('ref'))}": text(each.get("repoURL")) for each in sources}
+    files, unknown = [], ["its fileParameters"] if helm.get("fileParameters") else []
+    for name in map(text, items(helm.get("valueFiles"))):
+        first, _slash, rest = name.partition("/")
+        if first.startswith("$") or not first:  # The root of another source, or of this one.
+            file = repository.locate(rest, urls.get(first, ""), declaration.document)
+        else:
+            file = Unavailable("") if "://" in name else os.path.normpath(os.path.join(path, name))
+        if isinstance(file, Unavailable):
+            unknown.append(without_credentials(name))
+        elif os.path.exists(file) or not helm.get("ignoreMissingValueFiles"):
+            files.append(file)
+    arguments = []
+    for each in mappings(helm.get("parameters")):
+        value = text(each.get("value"))
+        value = value if value.startswith("{") else re.sub(r"(?<!\\),", r"\\,", value)
+        arguments.append(f"--set{'-string' if each.get('forceString') else ''}={text(each.get('name'))}={value}")
+        unknown += re.findall(r"\$\{?ARGOCD_\w+\}?", value)
+    arguments += ["--include-crds=false"] if helm.get("skipCrds") else []
+    arguments += ["--skip-schema-validation"] if helm.get("skipSchemaValidation") else []
+    values = mapping(helm.get("valuesObject")) or _parse_values(helm.get("values"))
+    name = text(helm.get("releaseName")) or declaration.subject.name
+    return Chart(path, name, files, [values] if values else [], arguments, " or ".join(unknown))
+
+
+def _argo_overrides(settings: Object) -> Object:
+    keys = (*_OVERRIDES, "commonAnnotations", "namespace", "replicas")
+    overrides = {key: settings[key] for key in keys if settings.get(key)}
+    if labels := settings.get("commonLabels"):
+        overrides["labels"] = [{"pairs": labels, "includeSelectors": not settings.get("labelWithoutSelector")}]
+    if "images" in overrides:
+        overrides["images"] = [_image(text(each)) for each in items(settings["images"])]
+    if "replicas" in overrides:  # Argo CD also accepts the count as a string.
+        counts = ((each.get("name"), str(each.get("count"))) for each in mappings(settings["replicas"]))
+        overrides["replicas"] = [
+            {"name": name, "count": int(count)} for name, count in counts if count.removeprefix("-").isdecimal()
+        ]
+    return overrides
+
+
+def _image(argument: str) -> Object:
+    """Convert `[old=]name[:tag][@digest]`, as `kustomize edit set image` does."""
+    old, _equals, new = argument.rpartition("=")
+    new, _at, digest = new.partition("@")
+    name, tag = new.rsplit(":", 1) if ":" in new.rpartition("/")[2] else (new, "")
+    fields = {"name": old or name, "newName": name, "newTag": tag, "digest": digest}
+    return {key: value for key, value in fields.items() if value}
+
+
+def _matches(name: str, patterns: str) -> bool:
+    """Match a glob of Argo CD, which may be a list such as `{a.yaml,b/*}`."""
+    return any(fnmatchcase(name, each) for each in patterns.strip("{}").split(","))
+
+
+def _parse_values(content: object) -> Object:
+    documents = parse_yaml(text(content).encode(errors="replace"), allows_duplicates=True)
+    return mapping(next((each.value for each in documents), None))

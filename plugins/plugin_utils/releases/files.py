@@ -1,0 +1,176 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Sort the files of the given paths into manifests, charts and other files. Every run of the gate imports this."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
+from typing import Any
+
+from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
+from ...module_utils._kube.api.objects import Object, field_at, mapping, text
+from ...module_utils._kube.api.workloads import api_group
+
+CHART_FILE = "Chart.yaml"
+KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+FLUX_KUSTOMIZATION = "kustomize.toolkit.fluxcd.io", "Kustomization"
+HELM_RELEASE = "helm.toolkit.fluxcd.io", "HelmRelease"
+APPLICATION, APPLICATION_SET = ("argoproj.io", "Application"), ("argoproj.io", "ApplicationSet")
+DECLARATIONS = frozenset([APPLICATION, APPLICATION_SET, FLUX_KUSTOMIZATION, HELM_RELEASE])
+"""The groups and kinds of the objects that declare a release."""
+
+# The settings of these tools look like objects, but no API server has them.
+_TOOL_GROUPS = re.compile(
+    r"skaffold|(.*\.)?(backstage\.io|config\.k8s\.io|ctlptl\.dev|eksctl\.io|k3d\.io|kpt\.dev|kyverno-cli\.io)"
+    r"|(audit|kubeadm)\.k8s\.io|kind\.x-k8s\.io|(chainsaw|cli)\.kyverno\.io|kuttl\.dev|k0sctl\.k0sproject\.io"
+)
+_MANIFEST_KEY = re.compile(
+    rb"""^(?:\{|-)?\s*["']?(apiVersion|kind|metadata)["']?\s*:|[{,]\s*"?(kind)"?:""", re.MULTILINE
+)
+_SNIFFED_BYTES = 1024 * 1024
+
+
+def kind_of(value: Object) -> tuple[str, str]:
+    """Return the API group and the kind of an object."""
+    return api_group(value), text(value.get("kind"))
+
+
+def is_below(path: str, directory: str) -> bool:
+    """Return whether an absolute path is the directory or lies in it."""
+    return path == directory or path.startswith(directory.rstrip(os.sep) + os.sep)
+
+
+def parents(path: str) -> Iterator[str]:
+    """Yield the directories above a normalized path, the closest first."""
+    while (parent := os.path.dirname(path)) not in (path, ""):
+        yield (path := parent)
+
+
+class Selection:
+    """The files of the option `src`. Those that it names itself are never skipped, only excluded.
+
+    `listed` are directories whose files the caller has put into `src`.
+    """
+
+    def __init__(self, src: Sequence[str], listed: Sequence[str], exclude: Sequence[str]) -> None:
+        paths = list(map(os.path.expanduser, src))
+        self.directories = [*filter(os.path.isdir, paths), *listed]
+        found = set(map(os.path.normpath, listed))
+        self.named = {each for each in paths if os.path.normpath(os.path.dirname(each)) not in found}
+        self.charts: list[str] = []
+        self.kustomizations: list[str] = []
+        self.skipped: list[str] = []
+        self.unused_patterns = dict.fromkeys(exclude)
+        self._exclude = exclude
+
+    def without_excluded(self, files: Sequence[str]) -> list[str]:
+        """Return the files that no pattern of `exclude` matches."""
+        return [file for file in files if not self.is_excluded(file)] if self._exclude else list(files)
+
+    def without_charts(self, files: Sequence[str]) -> list[str]:
+        """Return the files to parse, and record the directories of the charts and kustomizations."""
+        charts = {os.path.dirname(os.path.abspath(file)) for file in files if os.path.basename(file) == CHART_FILE}
+        subcharts = {os.path.join(chart, "charts") for chart in charts}
+        self.charts = sorted(
+            each
+            for each in charts
+            if subcharts.isdisjoint(parents(each)) and not self.is_excluded(os.path.join(each, CHART_FILE))
+        )
+        files = self.without_excluded(files)
+        if charts:
+            files = [file for file in files if charts.isdisjoint(parents(os.path.abspath(file)))]
+        self.kustomizations = [file for file in files if os.path.basename(file) in KUSTOMIZATION_FILES]
+        return files
+
+    def is_excluded(self, path: str) -> bool:
+        """Return whether a pattern matches the end of the path or of a directory above it, as in `.gitignore`."""
+        if not self._exclude:
+            return False
+        absolute = os.path.abspath(path)
+        parts = [each for each in os.path.relpath(absolute).split(os.sep) if each != os.pardir]
+        names = ["/".join(parts[start:end]) for end in range(1, len(parts) + 1) for start in range(end)]
+        names += [absolute, *parents(absolute)] if any(map(os.path.isabs, self._exclude)) else []
+        matching = [each for each in self._exclude if any(_matches(name, each) for name in names)]
+        for pattern in matching:
+            self.unused_patterns.pop(pattern, None)
+        return bool(matching)
+
+    def manifests(self, loaded: Documents) -> Documents:
+        """Return the documents without those of files that are no manifests, and record these as skipped."""
+        kept = {*self.named, *self.kustomizations, *INLINE_SOURCES}
+        kept.update(each.file for each in loaded.documents if _is_manifest(each.value))
+        other = {each.file for each in loaded.documents} - kept
+        for entry in loaded.unreadable:
+            if entry["file"] not in kept and entry["file"] not in other:
+                (kept if _is_broken_manifest(entry) else other).add(entry["file"])
+        self.skipped += sorted(other)
+        return without_files(loaded, other) if other else loaded
+
+    def found(self, documents: Iterable[Document]) -> Iterator[Document]:
+        """Yield the documents that come from a directory or a glob."""
+        return (each for each in documents if each.file not in self.named and each.file not in INLINE_SOURCES)
+
+    def declares_releases(self, documents: Iterable[Document]) -> bool:
+        """Return whether a directory has objects of Flux or Argo CD that deploy something."""
+        return any(kind_of(each.value) in DECLARATIONS for each in self.found(documents))
+
+
+def has_alternatives(documents: Iterable[Document]) -> bool:
+    """Return whether two directories define the same object, as those of staging and production do."""
+    directories: dict[object, str] = {}
+    for each in documents:
+        directory, key = each.file.rpartition(os.sep)[0], identity(each.value)
+        if key[-1] and directories.setdefault(key, directory) != directory:
+            return True
+    return False
+
+
+def identity(value: Object, namespace: str = "") -> tuple[str, str, str]:
+    """Return the kind, namespace and name of an object."""
+    metadata = mapping(value.get("metadata"))
+    return text(value.get("kind")), text(metadata.get("namespace")) or namespace, text(metadata.get("name"))
+
+
+def without_files(loaded: Documents, files: set[str]) -> Documents:
+    """Return the documents of all other files."""
+    documents = [each for each in loaded.documents if each.file not in files]
+    return Documents(documents, [entry for entry in loaded.unreadable if entry["file"] not in files], loaded.skipped)
+
+
+def _matches(name: str, pattern: str) -> bool:
+    pattern = os.path.normpath(pattern).removeprefix("**/").removesuffix("/**")
+    while pattern.startswith("../"):
+        pattern = pattern[3:]
+    if os.path.isabs(name) != os.path.isabs(pattern) or ("**" not in pattern and name.count("/") != pattern.count("/")):
+        return False
+    return fnmatchcase(name, pattern) or fnmatchcase(name, pattern.replace("/**/", "/"))
+
+
+def _is_manifest(value: Object) -> bool:
+    group = api_group(value)
+    if group and _TOOL_GROUPS.fullmatch(group):
+        return False
+    if "metadata" in value:
+        annotations = mapping(field_at(value, "metadata.annotations"))
+        return annotations.get("config.kubernetes.io/local-config") != "true" and not value["kind"].startswith("ENC[")
+    return "spec" in value or ("apiVersion" in value and "." not in group and value["kind"] != "Config")
+
+
+def _is_broken_manifest(entry: Mapping[str, Any]) -> bool:
+    """A file counts if it has two of a manifest's three keys. So does YAML that no tool could read."""
+    try:
+        with open(entry["file"], "rb") as file:
+            content = file.read(_SNIFFED_BYTES)
+    except OSError:
+        return True
+    matches = _MANIFEST_KEY.finditer(content)
+    is_json = entry["file"].lower().endswith(".json")
+    keys = {each[1] or each[2] for each in matches if is_json or each[2] or not each[0].lstrip(b"\n")[:1].isspace()}
+    if len(keys) > 1:
+        return not (is_json and entry["message"] == "kind is missing" and b"apiVersion" not in keys)
+    is_syntax_error = "(while " in entry["message"] or "not allowed" in entry["message"]
+    return is_syntax_error and not is_json and b"{{" not in content and b"{%" not in content

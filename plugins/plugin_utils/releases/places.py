@@ -1,0 +1,228 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the line that a person edits to change a field of a built object: in a template, a patch or a base."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Sequence
+from functools import cache
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import yaml
+
+from ...module_utils._kube.api.documents import Document
+from ...module_utils._kube.api.findings import Place
+from ...module_utils._kube.api.objects import Object, items, mapping, text
+from .files import identity
+from .model import Build, Chart, Kustomization
+from .repository import Repository
+
+_SEGMENT = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
+_Loader: Any = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
+
+
+class _Step(NamedTuple):
+    """A key or an index of a field path. An item of a list may have a `name`, by which patches identify it."""
+
+    key: str
+    name: str = ""
+
+
+class _Text(NamedTuple):
+    """A YAML node, and the number of lines before the text that it was parsed from."""
+
+    file: str
+    node: Any
+    offset: int = 0
+
+    def place(self, node: Any) -> Place:
+        return Place(self.file, self.offset + node.start_mark.line + 1)
+
+
+class Places:
+    """Locates fields in the sources of one build. It reads each file once."""
+
+    def __init__(self, build: Build, repository: Repository) -> None:
+        self._build, self._repository = build, repository
+        self._read = cache(_read)
+        self._compose = cache(lambda file: _compose(self._read(file)))
+
+    def of(self, document: Document, field: str) -> Place | None:
+        """Return the place of a field, or of its closest parent. Return None if the object's file is all there is."""
+        steps, source = _steps(document.value, field), self._build.release.source
+        if isinstance(source, Chart):
+            line = _template_line(self._read(document.file).splitlines(), document.value["kind"], steps)
+            return Place(document.file, line) if line else None
+        if not isinstance(source, Kustomization):
+            return None
+        base = self._document(document.file, document.line)
+        depth, node = _descend(base.node, steps) if base else (0, None)
+        place = base.place(node) if base and node else None
+        # The amounts of `resources` are checked against each other, so a patch of any of them is the likely cause.
+        keys = [step.key for step in steps]
+        needed = keys.index("resources") + 1 if "resources" in keys else min(len(steps), depth + 1)
+        if keys[-1:] in ([], ["template"], ["spec"]):
+            return place
+        for layer in self._layers():
+            place = next(reversed([*self._changes(layer, document.value, steps, needed)]), place)
+        return place
+
+    def _document(self, file: str, line: int | None) -> _Text | None:
+        return next((_Text(file, each) for each in self._compose(file) if each.start_mark.line + 1 == line), None)
+
+    def _layers(self) -> Iterator[_Text]:
+        for file in map(self._repository.shown, self._build.layers):
+            yield from (_Text(file, each) for each in self._compose(file)[:1])
+        subject = self._build.release.subject
+        if self._build.release.is_declared and (declaration := self._document(subject.file, subject.line)):
+            spec = _get(declaration.node, "spec")
+            yield declaration._replace(node=_get(_get(spec, "source"), "kustomize") or spec)
+
+    def _changes(self, layer: _Text, value: Object, steps: Sequence[_Step], needed: int) -> Iterator[Place]:
+        """Yield the places at which a kustomization sets the first `needed` steps, in the order of kustomize."""
+        for key in ("patchesStrategicMerge", "patches", "patchesJson6902"):
+            for entry in _items(_get(layer.node, key)):
+                target = _get(entry, "target")
+                for patch in self._patches(layer, entry):
+                    if _selects(target or patch.node, value) and (node := _changed(patch.node, steps, needed)):
+                        yield patch.place(node)
+        keys = [step.key for step in steps]
+        for entry in _items(_get(layer.node, "replicas")) if keys == ["spec", "replicas"] else ():
+            if _scalar(entry, "name") in identity(value)[2]:
+                yield layer.place(_get(entry, "count") or entry)
+        for entry in _items(_get(layer.node, "images")) if keys[-1] == "image" else ():
+            if text(_value_at(value, steps)).startswith(_scalar(entry, "newName") or _scalar(entry, "name")):
+                yield layer.place(entry)
+
+    def _patches(self, layer: _Text, entry: Any) -> Iterator[_Text]:
+        source = entry if isinstance(entry, yaml.ScalarNode) else _get(entry, "path") or _get(entry, "patch")
+        if not isinstance(source, yaml.ScalarNode):
+            return
+        file = os.path.normpath(os.path.join(os.path.dirname(layer.file), source.value))
+        if os.path.isfile(file) and os.path.abspath(layer.file) in self._build.layers:
+            yield from (_Text(file, each) for each in self._compose(file))
+        else:
+            offset = source.start_mark.line + (source.style == "|")
+            yield from (_Text(layer.file, each, offset) for each in _compose(source.value))
+
+
+def _template_line(lines: Sequence[str], kind: str, steps: Sequence[_Step]) -> int | None:
+    """Follow the keys through a template by their indentation, which works without parsing it."""
+    found = next(
+        (number for number, line in enumerate(lines) if re.match(rf"kind: *\"?{re.escape(kind)}\b", line)), None
+    )
+    start = max((number for number in range(found or 0) if lines[number].startswith("---")), default=-1) + 1
+    indent, skip, line = -1, 0, found
+    for step in steps:
+        if step.key.isdigit():
+            skip = int(step.key)
+            continue
+        matches = list(_children(lines, start, indent, step.key))
+        if not matches:
+            break
+        line, indent = matches[min(skip, len(matches) - 1)]
+        start, skip = line + 1, 0
+    return None if line is None else line + 1
+
+
+def _children(lines: Sequence[str], start: int, parent_indent: int, key: str) -> Iterator[tuple[int, int]]:
+    """Yield the line and indentation of each direct child with this key. In a list, each item may have one."""
+    level = None
+    for number in range(start, len(lines)):
+        if match := re.match(r"([ -]*)\"?([\w./-]+)\"?:(?:\s|$)", lines[number]):
+            indent = len(match[1])
+            if indent <= parent_indent:
+                return
+            level = indent if level is None else min(level, indent)
+            if indent == level and match[2] == key:
+                yield number, indent
+        elif lines[number].startswith("---"):
+            return
+
+
+def _steps(value: Any, field: str) -> list[_Step]:
+    steps = []
+    for index, key in _SEGMENT.findall(field):
+        value = _value_at(value, [_Step(index or key)])
+        steps.append(_Step(index or key, text(mapping(value).get("name")) if index.isdigit() else ""))
+    return steps
+
+
+def _value_at(value: Any, steps: Sequence[_Step]) -> Any:
+    for step in steps:
+        is_item = step.key.isdigit() and int(step.key) < len(items(value))
+        value = value[int(step.key)] if is_item else mapping(value).get(step.key)
+    return value
+
+
+def _descend(node: Any, steps: Sequence[_Step]) -> tuple[int, Any]:
+    """Return how many steps a node has, and the node at which the last of them is written."""
+    written = node
+    for depth, step in enumerate(steps):
+        if step.name:
+            pairs = [(each, each) for each in _items(node) if _scalar(each, "name") == step.name]
+        elif step.key.isdigit() and isinstance(node, yaml.SequenceNode):
+            pairs = [(each, each) for each in node.value[int(step.key) :]]
+        else:
+            pairs = (
+                [pair for pair in node.value if pair[0].value == step.key] if isinstance(node, yaml.MappingNode) else []
+            )
+        if not pairs:
+            return depth, written
+        written, node = pairs[0]
+    return len(steps), written
+
+
+def _changed(patch: Any, steps: Sequence[_Step], needed: int) -> Any:
+    """Return the node at which a strategic merge patch or a JSON patch sets the field, or None."""
+    if isinstance(patch, yaml.MappingNode):
+        depth, node = _descend(patch, steps)
+        return node if depth >= needed and [step.key for step in steps] != ["metadata", "name"] else None
+    for operation in reversed(_items(patch)):
+        keys = [each.replace("~1", "/").replace("~0", "~") for each in _scalar(operation, "path").split("/")[1:]]
+        if all(key in (step.key, "-") for key, step in zip(keys, steps[:needed], strict=False)):
+            depth, node = _descend(_get(operation, "value"), steps[len(keys) :])
+            if len(keys) + depth >= needed or _scalar(operation, "op") == "remove":
+                return node or operation
+    return None
+
+
+def _selects(target: Any, value: Object) -> bool:
+    """Return whether a `target`, or the head of a patch, may mean the object. Its name may have changed since."""
+    kind, name = _scalar(target, "kind"), _scalar(target, "name") or _scalar(_get(target, "metadata"), "name")
+    is_pattern = not re.fullmatch(r"[\w.:-]*", name + kind)
+    return is_pattern or (kind in ("", value["kind"]) and name in identity(value)[2])
+
+
+def _get(node: Any, key: str) -> Any:
+    return (
+        next((value for name, value in node.value if name.value == key), None)
+        if isinstance(node, yaml.MappingNode)
+        else None
+    )
+
+
+def _scalar(node: Any, key: str) -> str:
+    return text(getattr(_get(node, key), "value", ""))
+
+
+def _items(node: Any) -> list[Any]:
+    return list(node.value) if isinstance(node, yaml.SequenceNode) else []
+
+
+def _read(file: str) -> str:
+    try:
+        return Path(file).read_text(encoding="utf-8-sig", errors="replace") if os.path.isfile(file) else ""
+    except OSError:
+        return ""
+
+
+def _compose(content: str) -> list[Any]:
+    try:
+        return list(yaml.compose_all(content, _Loader))
+    except (yaml.YAMLError, RecursionError, ValueError):
+        return []

@@ -1,0 +1,143 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The given directories: their manifests, the paths that declarations name, and the boundary of what may be read."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from functools import cached_property
+from pathlib import Path
+
+from ...module_utils._input.yaml_text import parse_yaml
+from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
+from ...module_utils._kube.api.findings import WARNING
+from ...module_utils._kube.api.objects import Object, mapping
+from ...module_utils._kube.api.urls import without_credentials
+from .files import Selection, identity, is_below, parents
+from .model import BuildError, Unavailable
+
+OUTSIDE_FIX = "check a directory that contains both"
+
+
+class Repository:
+    """Indexes the loaded manifests by the absolute path of their file."""
+
+    def __init__(self, selection: Selection, loaded: Documents) -> None:
+        self.selection = selection
+        self.files: dict[str, Documents] = defaultdict(lambda: Documents([], [], {}))
+        self._by_name: dict[tuple[str, str], list[Document]] = defaultdict(list)
+        for document in loaded.documents:
+            self.files[absolute(document.file)].documents.append(document)
+            self._by_name[identity(document.value)[::2]].append(document)
+        for entry in loaded.unreadable:
+            self.files[absolute(entry["file"])].unreadable.append(entry)
+        self.files = dict(self.files)
+        own = [*selection.charts, *map(os.path.dirname, selection.kustomizations)]
+        given = list(map(os.path.abspath, selection.directories))
+        own = [each for each in map(os.path.abspath, own) if not any(is_below(each, other) for other in given)]
+        self._directories = list(dict.fromkeys([*given, *own]))
+        self._boundary = set(map(os.path.realpath, self._directories))
+        self._is_relative = not any(map(os.path.isabs, [*selection.directories, *selection.named]))
+
+    def shown(self, path: str) -> str:
+        """Return a path as the user would write it."""
+        return os.path.relpath(path) if self._is_relative and path not in INLINE_SOURCES else path
+
+    def contains(self, path: str) -> bool:
+        """Return whether a path lies in the given directories, even after following its links."""
+        real = os.path.realpath(path)
+        return real in self._boundary or not self._boundary.isdisjoint(parents(real))
+
+    def check_links(self, directory: str) -> None:
+        """Raise `BuildError` if a program that follows the links in a directory could leave the given ones."""
+        pending, seen = [directory], {os.path.realpath(directory)}
+        while pending:
+            for parent, directories, names in os.walk(pending.pop()):
+                for link in filter(os.path.islink, (os.path.join(parent, each) for each in directories + names)):
+                    if not self.contains(link):
+                        message = f"the link {self.shown(link)} leads out of the given directories"
+                        raise BuildError(message, OUTSIDE_FIX)
+                    if (target := os.path.realpath(link)) not in seen:
+                        seen.add(target)
+                        pending.append(target)
+
+    def documents(self, files: Sequence[str]) -> Documents:
+        """Return the content of the files that have manifests."""
+        found = [self.files[file] for file in files if file in self.files]
+        documents = [document for each in found for document in each.documents]
+        return Documents(documents, [entry for each in found for entry in each.unreadable], {})
+
+    def find(self, kind: str, name: str, near: Document, siblings: Sequence[Document]) -> Object | None:
+        """Return an object that a declaration refers to: one of its release, or else the one closest to its file."""
+        if found := [each.value for each in siblings if identity(each.value)[::2] == (kind, name)]:
+            return found[0]
+        by_closeness: dict[int, list[Object]] = defaultdict(list)
+        for each in self._by_name.get((kind, name), ()):
+            by_closeness[len(os.path.commonpath([os.path.abspath(each.file), os.path.abspath(near.file)]))].append(
+                each.value
+            )
+        closest = by_closeness[max(by_closeness, default=0)]
+        return closest[0] if closest and all(each == closest[0] for each in closest) else None
+
+    def locate(self, path: str, url: str, near: Document, is_own: bool = False) -> str | Unavailable:
+        """Return the directory that a path in the Git repository `url` has here, or why it has none.
+
+        A clone may have any remote, so a path that exists counts as local unless the remotes have other names. The
+        root exists everywhere, so it counts only if the repository `is_own` or has the same name.
+        """
+        path, name = os.path.normpath(path.lstrip("/")), _repository_name(url)
+        roots = self.roots(near.file)
+        remotes = {each for root in roots for each in self._remotes(root)}
+        is_own = is_own or name in (remotes or set(map(os.path.basename, roots)))
+        remote = Unavailable(f"its source is remote: {without_credentials(url) or 'another repository'}")
+        if not is_own and (path == os.curdir or (remotes and name)):
+            return remote
+        found = next(filter(os.path.exists, (os.path.normpath(os.path.join(root, path)) for root in roots)), None)
+        if found is None:
+            missing = Unavailable(
+                f"its path {path} does not exist", "correct the path, unless another branch has it", WARNING
+            )
+            return missing if is_own else remote
+        return found if self.contains(found) else Unavailable(f"{path} is outside the given directories", OUTSIDE_FIX)
+
+    def roots(self, file: str) -> list[str]:
+        """Return where the paths of a file's declarations may start: at its Git root, else at a directory above it."""
+        above = list(parents(os.path.abspath(file)))
+        git = [each for each in above if os.path.exists(os.path.join(each, ".git"))][:1]
+        inside = [each for each in reversed(above) if any(is_below(each, given) for given in self._directories)]
+        return list(dict.fromkeys([*git, *inside, *(each for each in above if not git and each == self._current)]))
+
+    @cached_property
+    def _current(self) -> str:
+        return os.getcwd()
+
+    @staticmethod
+    def _remotes(root: str) -> Iterator[str]:
+        with suppress(OSError, ValueError):
+            config = Path(root, ".git", "config").read_text(encoding="utf-8")
+            yield from map(
+                _repository_name, re.findall(r"^\s*url = ((?:https?://|ssh://|\S+@)\S+)", config, re.MULTILINE)
+            )
+
+
+def absolute(file: str) -> str:
+    """Return the key of a document's file in `Repository.files`."""
+    return file if file in INLINE_SOURCES else os.path.abspath(file)
+
+
+def read_mapping(file: str) -> Object:
+    """Return the first document of a YAML file, or nothing if it is unreadable. Its program will report that."""
+    try:
+        content = Path(file).read_bytes() if os.path.isfile(file) else b""
+    except OSError:
+        return {}
+    return mapping(next((each.value for each in parse_yaml(content, allows_duplicates=True) if each.value), None))
+
+
+def _repository_name(url: str) -> str:
+    return url.rstrip("/").removesuffix(".git").rpartition("/")[2]

@@ -1,0 +1,429 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Repositories with several releases, built with the real helm and kustomize."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+from ansible_collections.quorum.kube.plugins.plugin_utils.gate import releases
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, report, statuses
+
+WEB = """\
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+        - name: web
+          image: example.com/web:1
+          resources:
+            limits: {cpu: 1}
+"""
+BROKEN = WEB.replace("replicas: 1", "replicas: -1")
+PATCH = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  %s\n"
+OVERLAYS = {
+    "base/kustomization.yaml": "resources: [web.yaml]",
+    "base/web.yaml": WEB,
+    "staging/kustomization.yaml": "resources: [../base]",
+    "prod/kustomization.yaml": "resources: [../base]",
+}
+CHART = {
+    "chart/Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}",
+    "chart/templates/web.yaml": WEB.replace("replicas: 1", 'replicas: {{ required "no count" .Values.count }}'),
+}
+CLUSTER = """
+{kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 8, memory: 8Gi, pods: 9}}}
+---
+{kind: Namespace, metadata: {name: default}}
+"""
+
+
+def manifest(api_version, kind, name, **fields):
+    return json.dumps({"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, **fields}) + "\n---\n"
+
+
+def flux(name, path, **spec):
+    spec = {"path": path, "sourceRef": {"kind": "GitRepository", "name": "flux-system"}, **spec}
+    return manifest("kustomize.toolkit.fluxcd.io/v1", "Kustomization", name, spec=spec)
+
+
+def helm_release(source="GitRepository", **spec):
+    chart = {"chart": "./chart", "sourceRef": {"kind": source, "name": "flux-system"}, **spec.pop("chart", {})}
+    return manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "shop", spec={"chart": {"spec": chart}, **spec})
+
+
+def argo(name, path, spec=None, **source):
+    source = {"repoURL": "https://example.com/shop.git", "path": path, **source}
+    return manifest("argoproj.io/v1alpha1", "Application", name, spec={"source": source, **(spec or {})})
+
+
+def test_each_release_has_a_line_with_its_findings_below(kubectl_gate):
+    files = {**OVERLAYS, "plain/web.yaml": BROKEN, "values.yaml": "a: 1", "flux/a.yaml": helm_release("HelmRepository")}
+
+    code, output, _errors = kubectl_gate("-R -f .", files)
+
+    assert 1 == code
+    assert [
+        "accepted     flux",
+        "accepted     prod",
+        "accepted     staging",
+        "not checked  HelmRelease shop  its source is remote: HelmRepository flux-system",
+        "",
+        "rejected     plain",
+        "  Deployment default/web  ./plain/web.yaml",
+        "    6  error    invalid  spec.replicas",
+        "                Invalid value: -1: must be greater than or equal to 0",
+        "",
+        "5 releases: 3 accepted, 1 not checked, 1 rejected",
+        "1 file skipped: no manifest, or not in its kustomization",
+    ] == [line.partition("  1 object")[0] for line in output.splitlines()[:-2]]
+
+
+def test_processes_do_not_change_the_report(kubectl_gate, monkeypatch):
+    alone = report(kubectl_gate, "-R -f . --snapshot .c/c.yml", {**OVERLAYS, "a/web.yaml": BROKEN, ".c/c.yml": CLUSTER})
+    monkeypatch.setattr(releases, "OBJECTS_PER_PROCESS", 1)
+
+    assert alone == report(kubectl_gate, "-R -f . --snapshot .c/c.yml")
+
+
+@pytest.mark.parametrize(
+    ("expected", "files"),
+    [
+        ({}, {"a/web.yaml": WEB, "b/db.yaml": WEB.replace("web", "db")}),
+        ({"env/a": "accepted", "env/b": "rejected"}, {"env/a/web.yaml": WEB, "env/b/web.yaml": BROKEN}),
+    ],
+)
+def test_plain_directories_are_split_if_they_define_the_same_object(kubectl_gate, expected, files):
+    assert expected == statuses(kubectl_gate, "-R -f .", files)
+
+
+@pytest.mark.parametrize(
+    ("is_skipped", "name", "content"),
+    [
+        (True, "playbook.yml", "- hosts: all\n  tasks:\n    - k8s:\n        kind: Pod\n        apiVersion: v1"),
+        (True, "tsconfig.json", '{\n  // a comment\n  "a": 1,\n}'),
+        (True, "helmfile.yaml", "releases:\n{{ range .Values }}\n- name: a\n{{ end }}"),
+        (True, "kind.yaml", "{apiVersion: kind.x-k8s.io/v1alpha4, kind: Cluster}"),
+        (True, "skaffold.yaml", "{apiVersion: skaffold/v3, kind: Config, metadata: {name: a}}"),
+        (True, "values.yaml", "kind: Deployment\na: 1\na: 2"),
+        (False, "no-kind.yaml", "apiVersion: v1\nmetadata: {name: a}"),
+        (False, "no-metadata.yaml", "apiVersion: v1\nkind: Pod"),
+        (False, "syntax.yaml", "a: ["),
+    ],
+)
+def test_a_file_is_skipped_unless_it_may_be_a_manifest(kubectl_gate, is_skipped, name, content):
+    result = report(kubectl_gate, "-f m", {"m/web.yaml": WEB, f"m/{name}": content})
+
+    assert ([f"m/{name}"] * is_skipped, is_skipped) == (result["skipped_files"], not result["summary"]["errors"])
+
+
+def test_a_named_file_is_never_skipped(kubectl_gate):
+    assert 2 == kubectl_gate("-f web.yaml values.yaml", {"web.yaml": WEB, "values.yaml": "a: 1"})[0]
+
+
+@pytest.mark.parametrize(
+    ("place", "settings"),
+    [
+        (("prod/count.yaml", 5), "patches: [{path: count.yaml}]"),
+        (("prod/cpu.yaml", 5), "patches: [{path: cpu.yaml}, {path: other.yaml}]"),
+        (("prod/json.yaml", 2), "patches: [{path: json.yaml, target: {kind: Deployment}}]"),
+        (
+            ("prod/kustomization.yaml", 8),
+            "patches:\n- patch: |\n" + "".join(f"    {each}\n" for each in (PATCH % "replicas: -1").splitlines()),
+        ),
+        (("prod/kustomization.yaml", 3), "namePrefix: a-\nreplicas: [{name: web, count: -1}]"),
+    ],
+)
+def test_a_finding_points_to_the_patch(kubectl_gate, place, settings):
+    files = {
+        **OVERLAYS,
+        "prod/kustomization.yaml": f"resources: [../base]\n{settings}",
+        "prod/count.yaml": PATCH % "replicas: -1",
+        "prod/cpu.yaml": PATCH % "template: {spec: {containers: [{name: web, resources: {requests: {cpu: 2}}}]}}",
+        "prod/other.yaml": PATCH % "template: {spec: {containers: [{name: log, image: 'log:1', resources: {}}]}}",
+        "prod/json.yaml": "- {op: add, path: /spec/paused, value: false}\n- {op: add, path: /spec/replicas, value: -1}",
+    }
+
+    assert [("prod", "error", "invalid", *place)] == findings(kubectl_gate, "-R -f .", files)
+
+
+@pytest.mark.parametrize("name", ["codequality", "github", "html", "junit", "sarif", "text"])
+def test_every_report_names_the_patch(kubectl_gate, name):
+    files = {"prod/kustomization.yaml": "{resources: [../base], patches: [{path: p.yaml}]}"}
+
+    output = kubectl_gate(f"-k prod -o {name}", {**OVERLAYS, **files, "prod/p.yaml": PATCH % "replicas: -1"})[1]
+
+    assert "prod/p.yaml" in output
+
+
+def test_a_fault_of_a_base_is_found_there_for_each_overlay(kubectl_gate):
+    expected = [(name, "error", "invalid", "base/web.yaml", 6) for name in ("prod", "staging")]
+
+    assert expected == findings(kubectl_gate, "-R -f .", {**OVERLAYS, "base/web.yaml": BROKEN})
+
+
+@pytest.mark.parametrize(
+    ("release", "place", "files"),
+    [
+        ("chart", ("chart/templates/web.yaml", 6), CHART),
+        ("a", ("a/kustomization.yaml", None), {"a/kustomization.yaml": "resources: [missing.yaml]"}),
+        ("a", ("a/kustomization.yaml", None), {"a/kustomization.yaml": "resources: ["}),
+        ("a", ("a/b.yaml", 2), {"a/kustomization.yaml": "resources: [b.yaml]", "a/b.yaml": "kind: Pod\na: b: c"}),
+    ],
+)
+def test_a_release_that_does_not_build_does_not_stop_the_others(kubectl_gate, release, place, files):
+    assert [(release, "error", "release-not-built", *place)] == findings(kubectl_gate, "-R -f .", {**OVERLAYS, **files})
+    assert {release: "rejected", "prod": "accepted", "staging": "accepted"} == statuses(kubectl_gate, "-R -f .")
+
+
+def test_a_missing_program_is_an_error(kubectl_gate, monkeypatch):
+    monkeypatch.setenv("PATH", "")
+
+    code, output, _errors = kubectl_gate("-R -f .", CHART)
+
+    assert (1, True) == (code, "helm is not in PATH" in output)
+
+
+@pytest.mark.parametrize(
+    "kustomization",
+    [
+        "resources: [%s]",
+        "configMapGenerator: [{name: a, files: [a=%s]}]",
+        "generators: ['{apiVersion: builtin, kind: ConfigMapGenerator, metadata: {name: a}, files: [a=%s]}']",
+        "generators: [generator.yaml] # %s",
+    ],
+)
+def test_only_a_named_kustomization_may_download(kubectl_gate, web_server, kustomization):
+    url = f"{web_server.url}/a.yaml"
+    generator = manifest("builtin", "ConfigMapGenerator", "a", files=[f"a={url}"])
+    files = {"a/kustomization.yaml": kustomization % url, "a/generator.yaml": generator}
+
+    assert ({"a": "not checked"}, []) == (statuses(kubectl_gate, "-f a", files), web_server.requests)
+    assert ({"a": "accepted"}, {"/a.yaml"}) == (statuses(kubectl_gate, "-k a"), set(web_server.requests))
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"repo/kustomization.yaml": "resources: [../base]"},
+        {"repo/flux.yaml": flux("a", "../base")},
+        {"repo/flux.yaml": flux("a", "a"), "repo/a/kustomization.yaml": "resources: [../../base/web.yaml]"},
+        {"repo/flux.yaml": flux("a", "a", components=["../../base"]), "repo/a/kustomization.yaml": "resources: []"},
+        {"repo/argo.yaml": argo("a", "chart", helm={"valueFiles": ["../../base/web.yaml"]})}
+        | {f"repo/{name}": text for name, text in CHART.items()},
+    ],
+)
+def test_nothing_outside_the_given_directories_is_read(kubectl_gate, files):
+    result = report(kubectl_gate, "-R -f repo", {**OVERLAYS, **files})
+
+    assert ([], True) == (result["pods"], any("outside" in each["not_checked"] for each in result["releases"]))
+
+
+def test_flux_builds_with_its_settings_and_follows_the_releases_that_it_finds(kubectl_gate):
+    defaults = [{"op": "add", "path": "/spec/postBuild", "value": {"substitute": {"COUNT": "-1"}}}]
+    files = {
+        "cluster/root.yaml": flux("flux-system", "./cluster"),
+        "cluster/apps.yaml": flux(
+            "apps", "./apps", patches=[{"target": {"name": "web"}, "patch": json.dumps(defaults)}]
+        ),
+        "apps/shop/kustomization.yaml": "{namespace: shop, resources: [namespace.yaml, web/flux.yaml]}",
+        "apps/shop/namespace.yaml": manifest("v1", "Namespace", "_"),
+        "apps/shop/web/flux.yaml": flux("web", "./apps/shop/web/app", targetNamespace="shop"),
+        "apps/shop/web/app/web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT}").replace(
+            "cpu: 1", 'cpu: "${CPU:=1}"'
+        ),
+    }
+    web = "Kustomization shop/web (apps/shop/web/app)"
+
+    assert [(web, "error", "invalid", "apps/shop/web/app/web.yaml", 6)] == findings(kubectl_gate, "-R -f .", files)
+    assert ["Kustomization apps (apps)", "Kustomization flux-system (cluster)", web] == list(
+        statuses(kubectl_gate, "-R -f .")
+    )
+
+
+@pytest.mark.parametrize(
+    ("expected", "spec"),
+    [
+        ([("error", "invalid")], {"postBuild": {"substituteFrom": [{"kind": "ConfigMap", "name": "settings"}]}}),
+        ([("note", "unknown-value")], {"postBuild": {"substituteFrom": [{"kind": "Secret", "name": "settings"}]}}),
+        ([("warning", "unknown-value")], {}),
+    ],
+)
+def test_a_variable_of_flux(kubectl_gate, expected, spec):
+    files = {
+        "flux.yaml": flux("web", "app", **spec) + manifest("v1", "ConfigMap", "settings", data={"COUNT": "-1"}),
+        "app/web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT}"),
+    }
+
+    found = report(kubectl_gate, "-R -f .", files)["findings"]
+
+    assert expected == [(each["severity"], each["rule"]) for each in found if each["field"] == "spec.replicas"]
+
+
+def test_an_unknown_value_does_not_hide_the_other_errors(kubectl_gate):
+    web = WEB.replace("replicas: 1", "replicas: ${COUNT:=1}") + "            requests: {cpu: 2}\n"
+
+    assert [("", "error", "invalid", "web.yaml", 16)] == findings(kubectl_gate, "-f web.yaml", {"web.yaml": web})
+
+
+def test_flux_finds_a_path_through_an_artifact(kubectl_gate):
+    copy = [{"from": "@git/base/**", "to": "@artifact/apps/"}]
+    spec = {
+        "sources": [{"alias": "git", "kind": "GitRepository", "name": "a"}],
+        "artifacts": [{"name": "b", "copy": copy}],
+    }
+    objects = manifest("source.extensions.fluxcd.io/v1beta1", "ArtifactGenerator", "a", spec=spec)
+    objects += flux("web", "./apps", sourceRef={"kind": "ExternalArtifact", "name": "b"})
+
+    assert "Kustomization web (base)" in statuses(kubectl_gate, "-R -f .", {"flux.yaml": objects, "base/web.yaml": WEB})
+
+
+@pytest.mark.parametrize(
+    ("expected", "declaration"),
+    [
+        ([], helm_release(values={"count": 1}, chart={"valuesFiles": ["bad.yaml"]})),
+        (["error"], helm_release(chart={"valuesFiles": ["bad.yaml"]})),
+        (
+            ["error"],
+            helm_release(valuesFrom=[{"kind": "ConfigMap", "name": "a"}])
+            + manifest("v1", "ConfigMap", "a", data={"values.yaml": "count: -1"}),
+        ),
+        (["warning"], helm_release(values={"count": -1}, valuesFrom=[{"kind": "Secret", "name": "a"}])),
+        ([], helm_release(valuesFrom=[{"kind": "Secret", "name": "a"}])),
+        (["error"], argo("a", "chart", helm={"valueFiles": ["../bad.yaml"]})),
+        ([], argo("a", "chart", helm={"valueFiles": ["/bad.yaml"], "values": "count: 1"})),
+        (
+            ["error"],
+            argo("a", "chart", helm={"valuesObject": {"count": 1}, "parameters": [{"name": "count", "value": "-1"}]}),
+        ),
+    ],
+)
+def test_a_declared_chart_gets_its_values(kubectl_gate, expected, declaration):
+    found = findings(kubectl_gate, "-R -f .", {**CHART, "bad.yaml": "count: -1", "a.yaml": declaration})
+
+    assert [(each, "invalid") for each in expected] == [(each.severity, each.rule) for each in found]
+
+
+def test_argo_cd_deploys_the_applications_of_a_chart(kubectl_gate):
+    applications = [
+        argo("plain", "plain", directory={"exclude": "old.yaml"}),
+        argo("prod", "prod", kustomize={"replicas": [{"name": "web", "count": "-1"}], "images": ["example.com/web:2"]}),
+        argo("plugin", "staging", plugin={"name": "a"}),
+        argo("remote", "elsewhere"),
+    ]
+    files = {
+        **OVERLAYS,
+        "apps/Chart.yaml": CHART["chart/Chart.yaml"],
+        "apps/templates/all.yaml": "".join(applications),
+        "plain/web.yaml": WEB,
+        "plain/old.yaml": WEB,
+    }
+
+    assert {
+        "Application plain (plain)": "accepted",
+        "Application plugin (staging)": "not checked",
+        "Application prod (prod)": "rejected",
+        "Application remote": "not checked",
+        "apps": "accepted",
+        "plain": "accepted",
+    } == statuses(kubectl_gate, "-R -f .", files)
+
+
+@pytest.mark.parametrize(("remote", "status"), [("shop", "accepted"), ("other", "not checked")])
+def test_a_path_of_another_repository_is_remote(kubectl_gate, remote, status):
+    files = {
+        ".git/config": f'[remote "origin"]\n\turl = git@example.com:a/{remote}',
+        "a.yaml": argo("a", "b"),
+        "b/web.yaml": WEB,
+    }
+
+    assert [status] == [
+        value for name, value in statuses(kubectl_gate, "-R -f .", files).items() if "Application" in name
+    ]
+
+
+@pytest.mark.parametrize(
+    ("errors", "options", "others"),
+    [
+        (1, [], {}),
+        (0, ["CreateNamespace=true"], {}),
+        (0, [], {"infrastructure/shop.yaml": manifest("v1", "Namespace", "shop")}),
+    ],
+)
+def test_a_namespace_may_come_from_the_tool_or_from_another_release(kubectl_gate, errors, options, others):
+    spec = {"destination": {"namespace": "shop"}, "syncPolicy": {"syncOptions": options}}
+    files = {"argo/a.yaml": argo("a", "b", spec), "b/web.yaml": WEB, ".c/c.yml": CLUSTER, **others}
+
+    found = findings(kubectl_gate, "-R -f . --snapshot .c/c.yml", files)
+
+    assert ["namespace-missing"] * errors == [each.rule for each in found if each.release == "Application a (b)"]
+
+
+def test_the_crd_of_another_release_applies(kubectl_gate):
+    schema = {"type": "object", "properties": {"size": {"type": "integer"}}}
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}
+    spec = {
+        "group": "example.com",
+        "names": {"kind": "Box", "plural": "boxes"},
+        "scope": "Cluster",
+        "versions": [version],
+    }
+    files = {
+        "crds/kustomization.yaml": "resources: [box.yaml]",
+        "crds/box.yaml": manifest(
+            "apiextensions.k8s.io/v1", "CustomResourceDefinition", "boxes.example.com", spec=spec
+        ),
+        "app/box.yaml": manifest("example.com/v1", "Box", "a", size="large"),
+    }
+
+    assert {"app": "rejected", "crds": "accepted"} == statuses(kubectl_gate, "-R -f .", files)
+
+
+@pytest.mark.parametrize("pattern", ["old", "./env/old/", "env/o*", "**/old/**", "env/**/old"])
+def test_exclude(kubectl_gate, pattern):
+    files = {**OVERLAYS, "env/old/web.yaml": BROKEN, "env/old/Chart.yaml": "[", "prod/a.yaml": flux("a", "env/old")}
+
+    assert ["prod", "staging"] == list(statuses(kubectl_gate, f"-R -f . --exclude {pattern}", files))
+
+
+def test_a_pattern_without_effect_is_reported(kubectl_gate):
+    assert "warning: the pattern ol excludes nothing\n" == kubectl_gate("-R -f . --exclude ol", {"old/a.yaml": WEB})[2]
+
+
+def test_a_baseline_hides_only_the_findings_that_it_has(kubectl_gate):
+    files = {**OVERLAYS, "base/web.yaml": BROKEN, "broken.yaml": "a: ["}
+    assert 2 == kubectl_gate("-R -f . --report old.json", files)[0]
+
+    code, output, _errors = kubectl_gate(
+        "-R -f ./ --baseline old.json --report new.json", {"base/web.yaml": f"\n{BROKEN}"}
+    )
+
+    assert (0, True) == (code, "3 more in the baseline" in output)
+    Path("test").mkdir()
+    Path("test/kustomization.yaml").write_text("resources: [../base]")
+    assert [("test", "error", "invalid", "base/web.yaml", 7)] == findings(kubectl_gate, "-R -f . --baseline new.json")
+
+
+@pytest.mark.parametrize(("found", "content"), [("is not JSON", "a"), ("is not a report of the gate", "[]")])
+def test_an_invalid_baseline(kubectl_gate, found, content):
+    error = f"error: --baseline: a.json {found} (expected an earlier report in the format json)\n"
+
+    assert (2, "", error) == kubectl_gate("-f a.yaml --baseline a.json", {"a.yaml": WEB, "a.json": content})
+
+
+def test_an_accepted_release_only_counts_its_notes(kubectl_gate):
+    files = {"web.yaml": WEB.replace("replicas: 1", "replicas: ${COUNT:=1}")}
+
+    brief, verbose = (kubectl_gate(f"-f web.yaml {flag}", files)[1] for flag in ("", "-v"))
+
+    assert (False, True, True) == ("unknown-value" in brief, "accepted (1 note)" in brief, "unknown-value" in verbose)
