@@ -161,7 +161,11 @@ CUSTOM_KINDS: Mapping[tuple[str, str], CustomKind] = {
     (ARGO, "AnalysisTemplate"): _NAME_ONLY,
     (ARGO, "AppProject"): CustomKind(),
     (ARGO, "ClusterAnalysisTemplate"): _CLUSTER_WIDE,
-    (ARGO, ROLLOUT): CustomKind(links=_ROLLOUT_LINKS, saved=("replicas",)),  # It has a pod template.
+    (ARGO, ROLLOUT): CustomKind(  # It has a pod template. An experiment runs more pods, with labels of its own.
+        creates=(Product("Pod", "*", needs="spec.strategy.canary.steps[].experiment"),),
+        links=_ROLLOUT_LINKS,
+        saved=("replicas",),
+    ),
     (CERT_MANAGER, "Certificate"): CustomKind(
         creates=(Product("Secret", "", "spec.secretName", _TLS_KEYS),),
         links=(Link("spec.issuerRef", "Issuer", "no certificate is issued"),),

@@ -34,7 +34,7 @@ from ...scheduling.simulation.survival import Survival
 from ...validation.custom.catalog import Catalog, CustomResult
 from ...validation.schema.check import SchemaCache
 from .creators import Creators
-from .label_index import ExistingPod, LabelIndex
+from .label_index import Labeled, LabelIndex
 from .objects import CONTROLLER_LABELS, PATCH, POD_NAME, InputObject, Object, Workload, catalog_of
 
 ByName = dict[tuple[str, str], Object]  # by namespace and name
@@ -219,11 +219,11 @@ class CheckContext:
         return LabelIndex(self._malformed)
 
     @cached_property
-    def existing_pods(self) -> LabelIndex[ExistingPod]:
+    def existing_pods(self) -> LabelIndex[Labeled]:
         """The pods of the cluster that have not terminated and that the manifests do not replace."""
         replaced = {(obj.namespace, obj.name) for obj in self.of_kind("Pod")}
         return LabelIndex(
-            ExistingPod(namespace, _labels(pod), pod)
+            Labeled(namespace, _labels(pod), pod)
             for (namespace, name), pod in self.existing("Pod").items()
             if (namespace, name) not in replaced and not is_terminal(pod)
         )

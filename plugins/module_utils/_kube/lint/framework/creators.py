@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Optional
 
-from ...api.objects import Object, field_at, fields_at, items, mapping, mappings, text
+from ...api.objects import Object, fields_at, items, mapping, mappings, text
 from ...api.operators import INSTALLERS, Keys, Product, custom_kind
 from .objects import InputObject
 
@@ -85,7 +85,7 @@ def _reason_against(obj: InputObject, product: Product) -> str:
 
 def _has_setting(obj: InputObject, setting: str) -> bool:
     path, _equals, value = setting.partition("=")
-    return bool(field_at(obj.value, path) == value if value else field_at(obj.value, path))
+    return any(each == value if value else each for _field, each in fields_at(obj.value, "", path))
 
 
 def _keys(obj: InputObject, keys: Keys) -> Optional[set[str]]:

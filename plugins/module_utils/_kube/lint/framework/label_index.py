@@ -12,15 +12,15 @@ from ...api.selectors import Selector, selects
 from .objects import Object, Workload
 
 
-class ExistingPod(NamedTuple):
-    """A pod that is already in the cluster."""
+class Labeled(NamedTuple):
+    """An object with its labels, such as a pod that is already in the cluster."""
 
     namespace: str
     labels: Mapping[str, str]
     value: Object
 
 
-Pod = TypeVar("Pod", Workload, ExistingPod)
+Pod = TypeVar("Pod", Workload, Labeled)
 
 
 class LabelIndex(Generic[Pod]):

@@ -10,12 +10,16 @@ from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import may_be_intended, no_pod_matches
-from ..support.selectors import is_leftover
+from ..support.selectors import covered_namespaces
 
 
 def check(context: CheckContext) -> Diagnostics:
     fix = "set spec.selector to labels of the pod template"
-    for budget in context.of_kind("PodDisruptionBudget"):
+    budgets = context.of_kind("PodDisruptionBudget")
+    covered = covered_namespaces(
+        context, ((each.namespace, pod_selector(each.spec.get("selector"))) for each in budgets)
+    )
+    for budget in budgets:
         if budget.spec.get("minAvailable") in (0, "0%") or budget.spec.get("maxUnavailable") == "100%":
             continue  # It is turned off on purpose.
         # Neither branch applies to a malformed spec or selector, which validation reports.
@@ -24,11 +28,7 @@ def check(context: CheckContext) -> Diagnostics:
             yield Diagnostic(budget, DEAD, "spec.selector", "the budget has no selector, so it protects nothing", fix)
         elif selector is not None and not context.matches_any_pod(budget.namespace, selector):
             message = no_pod_matches(context, budget.namespace, selector, "the budget protects nothing")
-            budgets = (each for each in context.of_kind(budget.kind) if each.namespace == budget.namespace)
-            siblings = (pod_selector(each.spec.get("selector")) for each in budgets)
-            note = may_be_intended(context, budget.namespace, selector) or is_leftover(
-                context, budget.namespace, selector, siblings
-            )
+            note = may_be_intended(context, budget.namespace, selector, is_leftover=budget.namespace in covered)
             yield Diagnostic(budget, DEAD, "spec.selector", message, fix, note)
 
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from functools import cache, partial
 
 from ...api.findings import DEAD
 from ...api.objects import text
@@ -16,7 +17,7 @@ from ..support.messages import did_you_mean, misspelled_name, not_found, similar
 
 
 def check(context: CheckContext) -> Diagnostics:
-    certain = context.is_complete("Service")
+    certain, domains = context.is_complete("Service"), cache(partial(_domains_of_pods, context))
     for obj in context.of_kind("StatefulSet"):
         if (name := text(obj.spec.get("serviceName"))) and not context.exists("Service", obj.namespace, name):
             names = context.names("Service", obj.namespace)
@@ -25,16 +26,16 @@ def check(context: CheckContext) -> Diagnostics:
             message = f"{not_found('Service', obj.namespace, name, certain)}{hint}; the pods need it for DNS names"
             fix = "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"
             # The field was required until 1.33, so charts with other Services often fill it in and never use it.
-            is_unused = bool(names) and not typo and not _is_used_in_dns_names(context, obj.namespace, name)
+            is_unused = bool(names) and not typo and (obj.namespace, name) not in domains()
             found = Diagnostic(obj, DEAD, "spec.serviceName", message, fix, note=not certain or is_unused)
             yield unless_created(context, found, "Service", obj.namespace, name)
 
 
-def _is_used_in_dns_names(context: CheckContext, namespace: str, name: str) -> bool:
-    """Return whether a setting contains a name such as `db-0.db` or `$(POD_NAME).db`."""
-    settings = [each.spec for each in context.workloads if each.namespace == namespace]
-    settings += [each.value for each in context.of_kind("ConfigMap") if each.namespace == namespace]
-    return bool(re.search(rf"[\d)}}]\.{re.escape(name)}(?![\w-])", str(settings)))
+def _domains_of_pods(context: CheckContext) -> set[tuple[str, str]]:
+    """Return the namespace and the Service of each name such as `db-0.db` or `$(POD_NAME).db` in the settings."""
+    settings = [(each.namespace, each.spec) for each in context.workloads]
+    settings += [(each.namespace, each.value) for each in context.of_kind("ConfigMap")]
+    return {(namespace, name) for namespace, each in settings for name in re.findall(r"(?<=[\d)}]\.)[\w-]+", str(each))}
 
 
 RULE = Rule("governing-service-missing", scope=RELEASE, check=check)

@@ -5,22 +5,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import cache, partial
 from typing import Union
 
 from ...api.findings import DEAD
-from ...api.objects import field_at, int_or_default, mapping, mappings, string_map, text
+from ...api.objects import int_or_default, mapping, mappings, text
 from ...api.operators import MONITORING
 from ...api.selectors import Selector, selector_text, selects
 from ...scheduling.cluster.terms import pod_selector
-from ..framework.context import ByName, CheckContext
-from ..framework.objects import InputObject, Workload, indexed
+from ..framework.context import CheckContext
+from ..framework.label_index import Labeled, LabelIndex
+from ..framework.objects import InputObject, Workload, indexed, name_of
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import first_and_more, may_be_intended, no_pod_matches
-from ..support.monitors import ServiceMonitor, monitored_namespaces, service_monitors
+from ..support.monitors import ServiceMonitor, monitored_namespaces, service_index, service_monitors
 from ..support.ports import declared_ports
 from ..support.selectors import service_workloads
 
+Index = Callable[[str], LabelIndex[Labeled]]
 PortKey = Union[int, str]
 
 # The operator itself creates a Service with these labels.
@@ -29,21 +32,22 @@ EFFECT = "nothing is scraped"
 
 
 def check(context: CheckContext) -> Diagnostics:
+    index = cache(partial(service_index, context))
     for each in service_monitors(context):
-        yield from _check_service_ports(context, each) if each.selected else _without_services(context, each)
+        yield from _check_service_ports(context, each) if each.selected else _without_services(context, each, index)
     for monitor in context.of_kind("PodMonitor", MONITORING):
         if (selector := pod_selector(monitor.spec.get("selector"))) is not None:
             namespaces = monitored_namespaces(monitor, [*context.pods.namespaces, *context.existing_pods.namespaces])
             yield from _check_pods(context, monitor, selector, namespaces)
 
 
-def _without_services(context: CheckContext, monitor: ServiceMonitor) -> Diagnostics:
-    obj, selector, namespaces, candidates, _selected = monitor
+def _without_services(context: CheckContext, monitor: ServiceMonitor, index: Index) -> Diagnostics:
+    obj, selector, namespaces, _selected = monitor
     if selects(selector, KUBELET_SERVICE):
         return
     is_operated = any(context.creators.may_create_any("Service", namespace) for namespace in namespaces)
     certain = context.is_complete("Service") and not is_operated
-    hint = next(_misplaced_labels(selector, candidates), "")
+    hint = next(_misplaced_labels(monitor, index), "")
     message = f"no Service has the labels {selector_text(selector)}, so {EFFECT}"
     if not certain:
         message = f"no known Service has the labels {selector_text(selector)}; without one, {EFFECT}"
@@ -51,13 +55,12 @@ def _without_services(context: CheckContext, monitor: ServiceMonitor) -> Diagnos
     yield Diagnostic(obj, DEAD, "spec.selector", message + hint, fix, note=not (certain or hint))
 
 
-def _misplaced_labels(selector: Selector, services: ByName) -> Iterator[str]:
+def _misplaced_labels(monitor: ServiceMonitor, index: Index) -> Iterator[str]:
     """A monitor matches only the labels of a Service, which are easy to confuse with two other fields."""
-    for (_namespace, name), service in services.items():
-        labels = string_map(field_at(service, "metadata.labels"))
-        for path in ("spec.selector", "metadata.annotations"):
-            if selects(selector, {**labels, **string_map(field_at(service, path))}):
-                yield f"; Service {name} has what is missing in {path}, but not in its labels"
+    for path in ("spec.selector", "metadata.annotations"):
+        for namespace in monitor.namespaces:
+            for service in index(path).select(namespace, monitor.selector):
+                yield f"; Service {name_of(service.value)} has the missing label only in {path}"
 
 
 def _check_service_ports(context: CheckContext, monitor: ServiceMonitor) -> Diagnostics:

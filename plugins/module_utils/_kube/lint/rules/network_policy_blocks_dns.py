@@ -17,6 +17,8 @@ from ..support.network_policies import POLICY, covers, has_other_policies, polic
 from ..support.ports import Port
 from ..support.references import NETWORKING
 
+DnsServices = dict[str, list[dict[str, str]]]  # the selectors of the cluster's DNS Services, by namespace
+
 DNS_PORTS = tuple(Port(key, "UDP") for key in (53, 1053, 5353, 8053, "dns"))  # Some distributions use a high port.
 DNS_NAMESPACES = ("kube-system", "openshift-dns")
 FIX = f"allow egress to UDP and TCP port 53 in the namespace with {NAMESPACE_NAME}: kube-system"
@@ -24,9 +26,11 @@ FIX = f"allow egress to UDP and TCP port 53 in the namespace with {NAMESPACE_NAM
 
 def check(context: CheckContext) -> Diagnostics:
     blocked: dict[tuple[str, str, str, bool], list[Workload]] = {}
-    for workload, own in policies_by_workload(context, "egress").items():
+    policies = policies_by_workload(context, "egress")
+    services = _dns_services(context) if policies else {}
+    for workload, own in policies.items():
         rules = [rule for _name, spec in own for rule in mappings(spec.get("egress"))]
-        if _uses_cluster_dns(workload) and (cause := _cause(context, workload.namespace, rules)):
+        if _uses_cluster_dns(workload) and (cause := _cause(context, services, workload.namespace, rules)):
             # A policy for particular pods that allows nothing is meant to isolate them.
             is_isolated = not rules and all(subject_selector(spec) for _name, spec in own)
             name = max(own, key=lambda each: bool(each[1].get("egress")))[0]
@@ -47,14 +51,14 @@ def _uses_cluster_dns(workload: Workload) -> bool:
     return not workload.spec.get("hostNetwork") and workload.spec.get("dnsPolicy") not in ("Default", "None")
 
 
-def _cause(context: CheckContext, namespace: str, rules: list[Object]) -> str:
+def _cause(context: CheckContext, services: DnsServices, namespace: str, rules: list[Object]) -> str:
     """Return why no rule allows DNS, or nothing if one may."""
     cause = "no egress rule allows UDP port 53"
     for rule in rules:
         ports, peers = mappings(rule.get("ports")), mappings(rule.get("to"))
         if ports and not any(covers(entry, port) for entry in ports for port in DNS_PORTS):
             continue
-        problems = [_peer_problem(context, namespace, peer) for peer in peers]
+        problems = [_peer_problem(context, services, namespace, peer) for peer in peers]
         if not problems or not all(problems):
             return ""
         if ports:
@@ -64,10 +68,9 @@ def _cause(context: CheckContext, namespace: str, rules: list[Object]) -> str:
     return cause
 
 
-def _peer_problem(context: CheckContext, namespace: str, peer: Object) -> str:
+def _peer_problem(context: CheckContext, services: DnsServices, namespace: str, peer: Object) -> str:
     if peer.get("ipBlock") is not None:  # It may contain a node-local cache, or the addresses of the pods.
         return ""
-    services = _dns_services(context)
     namespaces = list(services) or list(DNS_NAMESPACES)
     if peer.get("namespaceSelector") is None:
         if namespace not in namespaces:
@@ -95,9 +98,8 @@ def _peer_problem(context: CheckContext, namespace: str, peer: Object) -> str:
     return ""
 
 
-def _dns_services(context: CheckContext) -> dict[str, list[dict[str, str]]]:
-    """Return the selectors of the cluster's DNS Services by namespace."""
-    found: dict[str, list[dict[str, str]]] = {}
+def _dns_services(context: CheckContext) -> DnsServices:
+    found: DnsServices = {}
     for (namespace, _name), service in context.existing("Service").items():
         if any(port.get("port") == DNS_PORTS[0].key for port in mappings(field_at(service, "spec.ports"))):
             found.setdefault(namespace, []).append(string_map(field_at(service, "spec.selector")))

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable, Sequence
+from functools import cache, partial
 from typing import Optional
 
 from ...api.findings import DEAD
@@ -18,19 +20,22 @@ from ..support.messages import first_and_more, may_be_intended, misspelled_label
 from ..support.network_policies import POLICY, covers, restricts, subject_selector
 from ..support.ports import Port, declared_ports, port_aliases, target_port
 from ..support.references import NETWORKING
-from ..support.selectors import is_leftover, service_selectors
+from ..support.selectors import covered_namespaces, service_selectors
 
 FIX = "select labels of the pod template"
 
 
 def check(context: CheckContext) -> Diagnostics:
-    for policy in context.of_kind(POLICY, NETWORKING):
+    policies = context.of_kind(POLICY, NETWORKING)
+    if not policies:
+        return
+    covered = covered_namespaces(context, ((each.namespace, subject_selector(each.spec)) for each in policies))
+    services, matches_namespace = _services_by_workload(context), cache(partial(_matches_namespace, context))
+    for policy in policies:
         namespace, selector = policy.namespace, subject_selector(policy.spec)
         if selector and not context.matches_any_pod(namespace, selector):
             message = no_pod_matches(context, namespace, selector, "the policy has no effect")
-            policies = (each for each in context.of_kind(POLICY, NETWORKING) if each.namespace == namespace)
-            siblings = (subject_selector(each.spec) for each in policies)
-            note = may_be_intended(context, namespace, selector) or is_leftover(context, namespace, selector, siblings)
+            note = may_be_intended(context, namespace, selector, is_leftover=namespace in covered)
             yield Diagnostic(policy, DEAD, "spec.podSelector", message, FIX, note)
             continue
         for direction, peers in (("ingress", "from"), ("egress", "to")):
@@ -42,16 +47,19 @@ def check(context: CheckContext) -> Diagnostics:
                 continue
             for path, rule in rules:
                 for field, peer in indexed(rule, peers, path):
-                    yield from _check_peer(context, policy, field, peer)
-                yield from _check_ports(context, policy, path, rule, _destinations(context, policy, direction, rule))
+                    yield from _check_peer(context, policy, field, peer, matches_namespace)
+                workloads = _destinations(context, policy, direction, rule)
+                yield from _check_ports(policy, indexed(rule, "ports", path), workloads, services)
 
 
-def _check_peer(context: CheckContext, policy: InputObject, field: str, peer: Object) -> Diagnostics:
+def _check_peer(
+    context: CheckContext, policy: InputObject, field: str, peer: Object, matches_namespace: Callable[[Selector], bool]
+) -> Diagnostics:
     """Policies often admit clients that do not exist yet, so only a sign of a mistake makes it a warning."""
     namespace, selector = policy.namespace, pod_selector(peer.get("podSelector"))
     if peer.get("namespaceSelector") is not None:
         namespaces = pod_selector(peer["namespaceSelector"])
-        if namespaces and context.is_complete("Namespace") and not _matching_namespaces(context, namespaces):
+        if namespaces and context.is_complete("Namespace") and not matches_namespace(namespaces):
             named = [value for each in namespaces for value in each.values if context.exists("Namespace", "", value)]
             message = f"no namespace matches {selector_text(namespaces)}, so this peer allows nothing"
             fix = f"select {NAMESPACE_NAME}: {named[0]}" if named else "correct the selector, or label the namespace"
@@ -64,9 +72,9 @@ def _check_peer(context: CheckContext, policy: InputObject, field: str, peer: Ob
         yield Diagnostic(policy, DEAD, f"{field}.podSelector", message, fix, note)
 
 
-def _matching_namespaces(context: CheckContext, selector: Selector) -> list[str]:
+def _matches_namespace(context: CheckContext, selector: Selector) -> bool:
     names = {name for _scope, name in context.after_apply("Namespace")}.union(context.pods.namespaces)
-    return [name for name in sorted(names) if selects(selector, context.namespace_labels(name))]
+    return any(selects(selector, context.namespace_labels(name)) for name in names)
 
 
 def _other_namespace(context: CheckContext, selector: Selector) -> Optional[str]:
@@ -89,10 +97,15 @@ def _destinations(context: CheckContext, policy: InputObject, direction: str, ru
 
 
 def _check_ports(
-    context: CheckContext, policy: InputObject, path: str, rule: Object, workloads: list[Workload]
+    policy: InputObject,
+    entries: Sequence[tuple[str, Object]],
+    workloads: list[Workload],
+    services: dict[Workload, list[InputObject]],
 ) -> Diagnostics:
-    entries = indexed(rule, "ports", path) if workloads else ()
-    declared = {port for each in workloads for port in declared_ports(each.spec)} if entries else set()
+    if not (entries and workloads):
+        return
+    own_services = dict.fromkeys(service for each in workloads for service in services.get(each, ()))
+    declared = {port for each in workloads for port in declared_ports(each.spec)}
     unused = [(field, entry) for field, entry in entries if not any(covers(entry, port) for port in declared)]
     for field, entry in unused:
         key, protocol = entry.get("port"), text(entry.get("protocol")) or "TCP"
@@ -100,23 +113,28 @@ def _check_ports(
             message = f"no container of {first_and_more(workloads)} has a {protocol} port named {key}"
             fix, note = "use the name or number of a container port", len(unused) < len(entries)
             yield Diagnostic(policy, DEAD, f"{field}.port", f"{message}, so this entry allows nothing", fix, note)
-        elif forwarded := _forwarded(context, workloads, int_or_default(key), protocol):
+        elif forwarded := _forwarded(own_services, int_or_default(key), protocol):
             service, target = forwarded
             aliases = port_aliases((each.spec for each in workloads), target)
             if aliases and not any(covers(other, port) for _field, other in entries for port in aliases):
                 message = f"{key} is the port of {service}, but a policy sees the port of the pods, {target.key}"
-                yield Diagnostic(policy, DEAD, f"{field}.port", message, f"set port to {target.key}")
+                yield Diagnostic(policy, DEAD, f"{field}.port", message, f"allow port {target.key}")
 
 
-def _forwarded(
-    context: CheckContext, workloads: list[Workload], number: int, protocol: str
-) -> Optional[tuple[InputObject, Port]]:
-    """Return a Service of the workloads that forwards the port to another one, and that port."""
+def _services_by_workload(context: CheckContext) -> dict[Workload, list[InputObject]]:
+    services: dict[Workload, list[InputObject]] = {}
     for service, selector in service_selectors(context):
-        if service.namespace == workloads[0].namespace and any(selects(selector, each.labels) for each in workloads):
-            target = target_port(service.spec, number)
-            if target and target.protocol == protocol and target.key != number:
-                return service, target
+        for workload in context.select(service.namespace, selector):
+            services.setdefault(workload, []).append(service)
+    return services
+
+
+def _forwarded(services: Iterable[InputObject], number: int, protocol: str) -> Optional[tuple[InputObject, Port]]:
+    """Return a Service that forwards the port to another one, and that port."""
+    for service in services:
+        target = target_port(service.spec, number)
+        if target and target.protocol == protocol and target.key != number:
+            return service, target
     return None
 
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ...api.findings import DEAD
 from ..framework.context import CheckContext
@@ -27,15 +27,28 @@ BUILT_IN = frozenset(
 SUPPLIED = ("ConfigMap", "Secret")
 
 
+class Release(NamedTuple):
+    """What can show that a reference was meant for another object of the manifests."""
+
+    used: set[Target]
+    namespaces: dict[tuple[str, str], str]  # by kind and name
+    has_unbound_account: bool
+
+
 def check(context: CheckContext) -> Diagnostics:
     found = [(obj, reference) for obj in context.objects for reference in references(obj)]
     used = {reference.target for _obj, reference in found}
+    release = Release(
+        used,
+        {(obj.kind, obj.name): obj.namespace for obj in context.objects},
+        any(obj.identity not in used for obj in context.of_kind("ServiceAccount", "")),
+    )
     reported = set()
     for obj, reference in found:
         target = reference.target
         if (obj.identity, target) not in reported and not _exists(context, target):
             reported.add((obj.identity, target))
-            if diagnostic := _missing(context, obj, reference, used):
+            if diagnostic := _missing(context, obj, reference, release):
                 yield unless_created(context, diagnostic, target.kind, target.namespace, target.name)
 
 
@@ -48,34 +61,29 @@ def _exists(context: CheckContext, target: Target) -> bool:
     return context.exists(target.kind, target.namespace, target.name, target.group)
 
 
-def _missing(context: CheckContext, obj: InputObject, reference: Reference, used: set[Target]) -> Optional[Diagnostic]:
+def _missing(context: CheckContext, obj: InputObject, reference: Reference, release: Release) -> Optional[Diagnostic]:
     """Without the cluster's objects of the kind, only a sign of a mistake makes it a warning."""
     field, link, target, _value = reference
     _group, kind, namespace, name = target
     certain = context.is_complete(kind) and kind not in SUPPLIED
     hint, fix = "", f"add the {kind}, or correct the name"
     similar = misspelled_name(name, context.names(kind, namespace))
-    elsewhere = [each for each in context.of_kind(kind, target.group) if each.name == name]
+    elsewhere = release.namespaces.get((kind, name))
     if (other := other_scope(target, obj.namespace)) and _exists(context, other):
         hint, fix = f", but {other.kind} {name} exists", f"refer to the kind {other.kind}, or add the {kind}"
-    elif similar and (certain or target._replace(name=similar) not in used):
+    elif similar and (certain or target._replace(name=similar) not in release.used):
         hint = did_you_mean(similar)
-    elif elsewhere and kind not in SUPPLIED:
-        hint, fix = f", but namespace {elsewhere[0].namespace} has one", f"correct the namespace, or add the {kind}"
+    elif elsewhere not in (None, namespace) and kind not in SUPPLIED:
+        hint, fix = f", but namespace {elsewhere} has one", f"correct the namespace, or add the {kind}"
     is_local = namespace and namespace == obj.namespace and (kind not in SUPPLIED or context.names(kind, namespace))
     if not (certain or hint or is_local):
         return None
     message = f"{not_found(kind, namespace, name, certain)}{hint}; without it, {link.effect}"
     # Charts grant rights in advance to accounts that the user or a later release creates.
-    is_early = link.path == "subjects[]" and not _has_unbound_account(context, used)
+    is_early = link.path == "subjects[]" and not release.has_unbound_account
     return Diagnostic(
         obj, link.certainty if certain else DEAD, field, message, fix, not hint and (is_early or not certain)
     )
-
-
-def _has_unbound_account(context: CheckContext, used: set[Target]) -> bool:
-    """Return whether the manifests have an account that no binding names, so a binding may have meant it."""
-    return any(obj.identity not in used for obj in context.of_kind("ServiceAccount", ""))
 
 
 RULE = Rule("reference-missing", scope=RELEASE, check=check)

@@ -76,9 +76,10 @@ def misspelled_label(context: CheckContext, namespace: str, selector: Selector) 
     return False
 
 
-def may_be_intended(context: CheckContext, namespace: str, selector: Selector) -> bool:
-    """Return whether a selector without matches may get some later, and has no likely typing error."""
-    return context.may_match_later(namespace, selector) and not misspelled_label(context, namespace, selector)
+def may_be_intended(context: CheckContext, namespace: str, selector: Selector, is_leftover: bool = False) -> bool:
+    """Return whether a selector without matches may get some later or needs none, and has no likely typing error."""
+    is_harmless = is_leftover or context.may_match_later(namespace, selector)
+    return is_harmless and not misspelled_label(context, namespace, selector)
 
 
 def no_pod_matches(context: CheckContext, namespace: str, selector: Selector, effect: str) -> str:

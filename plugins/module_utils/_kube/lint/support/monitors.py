@@ -10,35 +10,50 @@ from typing import NamedTuple
 
 from ...api.objects import field_at, items, mapping, string_map, text
 from ...api.operators import MONITORING
-from ...api.selectors import Selector, selects
+from ...api.selectors import Selector
 from ...scheduling.cluster.terms import pod_selector
 from ..framework.context import ByName, CheckContext
-from ..framework.objects import InputObject
+from ..framework.label_index import Labeled, LabelIndex
+from ..framework.objects import InputObject, name_of
 
 
 class ServiceMonitor(NamedTuple):
-    """A ServiceMonitor, with all Services of its namespaces and those that it selects."""
+    """A ServiceMonitor, with the namespaces in which it looks and the Services that it selects."""
 
     obj: InputObject
     selector: Selector
     namespaces: list[str]
-    candidates: ByName
     selected: ByName
 
 
 def service_monitors(context: CheckContext) -> Iterator[ServiceMonitor]:
     """Yield the ServiceMonitors of the manifests that have a valid selector."""
-    monitors = context.of_kind("ServiceMonitor", MONITORING)
-    services: dict[str, ByName] = {}
-    for key, service in context.after_apply("Service").items() if monitors else ():
-        services.setdefault(key[0], {})[key] = service
+    if not (monitors := context.of_kind("ServiceMonitor", MONITORING)):
+        return
+    index = service_index(context)
     for monitor in monitors:
         if (selector := pod_selector(monitor.spec.get("selector"))) is not None:
-            namespaces = monitored_namespaces(monitor, services)
-            candidates = {key: each for name in namespaces for key, each in services.get(name, {}).items()}
-            labels = {key: string_map(field_at(each, "metadata.labels")) for key, each in candidates.items()}
-            selected = {key: each for key, each in candidates.items() if selects(selector, labels[key])}
-            yield ServiceMonitor(monitor, selector, namespaces, candidates, selected)
+            namespaces = monitored_namespaces(monitor, index.namespaces)
+            selected = (each for namespace in namespaces for each in index.select(namespace, selector))
+            yield ServiceMonitor(
+                monitor, selector, namespaces, {(each.namespace, name_of(each.value)): each.value for each in selected}
+            )
+
+
+def service_index(context: CheckContext, *paths: str) -> LabelIndex[Labeled]:
+    """Index the Services of the manifests and the cluster by their labels, and by the entries of more fields."""
+    return LabelIndex(
+        Labeled(
+            namespace,
+            {
+                key: value
+                for path in ("metadata.labels", *paths)
+                for key, value in string_map(field_at(service, path)).items()
+            },
+            service,
+        )
+        for (namespace, _name), service in context.after_apply("Service").items()
+    )
 
 
 def monitored_namespaces(monitor: InputObject, everything: Iterable[str]) -> list[str]:

@@ -9,10 +9,9 @@ from collections.abc import Iterable, Iterator
 from typing import Optional
 
 from ...api.objects import items, mapping, mappings, string_map
-from ...api.selectors import EVERYTHING, Selector, selector_from_labels, selects
+from ...api.selectors import Selector, selector_from_labels, selects
 from ..framework.context import CheckContext
 from ..framework.objects import REVISION_KEYS, InputObject, Object, Term, Workload
-from .messages import misspelled_label
 
 
 def affinity_selectors(
@@ -67,14 +66,14 @@ def _service_selector(spec: Object) -> Selector:
     return selector_from_labels(labels) if labels and spec.get("type") != "ExternalName" else None
 
 
-def is_leftover(context: CheckContext, namespace: str, selector: Selector, siblings: Iterable[Selector]) -> bool:
-    """Return whether a selector without matches was meant for no workload, since each matches one of its `siblings`.
+def covered_namespaces(context: CheckContext, selectors: Iterable[tuple[str, Selector]]) -> set[str]:
+    """Return the namespaces in which each long-running workload matches one of their selectors that is not empty.
 
-    Charts often keep the budget or the policy of a part that is turned off.
+    There, a selector without matches is probably left over from a part of a chart that is turned off.
     """
-    covered = {workload for each in siblings if each for workload in context.select(namespace, each)}
-    workloads = [each for each in context.pods.select(namespace, EVERYTHING) if not each.is_job]
-    return bool(workloads) and covered.issuperset(workloads) and not misspelled_label(context, namespace, selector)
+    covered = {workload for namespace, each in selectors if each for workload in context.select(namespace, each)}
+    others = {each.namespace for each in context.workloads if not (each.is_job or each in covered)}
+    return {each.namespace for each in covered} - others
 
 
 def is_empty(selector: Optional[Object]) -> bool:

@@ -15,8 +15,8 @@
       object: ServiceMonitor default/web
       field: spec.selector
       message: >-
-        no known Service has the labels app=web; without one, nothing is scraped; Service web has what is missing in
-        spec.selector, but not in its labels
+        no known Service has the labels app=web; without one, nothing is scraped; Service web has the missing label
+        only in spec.selector
       fix: select the metadata.labels of the Service, and its namespace
 - case: the Service is in another namespace
   input:
@@ -191,5 +191,5 @@
       field: spec.selector
       message: >-
         no known Service has the labels prometheus.io/scrape=true; without one, nothing is scraped; Service web has
-        what is missing in metadata.annotations, but not in its labels
+        the missing label only in metadata.annotations
       fix: select the metadata.labels of the Service, and its namespace

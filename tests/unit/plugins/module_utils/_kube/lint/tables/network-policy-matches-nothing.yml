@@ -114,7 +114,7 @@
       object: NetworkPolicy default/web
       field: spec.ingress[0].ports[0].port
       message: 80 is the port of Service web, but a policy sees the port of the pods, 8080
-      fix: set port to 8080
+      fix: allow port 8080
 - case: the port of the Service in egress
   input:
     - apiVersion: v1
@@ -135,7 +135,7 @@
       object: NetworkPolicy default/web
       field: spec.egress[0].ports[0].port
       message: 80 is the port of Service web, but a policy sees the port of the pods, http
-      fix: set port to http
+      fix: allow port http
 - case: both ports
   input:
     - apiVersion: v1

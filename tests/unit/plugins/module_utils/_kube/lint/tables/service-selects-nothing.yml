@@ -194,3 +194,22 @@
       field: spec.selector
       message: no pod matches operator.prometheus.io/name=other, so the Service has no endpoints
       fix: set spec.selector to labels of the pod template
+- case: the experiment of a Rollout has labels of its own
+  input:
+    - apiVersion: argoproj.io/v1alpha1
+      kind: Rollout
+      metadata: {name: web}
+      spec:
+        selector: {matchLabels: {app: web}}
+        template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: i}]}}
+        strategy: {canary: {steps: [{experiment: {duration: 1h}}]}}
+    - {apiVersion: v1, kind: Service, metadata: {name: preview}, spec: {selector: {app: preview}}}
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: Service default/preview
+      field: spec.selector
+      message: no known pod matches app=preview; without one, the Service has no endpoints
+      fix: set spec.selector to labels of the pod template
