@@ -10,6 +10,7 @@ them. `QUORUM_KUBE_GOLDEN=write` rewrites the file; review the diff.
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -65,7 +66,8 @@ def test_the_findings_of_real_manifests_equal_the_reviewed_list() -> None:
 
 
 def test_no_real_release_has_errors_without_its_cluster() -> None:
-    """Every error in the golden file depends on the nodes that came with the workloads, or on a removed plugin."""
+    """Every error in the golden file depends on the nodes that came with the workloads, or is in an archived volume."""
     sections = [part.split("\n") for part in GOLDEN.read_text(encoding="utf-8").split("# ")]
     errors = [each for title, *lines in sections if " on " not in title for each in lines if each.startswith("error ")]
-    assert [] == [each for each in errors if "examples/_archived/" not in each or "no plugin for volume" not in each]
+    known = r"examples/_archived/.*(no plugin for volume|storageos\.secretName: unknown-field)"
+    assert [] == [each for each in errors if not re.search(known, each)]
