@@ -6,7 +6,7 @@ minor_changes:
   - manifest - a fix for a lack of room is shown only if the release has no new error with it.
   - manifest - count the devices of ResourceSlices for pods with resource claims.
   - manifest - report claims with an access mode or a selector that their driver rejects, and drivers that are not installed.
-  - manifest - warn if a StatefulSet waits for an unready pod, so that it does not roll out the release.
+  - manifest - warn if a StatefulSet waits for an unready pod, or a DaemonSet for unreachable nodes, so that the rollout does not start.
   - >-
     snapshot - also save ResourceClaims, ResourceSlices, Karpenter's NodePools and the node groups of Cluster Autoscaler.
     Update the ClusterRole from ``docs/snapshot.md``.

@@ -67,12 +67,14 @@ def unfinished(api: Client) -> set[str]:
     return {each["metadata"]["namespace"] for each in workloads(api) if not rollout_status(each).done}
 
 
-def settle(api: Client, is_done: Callable[[], bool], quiet_seconds: float = QUIET_SECONDS) -> None:
-    """Start and stop pods until the condition has held, without such an event, for some time."""
+def settle(
+    api: Client, is_done: Callable[[], bool], quiet_seconds: float = QUIET_SECONDS, dead_node: str = "none"
+) -> None:
+    """Start and stop the pods of live nodes until the condition has held, without such an event, for some time."""
     started = changed = time.monotonic()
     ready = {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
     while time.monotonic() - started < TIMEOUT_SECONDS:
-        for pod in api.list("Pod", fieldSelector="spec.nodeName!="):
+        for pod in api.list("Pod", fieldSelector=f"spec.nodeName!=,spec.nodeName!={dead_node}"):
             if pod["metadata"].get("deletionTimestamp"):
                 api.delete(pod)
             elif pod["status"]["phase"] == "Pending":

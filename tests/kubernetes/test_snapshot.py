@@ -92,3 +92,23 @@ def test_the_role_in_the_documentation_is_enough_and_only_reads(plane: ControlPl
     assert [] == saved.warnings
     assert snapshot_writer.write_snapshot(admin, io.BytesIO()).counts.keys() == saved.counts.keys()
     assert {"list"} == {verb for rule in documented_role()["rules"] for verb in rule["verbs"]}
+
+
+def test_only_the_node_groups_are_read_from_config_maps(plane: ControlPlane) -> None:
+    status = (
+        "nodeGroups:\n- name: main\n  health:\n    cloudProviderTarget: 2\n    maxSize: 5\n  error: battery-staple\n"
+    )
+    for name in ("cluster-autoscaler-status", "other"):
+        metadata = {"name": name, "namespace": "kube-system"}
+        must(
+            plane.client.create(
+                {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"status": status}}
+            )
+        )
+    file = io.BytesIO()
+
+    counts = snapshot_writer.write_snapshot(kube_api.ClusterAccess.from_params(access(plane)), file).counts
+
+    assert (1, None) == (counts["NodeGroup"], counts.get("ConfigMap"))
+    assert b'"maxSize":5,"metadata":{"name":"main"},"size":2' in file.getvalue()
+    assert b"battery-staple" not in file.getvalue()

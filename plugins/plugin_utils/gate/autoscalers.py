@@ -17,7 +17,7 @@ from ...module_utils._kube.scheduling.scaling.cluster_autoscaler import ClusterA
 from ...module_utils._kube.scheduling.scaling.karpenter import KIND, Karpenter, node_pools
 from ...module_utils._kube.scheduling.scaling.new_nodes import Demand, Offer
 from ..policy.model import NEEDS_NEW_NODE
-from .findings import LACK_OF_ROOM, MISSING_NODES
+from .findings import LACK_OF_ROOM, MISSING_NODES, NO_NODE
 from .request import Request
 from .trials import Check, demand_of, node_models, with_cluster_objects
 
@@ -113,7 +113,8 @@ def _waiting(workload: WorkloadReport, offers: Sequence[Offer]) -> WorkloadRepor
 
 
 def _with_refusals(finding: Finding, offers: Sequence[Offer]) -> Finding:
-    if finding.rule not in LACK_OF_ROOM or not offers or any(each.objects for each in offers):
+    is_pending = finding.rule in LACK_OF_ROOM and (finding.rule != "rollout-stuck" or NO_NODE in finding.message)
+    if not is_pending or not offers or any(each.objects for each in offers):
         return finding
     reasons = [f"{each.pool} {each.refusal}" for each in offers[:MAX_NAMED_POOLS]]
     more = f"; {len(offers) - MAX_NAMED_POOLS} more pools cannot either" if len(offers) > MAX_NAMED_POOLS else ""

@@ -6,15 +6,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from math import ceil
 
 from ...module_utils._kube.api.findings import Finding, Subject
 from ...module_utils._kube.api.objects import HOSTNAME
 from ...module_utils._kube.lint.support.messages import plural
 from ...module_utils._kube.results.gate import GateResult
-from ...module_utils._kube.scheduling.scaling.new_nodes import MAX_NEW_NODES, Demand, Model, NodeModels
-from ...module_utils._kube.scheduling.scaling.node_kinds import describe, models_for
+from ...module_utils._kube.scheduling.scaling.new_nodes import Demand, Model, NodeModels
+from ...module_utils._kube.scheduling.scaling.node_kinds import describe, models_for, share_of_node
 from .request import Request
 from .trials import Trials, with_cluster_objects
+
+MAX_NODES = 5000  # what Kubernetes supports
 
 Counts = tuple[int, ...]  # of each model
 Shortage = tuple[Subject, str]  # an object, and the rule that finds no room for its pods
@@ -52,7 +55,7 @@ class CapacityPlanner:
         return {shortage: fix for kinds, members in groups for shortage, fix in self._plan([*kinds], members).items()}
 
     def _plan(self, kinds: Sequence[Model], demands: Mapping[Subject, Demand]) -> dict[Shortage, str]:
-        """Double the numbers until they are enough, and then lower each by bisection.
+        """Double an estimate until it is enough, and then lower the number of each kind as far as possible.
 
         The result is always one that was checked. It has more nodes than necessary if the trials run out.
         """
@@ -71,7 +74,16 @@ class CapacityPlanner:
                 harmful.update([counts] if trial and self._trials.adds_errors(trial) else [])
             return left[counts]
 
-        most, count = min(sum(each.pods for each in demands.values()) + self._lost_nodes, MAX_NEW_NODES), 1
+        shares = (
+            min(share_of_node(self._models, kind, each) for kind in kinds) * each.pending for each in demands.values()
+        )
+        most, count = (
+            min(sum(each.pods for each in demands.values()) + self._lost_nodes, MAX_NODES),
+            ceil(round(sum(shares), 6)),
+        )
+        if count > MAX_NODES:
+            return {}
+        count = max(1, ceil(count / len(kinds)))
         while shortages((count,) * len(kinds)) and count < most:
             count = min(2 * count, most)
         counts = min(left, key=lambda each: (len(left[each] & own), len(left[each])))
@@ -95,13 +107,14 @@ class CapacityPlanner:
 
 def _fewest(counts: Counts, index: int, is_enough: Callable[[Counts], bool]) -> Counts:
     """Return the counts with the lowest sufficient one at the index."""
-    too_few = -1
+    too_few, start = -1, counts
     while counts[index] - too_few > 1:
-        fewer = (*counts[:index], (counts[index] + too_few) // 2, *counts[index + 1 :])
+        count = counts[index] - 1 if counts is start else (counts[index] + too_few) // 2  # The estimate is often right.
+        fewer = (*counts[:index], count, *counts[index + 1 :])
         if is_enough(fewer):
             counts = fewer
         else:
-            too_few = fewer[index]
+            too_few = count
     return counts
 
 

@@ -20,6 +20,7 @@ from ..policy.model import POLICY_PREFIX
 # What these plugins reject does not depend on the other pods in the cluster.
 _NODE_SELECTION_PLUGINS = {"NodeAffinity", "NodeName"}
 MAX_NAMED_PODS = 5
+NO_NODE = "nodes are available"  # in the message of the scheduler
 
 LACK_OF_ROOM = {
     "autoscaler-exceeds-domains": "at maxReplicas, some pods need",
@@ -40,7 +41,7 @@ MISSING_NODES = frozenset(
 def lacks_room(finding: Finding) -> bool:
     """Return whether a finding says that a simulation, also one for the policy, found no node for a pod."""
     if finding.rule.startswith(POLICY_PREFIX):
-        return "nodes are available" in finding.message and not finding.is_waived
+        return NO_NODE in finding.message and not finding.is_waived
     return finding.rule in _SIMULATED and not finding.is_waived
 
 

@@ -21,7 +21,7 @@ from .request import Request
 Check = Callable[[Request], GateResult]
 
 # The work of a trial grows with the objects and pods. These limits keep the time for large inputs in proportion.
-MIN_TRIALS, MAX_TRIALS, MAX_WORK = 4, 64, 40_000
+MIN_TRIALS, MAX_TRIALS, MAX_WORK = 3, 64, 40_000
 
 
 class Trials:

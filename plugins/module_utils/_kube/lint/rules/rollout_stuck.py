@@ -26,6 +26,9 @@ def check(context: CheckContext) -> Diagnostics:
             # An error would keep the corrected template from being applied, which must come first.
             delete = f"kubectl delete pod -n {workload.namespace} {' '.join(rollout.unready_pods)}"
             fix = f"if this release corrects the cause, apply it and then run: {delete}"
+            if workload.kind == "DaemonSet":
+                budget = f"spec.updateStrategy.rollingUpdate.maxUnavailable to {len(rollout.unready_pods) + 1}"
+                fix = f"repair or remove the unreachable nodes; or, while they are down, set {budget}"
             yield Diagnostic(workload, FRAGILE, "spec.template", f"the rollout does not start: {rollout.message}", fix)
         elif workload and rollout.stuck:
             if rollout.stuck == BEFORE:

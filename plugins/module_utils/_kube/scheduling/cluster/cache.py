@@ -167,6 +167,13 @@ class Cluster(NodeIndex):
         return self._group_ids.setdefault(state, len(self._group_ids))
 
     @cached_property
+    def lacking_drivers(self) -> dict[str, NodeSet]:
+        """For each CSI driver that runs on some node, the nodes whose CSINode does not list it."""
+        nodes = self.storage.limits
+        drivers = {driver for own in nodes.values() for driver in own}
+        return {driver: self.with_names(name for name in nodes if driver not in nodes[name]) for driver in drivers}
+
+    @cached_property
     def devices(self) -> Devices:
         return Devices(self.snapshot, self)
 

@@ -20,7 +20,10 @@ class Driver(NamedTuple):
     topology: str = ""
     rejected_modes: frozenset[str] = frozenset()  # for volumeMode Filesystem
     is_configurable: bool = False  # Settings that the gate cannot see enable the rejected modes.
+    has_block_mode: bool = True
 
+
+_SHARED = Driver(has_block_mode=False)
 
 _DRIVERS = {
     "block.csi.vultr.com": Driver("", _NO_WRITERS),
@@ -33,23 +36,24 @@ _DRIVERS = {
     "driver.longhorn.io": Driver(),
     "ebs.csi.aws.com": Driver(ZONE, _NO_SHARING),
     "ebs.csi.eks.amazonaws.com": Driver(ZONE, _NO_SHARING),
-    "efs.csi.aws.com": Driver(),
-    "file.csi.azure.com": Driver(),
-    "filestore.csi.storage.gke.io": Driver(),
+    "efs.csi.aws.com": _SHARED,
+    "file.csi.azure.com": _SHARED,
+    "filestore.csi.storage.gke.io": _SHARED,
+    "k8s.io/minikube-hostpath": _SHARED,
     "linodebs.csi.linode.com": Driver("", _NO_SHARING),
     "local.csi.openebs.io": Driver(HOSTNAME, _NO_WRITERS),
-    "nasplugin.csi.alibabacloud.com": Driver(),
-    "nfs.csi.k8s.io": Driver(),
+    "nasplugin.csi.alibabacloud.com": _SHARED,
+    "nfs.csi.k8s.io": _SHARED,
     "openebs.io/local": Driver(HOSTNAME, _NO_SHARING),
     "pd.csi.storage.gke.io": Driver(ZONE, _NO_WRITERS),
-    "rancher.io/local-path": Driver(HOSTNAME, _NO_SHARING, is_configurable=True),
-    "smb.csi.k8s.io": Driver(),
+    "rancher.io/local-path": Driver(HOSTNAME, _NO_SHARING, is_configurable=True, has_block_mode=False),
+    "smb.csi.k8s.io": _SHARED,
     "topolvm.io": Driver(HOSTNAME, _NO_SHARING),
 }
 # Rook prefixes its namespace, and the NFS provisioner's chart the name of its release.
 _SUFFIXES = {
-    "cephfs.csi.ceph.com": Driver(),
-    "nfs-subdir-external-provisioner": Driver(),
+    "cephfs.csi.ceph.com": _SHARED,
+    "nfs-subdir-external-provisioner": _SHARED,
     "rbd.csi.ceph.com": Driver("", _NO_WRITERS),
 }
 MIGRATED = {

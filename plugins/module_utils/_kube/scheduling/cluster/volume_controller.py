@@ -56,6 +56,9 @@ def driver_failure(storage: Storage, claim: Claim) -> Optional[BindingFailure]:
     if not is_registered and storage.snapshot.is_complete("CSIDriver") and storage.snapshot.is_complete("CSINode"):
         cause = f"StorageClass {claim.storage_class} needs the CSI driver {name}, which is not installed"
         failure = BindingFailure(cause, f"install the driver {name}, or set storageClassName to another class")
+    elif claim.volume_mode == "Block" and not driver.has_block_mode:
+        cause = f"{name} (StorageClass {claim.storage_class}) provisions no volume with the volumeMode Block"
+        failure = BindingFailure(cause, "set storageClassName to a class of block devices")
     elif claim.selector != EVERYTHING and "/" not in name and storage.snapshot.is_complete(VOLUME):
         cause = "no available volume matches its selector, and a CSI driver provisions none for a claim with one"
         failure = BindingFailure(cause, "add a matching PersistentVolume, or remove spec.selector from the claim")

@@ -5,7 +5,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from ...kubelet.admission import EVICTED, Rejection
+from ..cluster.drivers import known_driver
 from ..cluster.node_set import NodeSet, union
 from ..cluster.storage import Claim, Storage
 from ..cluster.volume_binder import reachable_nodes
@@ -23,6 +26,7 @@ def check_startup(cycle: CycleState, fit: FitResult) -> FitResult:
     if cycle.profile.is_kubelet:
         statuses += _mount_failures(cycle)
     nodes, storage = fit.feasible | fit.unknown, cycle.cluster.storage
+    statuses += _missing_drivers(cycle)
     for claim in storage.delayed_claims(cycle.pod_info):
         if failure := driver_failure(storage, claim):
             statuses.append(Status(f"claim {claim.name} never binds: {failure.cause}", nodes))
@@ -44,6 +48,16 @@ def kubelet_rejections(cycle: CycleState) -> dict[Rejection, NodeSet]:
 def waits_for_scheduler(storage: Storage, claim: Claim) -> bool:
     """Return whether a claim binds only after the scheduler has selected a node for a pod that uses it."""
     return storage.is_delayed(claim) and claim.selected_node is None
+
+
+def _missing_drivers(cycle: CycleState) -> Iterator[Status]:
+    """Find the nodes without a well-known CSI driver that other nodes have. By default, the scheduler ignores that."""
+    cluster, storage = cycle.cluster, cycle.cluster.storage
+    for claim in storage.claims_of(cycle.pod_info):
+        volume = storage.volumes.get(claim.volume)
+        name = volume.driver if volume else storage.provisioner(claim)
+        if known_driver(name) and (lacking := cluster.lacking_drivers.get(name)):
+            yield Status(f"the CSI driver {name} of claim {claim.name} does not run on the node", lacking)
 
 
 def _mount_failures(cycle: CycleState) -> list[Status]:

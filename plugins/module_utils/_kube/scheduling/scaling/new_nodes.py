@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import Any, NamedTuple
 
 from ...api.objects import HOSTNAME, Object, field_at, mapping, mappings, text
@@ -19,6 +20,7 @@ from ..cluster.node_set import NodeSet, node_numbers, node_set
 from ..cluster.owners import owners_of
 from ..cluster.pod import PodInfo, is_terminal
 from ..cluster.snapshot import Snapshot, namespaced_name
+from ..cluster.storage import Storage
 from ..framework import CycleState, Profile
 from ..results.details import format_amount
 
@@ -80,6 +82,15 @@ class NodeModels:
         daemon_pods = (each for each in snapshot.of("Pod") if _is_daemon_pod(each))
         for each in (*daemon_pods, *snapshot.of("ResourceSlice")):
             self._attached.setdefault(text(field_at(each, "spec.nodeName")), []).append(each)
+
+    @cached_property
+    def zones(self) -> list[str]:
+        """The zones of the nodes and volumes, padded to the three that most regions have."""
+        volumes = Storage(self.snapshot).volumes.values()
+        required = (each for volume in volumes for term in volume.affinity or () for each in term.expressions)
+        named = (value for each in required if each.key.endswith("/zone") for value in each.values)
+        zones = list(dict.fromkeys([*self.cluster.domains(ZONE), *named]))
+        return zones + [f"zone-{number}" for number in range(len(zones), 3)]
 
     def cycle(self, pod_info: PodInfo) -> CycleState:
         """Return the state that shows which nodes the pod selects and tolerates."""

@@ -43,6 +43,18 @@ def models_for(models: NodeModels, demand: Demand, more_keys: Sequence[str] = ()
     return [Model(name, tuple(_lacking(models, name, labels)), needed) for name in names]
 
 
+def share_of_node(models: NodeModels, model: Model, demand: Demand) -> float:
+    """Estimate the part of a new node that one pod takes, from 0 to 1."""
+    number, pod = models.cluster.number[model.node], demand.pod_info
+    if pod.ports or any(term.topology_key == HOSTNAME for term in pod.anti_affinity):
+        return 1
+    room, overhead = {**models.cluster.nodes[number].allocatable, **dict(model.allocatable)}, models.overhead(number)
+    counts = (
+        (room.get(name, 0) - overhead[name]) // amount for name, amount in {**pod.requests, "pods": 1}.items() if amount
+    )
+    return 1 / max(1, min(counts))
+
+
 def required_labels(pod_info: PodInfo) -> dict[str, str]:
     """Return labels that satisfy the nodeSelector and the first required node affinity term."""
     expressions = pod_info.required_nodes[0].expressions if pod_info.required_nodes else ()
@@ -54,7 +66,8 @@ def describe(models: NodeModels, model: Model, count: int, keys: Iterable[str] =
     """Return a phrase such as "2 nodes like n1 (8 CPUs, 31.2Gi allocatable)". It shows the labels `keys`."""
     node = models.cluster.nodes[models.cluster.number[model.node]]
     cpus, memory = node.allocatable.get(CPU, 0) / 1000, node.allocatable.get(MEMORY, 0) / GIBIBYTE
-    facts = [f"{cpus:g} CPU{'' if cpus == 1 else 's'} and {round(memory, 1):g}Gi allocatable"]
+    size = f"{cpus:g} CPU{'' if cpus == 1 else 's'}" + (f" and {round(memory, 1):g}Gi" if memory else "")
+    facts = [f"{size} allocatable"]
     facts += [f"{key}={node.labels[key]}" for key in keys if key in node.labels and key not in dict(model.labels)]
     changes = [f"the label {key}={value}" for key, value in model.labels]
     if amounts := ", ".join(f"{format_amount(name, amount)} {name}" for name, amount in model.allocatable):

@@ -142,6 +142,7 @@ def _values(models: NodeModels, key: str, requirements: Sequence[Requirement], i
     below = [str(bound - 1) for operator, bound in bounds if operator == "Lt"]
     above = [str(max(bound + 1, 1 << 30)) for operator, bound in bounds if operator == "Gt"]
     seen = [] if any(part in key for part in _MACHINE_LABELS) else list(models.cluster.domains(key))
+    seen = models.zones if key == ZONE else seen
     candidates = sorted(dict.fromkeys([*named, *below, *above, *seen]), key=lambda value: -(parse_int64(value) or 0))
     for values in (candidates, [ANY]) if is_settable else ():
         if matching := [value for value in values if all(each.matches({key: value}) for each in requirements)]:

@@ -11,10 +11,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import nullcontext
 
+from ...api.objects import field_at, text
 from ...api.workloads import JOB_KINDS, PodTemplateRef, WorkloadKey
 from ..cluster.node_set import node_set
 from ..cluster.pod import Pod
+from ..cluster.snapshot import namespaced_name
 from ..cluster.updates import Updates, hook_events, runs_apart, runs_before_update
+from ..framework import UNREACHABLE
 from ..results.scheduler import Scheduler, SchedulingResult
 from .rollouts import DURING, Rollout, RolloutResult, rolls_out
 from .sequence import Simulation
@@ -66,7 +69,28 @@ class Release:
                     for pod, number in old_pods:
                         self._restore(pod, number)
                     result = Rollout(self._scheduler, template, old_pods).run()
-                yield _waiting(result, unready) if unready and (result.is_unknown or not result.stuck) else result
+                yield result if result.stuck and not result.is_unknown else self._with_old_pods(result, unready)
+
+    def _with_old_pods(self, result: RolloutResult, unready: Mapping[str, str]) -> RolloutResult:
+        """Return the rollout as stuck if its controller waits for old pods that are `unready` or on dead nodes."""
+        stranded = self._stranded_pods(result.template) if result.template.kind == "DaemonSet" else []
+        if unready:
+            pods = ", ".join(f"{name} ({state})" for name, state in unready.items())
+            message = f"with OrderedReady, the controller replaces no pod before all are ready, and it waits for {pods}"
+        elif not result.limits.surge and len(stranded) >= max(result.limits.unavailable, 1):
+            count = f"{len(stranded)} of its pods, such as {stranded[0]}," if stranded[1:] else f"its pod {stranded[0]}"
+            message = f"maxUnavailable is {result.limits.unavailable}, and {count} cannot stop on an unreachable node"
+        else:
+            return result
+        waits_for = list(unready or stranded)
+        return result._replace(updated=0, stuck=DURING, message=message, is_unknown=False, unready_pods=waits_for)
+
+    def _stranded_pods(self, template: PodTemplateRef) -> list[str]:
+        """Return the pods of a changing DaemonSet that stay unavailable (daemon/update.go rollingUpdate)."""
+        cluster = self._cluster
+        dead = {node.name for node in cluster.nodes if any(taint.key == UNREACHABLE.key for taint in node.taints)}
+        pods = cluster.snapshot.replaced.get(template.key, ()) if dead and self._updates.changes_pods(template) else ()
+        return [namespaced_name(pod)[1] for pod in pods if text(field_at(pod, "spec.nodeName")) in dead]
 
     def stays_on_cordoned_node(self, template: PodTemplateRef) -> bool:
         """Return whether all replicas run and look unchanged, while a cordon would keep one from being replaced."""
@@ -135,12 +159,6 @@ class Release:
             if all(cluster.free(resource).amounts[number] >= 0 for resource in pod.pod_info.requests):
                 break
             cluster.remove(other, number)
-
-
-def _waiting(result: RolloutResult, unready: Mapping[str, str]) -> RolloutResult:
-    pods = ", ".join(f"{name} ({state})" for name, state in unready.items())
-    message = f"with OrderedReady, the controller replaces no pod before all are ready, and it waits for {pods}"
-    return result._replace(updated=0, stuck=DURING, message=message, is_unknown=False, unready_pods=list(unready))
 
 
 def _leaves_no_pods(template: PodTemplateRef) -> bool:

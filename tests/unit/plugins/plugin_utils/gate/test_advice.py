@@ -20,7 +20,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gate.update
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import run_default
 
 ZONE, ROLE = "topology.kubernetes.io/zone", "node-role.kubernetes.io/control-plane"
-LIKE = "like n1 (4 CPUs and 0Gi allocatable)"
+LIKE = "like n1 (4 CPUs allocatable)"
 APART = {
     "affinity": {
         "podAntiAffinity": {
@@ -97,10 +97,7 @@ def test_a_new_node_also_runs_the_daemon_sets():
 def test_nodes_are_added_to_the_zone_that_lacks_them():
     cluster = [node("n1", **{ZONE: "a"}), node("n2", **{ZONE: "a"}), node("n3", **{ZONE: "b"})]
 
-    assert (
-        f"add 1 node like n3 (4 CPUs and 0Gi allocatable, {ZONE}=b)"
-        == fixes([app(4, "3", pod=spread(ZONE))], cluster)[0]
-    )
+    assert f"add 1 node like n3 (4 CPUs allocatable, {ZONE}=b)" == fixes([app(4, "3", pod=spread(ZONE))], cluster)[0]
 
 
 def test_the_loss_of_a_zone_needs_nodes_in_the_others():
@@ -202,6 +199,7 @@ def test_the_policy_gets_the_number_of_nodes():
 
 
 def test_only_tried_fixes_are_shown_when_the_trials_run_out(monkeypatch):
-    monkeypatch.setattr(trials, "MAX_TRIALS", 3)
+    assert 2 == len(fixes([app(cpu="6")], workers(1)))
+    monkeypatch.setattr(trials, "MAX_TRIALS", 0)
 
-    assert [f"add 4 nodes {LIKE}"] == fixes([app(4, "4")], workers(1))
+    assert ["remove other pods, or add capacity"] == fixes([app(cpu="6")], workers(1))
