@@ -1,11 +1,13 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The three speed goals of the gate, measured as a user gets it: installed with pip, and one process per run."""
+"""The speed goals of the gate, measured as a user gets it: installed with pip, and one process per run."""
 
 from __future__ import annotations
 
+import json
 import os
+import shlex
 import shutil
 import statistics
 import subprocess
@@ -13,6 +15,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
+from ansible_collections.quorum.kube.plugins.plugin_utils.releases.discovery import MAX_BUILDS_AT_ONCE
 from ansible_collections.quorum.kube.tests.bench.bench_validation import ROUNDS, files_of, ratio
 from ansible_collections.quorum.kube.tests.bench.process_cost import Cost, cost_of
 from ansible_collections.quorum.kube.tests.kubernetes.corpus import CORPUS
@@ -24,6 +27,13 @@ import contextlib, sys, yaml
 for path in sys.argv[1:]:
     with open(path, "rb") as file, contextlib.suppress(yaml.YAMLError, UnicodeDecodeError):
         list(yaml.load_all(file, yaml.CSafeLoader))
+"""
+APPLICATIONS = 15
+FLUX = """---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: %s}
+spec: {path: %s, sourceRef: {kind: GitRepository, name: flux-system}}
 """
 PLAY = "[{hosts: localhost, gather_facts: false, tasks: [%s]}]"
 
@@ -38,6 +48,7 @@ def check_goals(scratch: Path) -> bool:
     pairs = [(_run(baseline).wall, _run(command, "gate: accepted").wall) for _round in range(5 * ROUNDS)]
     print("one manifest, against `import yaml`")
     good = _show("kubectl-gate, wall", pairs, 6)
+    good &= _measure_repository(scratch)
 
     for file in KOPS.glob("tests/integration/update_cluster/*/data/*-addons-*_content"):
         if not file.name.endswith("bootstrap_content"):  # An index of the add-ons, not a manifest.
@@ -51,6 +62,42 @@ def check_goals(scratch: Path) -> bool:
     if CORPUS.is_dir():  # Less text and more workloads, so that the start and the checks weigh more.
         _measure_large(scratch, CORPUS, None, None)
     return good
+
+
+def _measure_repository(scratch: Path) -> bool:
+    """Compare a repository of charts, overlays and Flux Kustomizations with its builds, one after another."""
+    programs = subprocess.check_output([ROOT / "tests/assets/fetch", "helm", "kustomize"], text=True).splitlines()
+    os.environ["PATH"] = os.pathsep.join([*programs, os.environ["PATH"]])
+    builds = _write_repository(scratch / "repository")
+    expected = f"{len(builds) + 1} releases: {len(builds) + 1} accepted"
+    command = [scratch / "bin/kubectl-gate", "-R", "-f", scratch / "repository"]
+    costs = [(_run(["sh", "-ec", ";".join(builds)]), _run(command, expected)) for _round in range(ROUNDS)]
+    print(f"a repository, against its {len(builds)} calls of helm and kustomize")
+    good = _show("kubectl-gate, wall", [(alone.wall, gate.wall) for alone, gate in costs], 2.5)
+    _show("kubectl-gate, CPU", [(alone.cpu, gate.cpu) for alone, gate in costs], None)
+    # The gate and its builds run at the same time, and none of these processes is larger than the largest.
+    megabytes = max(gate.mebibytes for _alone, gate in costs) * (1 + MAX_BUILDS_AT_ONCE) * 2**20 // 10**6
+    print(
+        f"    {'memory of all processes, at most':<38}{megabytes:6} MB  of 500 MB  {'ok' if megabytes <= 500 else 'TOO MUCH'}"
+    )
+    return good and megabytes <= 500
+
+
+def _write_repository(root: Path) -> list[str]:
+    """Write the files, and return the commands that build the releases."""
+    builds, declarations = [], []
+    for name in (f"app-{number}" for number in range(APPLICATIONS)):
+        base = shutil.copytree(ROOT / "examples/gate/release", root / "apps" / name / "base")
+        (base / "kustomization.yaml").write_text(json.dumps({"resources": sorted(os.listdir(base))}))
+        for stage in ("staging", "production"):
+            (overlay := base.with_name(stage)).mkdir()
+            (overlay / "kustomization.yaml").write_text(f"{{resources: [../base], namespace: {name}-{stage}}}")
+            declarations.append(FLUX % (f"{name}-{stage}", overlay.relative_to(root)))
+            builds.append(shlex.join(["kustomize", "build", str(overlay)]))
+        subprocess.run(["helm", "create", name], cwd=base.parent, check=True, capture_output=True)
+        builds.append(shlex.join(["helm", "template", str(base.with_name(name))]))
+    (root / "flux.yaml").write_text("".join(declarations))
+    return builds
 
 
 def _measure_large(scratch: Path, directory: Path, command_goal: float | None, playbook_goal: float | None) -> bool:

@@ -51,7 +51,7 @@ def run(argv: Sequence[str]) -> int:
     try:
         problems: list[Problem] = []
         options = _options(flags, problems)
-        outcome = run_gate(options, _dry_run(flags), problems=problems, detail=_detail(flags))
+        outcome = run_gate(options, _dry_run(flags), problems=problems, detail=_detail(flags), flags=_FLAGS)
         _write(sys.stderr, "".join(f"warning: {one_line(each)}\n" for each in outcome.warnings))
         _write(sys.stdout, _render(outcome.result, flags))
     except InputError as error:

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+import re
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from enum import Enum, auto
 from functools import partial
@@ -58,10 +59,12 @@ def run_gate(
     check_mode: bool = False,
     problems: Iterable[Problem] = (),
     detail: Detail = Detail.LINES,
+    flags: Mapping[str, str] | None = None,
 ) -> GateRun:
     """Run all steps. Invalid options raise one `InputError`, together with the known `problems`.
 
-    Only `run_k8s` can change a cluster. A report file always gets `Detail.TEXT`.
+    Only `run_k8s` can change a cluster. A report file always gets `Detail.TEXT`. `flags` replace the
+    names of the options in the fixes.
     """
     request = read_request(options, problems)
     create_directories(request.reports)
@@ -71,6 +74,7 @@ def run_gate(
     if run_k8s and options.state != GATED and not result.has_errors:
         result, sent = _apply(request, result, run_k8s, check_mode)
 
+    result = _with_flags(result, flags) if flags else result
     result = _with_excerpts(result, options, Detail.TEXT if request.reports else detail)
     failures = write_reports(request.reports, result)
     parts = [policy_test_counts(result), finding_counts(result.summary()), _describe_changes(result, sent), *failures]
@@ -78,6 +82,17 @@ def run_gate(
     warnings = [*(request.cluster.warnings if request.cluster else ())]
     warnings += (f"the pattern {each} excludes nothing" for each in request.selection.unused_patterns)
     return GateRun(result, changes, failures, "; ".join(filter(None, parts)), warnings)
+
+
+def _with_flags(result: GateResult, flags: Mapping[str, str]) -> GateResult:
+    """A fix that needs an option of the gate says `the option NAME`."""
+
+    def reworded(finding: Finding) -> Finding:
+        fix = re.sub(r"the option (\w+)", lambda match: flags.get(match[1], match[0]), finding.fix)
+        return finding._replace(fix=fix)
+
+    findings = [reworded(each) if "the option " in each.fix else each for each in result.findings]
+    return result._replace(findings=findings)
 
 
 def _with_excerpts(result: GateResult, options: GateOptions, detail: Detail) -> GateResult:

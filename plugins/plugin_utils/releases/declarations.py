@@ -21,10 +21,11 @@ from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.findings import Subject
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, string_map, text
 from ...module_utils._kube.api.urls import without_credentials
+from .application_sets import applications
 from .files import APPLICATION, APPLICATION_SET, CHART_FILE, FLUX_KUSTOMIZATION, HELM_RELEASE, is_below, kind_of
 from .kustomize import kustomization_file
-from .model import Chart, Files, Kustomization, Release, Unavailable, Variables
-from .repository import Repository
+from .model import Chart, Files, Kustomization, Release, Unavailable, UnavailableError, Variables
+from .repository import Repository, read_mapping
 
 Source = Files | Kustomization | Chart | Unavailable
 _OVERRIDES = ("components", "images", "namePrefix", "nameSuffix", "patches")
@@ -59,6 +60,8 @@ class Declaration(NamedTuple):
 def declared_releases(declaration: Declaration) -> Iterator[Release]:
     """Yield the releases of an object of Flux or Argo CD. Other objects have none."""
     kind = kind_of(declaration.document.value)
+    if not declaration.spec.keys() & {"chart", "chartRef", "generators", "source", "sourceRef", "sources"}:
+        return  # A patch.
     if kind == FLUX_KUSTOMIZATION:
         yield _flux_kustomization(declaration)
     elif kind == HELM_RELEASE:
@@ -66,8 +69,7 @@ def declared_releases(declaration: Declaration) -> Iterator[Release]:
     elif kind == APPLICATION:
         yield from _application(declaration)
     elif kind == APPLICATION_SET:
-        reason = "its generators are not run; the directories that it deploys are checked without its settings"
-        yield declaration.release(Unavailable(reason))
+        yield from _application_set(declaration)
 
 
 def _flux_kustomization(declaration: Declaration) -> Release:
@@ -79,20 +81,26 @@ def _flux_kustomization(declaration: Declaration) -> Release:
     if namespace := text(spec.get("targetNamespace")):
         overrides["namespace"] = namespace
     variables = _variables(declaration, mapping(spec["postBuild"])) if spec.get("postBuild") else None
-    return declaration.release(Kustomization(path, overrides, variables), apply_method=FLUX)
+    return declaration.release(Kustomization(path, overrides, variables, reads_any_file=True), apply_method=FLUX)
 
 
 def _flux_path(declaration: Declaration, reference: Object, path: str) -> str | Unavailable:
     kind, name = text(reference.get("kind")), text(reference.get("name"))
-    url = text(field_at(declaration.find(reference), "spec.url"))
+    source = declaration.find(reference)
+    url, path = text(field_at(source, "spec.url")), os.path.normpath(path.lstrip("/"))
     if kind == "ExternalArtifact":
-        for source, original in _artifact_origins(declaration, name, os.path.normpath(path.lstrip("/"))):
-            return _flux_path(declaration, source, original)
+        for origin, original in _artifact_origins(declaration, name, path):
+            return _flux_path(declaration, origin, original)
+    is_own, repository = name == _BOOTSTRAP_SOURCE, declaration.repository
     if kind == "GitRepository":
-        return declaration.repository.locate(path, url, declaration.document, is_own=name == _BOOTSTRAP_SOURCE)
-    return Unavailable(
-        f"its source is remote: {without_credentials(url) or f'{kind} {name}'}" if kind else "it has no source"
-    )
+        branch = "" if is_own else text(field_at(source, "spec.ref.branch"))
+        return repository.locate(path, url, declaration.document, branch, is_own)
+    # A pipeline may publish the repository as an artifact.
+    if kind == "OCIRepository" and is_own and path != os.curdir:
+        found = repository.locate(path, url, declaration.document, is_own=True)
+        if isinstance(found, str):
+            return found
+    return Unavailable(f"its source is remote: {without_credentials(url) or f'{kind} {name}'}")
 
 
 def _artifact_origins(declaration: Declaration, name: str, path: str) -> Iterator[tuple[Object, str]]:
@@ -160,6 +168,20 @@ def _helm_release(declaration: Declaration) -> Release:
     )
 
 
+def _application_set(declaration: Declaration) -> Iterator[Release]:
+    """Without its Applications, a chart that the template names lacks their values."""
+    try:
+        for each in applications(declaration.document, declaration.repository):
+            yield from _application(declaration._replace(document=each))
+    except UnavailableError as error:
+        yield declaration.release(error.source)
+        template = {**declaration.document.value, "spec": field_at(declaration.spec, "template.spec")}
+        for release in _application(declaration._replace(document=declaration.document._replace(value=template))):
+            if isinstance(release.source, Chart):
+                source = Chart(release.source.path, unknown="what the ApplicationSet generates")
+                yield release._replace(source=source, namespace="", create_namespace=False)
+
+
 def _application(declaration: Declaration) -> Iterator[Release]:
     spec = declaration.spec
     options = items(field_at(spec, "syncPolicy.syncOptions"))
@@ -179,13 +201,10 @@ def _argo_source(declaration: Declaration, source: Object, sources: Sequence[Obj
     repository, url = declaration.repository, text(source.get("repoURL"))
     if source.get("chart") or url.startswith("oci://"):
         return Unavailable(f"its source is remote: {without_credentials(url)}")
-    path = (
-        repository.locate(text(source.get("path")), url, declaration.document)
-        if url
-        else Unavailable("it has no source")
-    )
+    path = repository.locate(text(source.get("path")), url, declaration.document, text(source.get("targetRevision")))
     if isinstance(path, Unavailable):
         return path
+    source = _with_overrides(source, path, declaration)
     if "plugin" in source:
         return Unavailable(
             "it needs a plugin of Argo CD, which the gate never runs", "check its output with -f -", path=path
@@ -203,6 +222,16 @@ def _argo_source(declaration: Declaration, source: Object, sources: Sequence[Obj
     return Files(
         path, [os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude")))]
     )
+
+
+def _with_overrides(source: Object, path: str, declaration: Declaration) -> Object:
+    """Apply the files with which a directory changes its own parameters. Argo CD Image Updater writes them."""
+    for name in (".argocd-source.yaml", f".argocd-source-{declaration.subject.name}.yaml"):
+        file = os.path.join(path, name)
+        overrides = read_mapping(file) if declaration.repository.contains(file) else {}
+        tools = overrides.keys() & {"directory", "helm", "kustomize", "plugin"}
+        source = {**source, **{each: {**mapping(source.get(each)), **mapping(overrides[each])} for each in tools}}
+    return source
 
 
 def _argo_chart(declaration: Declaration, path: str, helm: Object, sources: Sequence[Object]) -> Chart:

@@ -15,6 +15,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
+from pathlib import Path
 
 from ...module_utils._kube.api.apply_methods import HELM
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
@@ -22,7 +23,16 @@ from ...module_utils._kube.api.findings import ERROR, Finding, Place, Subject
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, kustomize
 from .declarations import Declaration, declared_releases
-from .files import CHART_FILE, DECLARATIONS, has_alternatives, is_below, kind_of, parents
+from .files import (
+    CHART_FILE,
+    DECLARATIONS,
+    FLUX_KUSTOMIZATION,
+    TEMPLATE_MARK,
+    has_alternatives,
+    is_below,
+    kind_of,
+    parents,
+)
 from .model import Build, BuildError, Chart, Files, Kustomization, Release, Unavailable, UnavailableError
 from .repository import Repository, absolute, read_mapping
 
@@ -47,10 +57,12 @@ class Discovery:
         self._inputs = {each.path: kustomize.Inputs(each, repository) for each in sources}
         self._kustomize_paths = {path for each in self._inputs.values() for path in each.paths}
         self._online = online
+        self._written = repository.documents(list(repository.files)).documents
+        self._uses_flux = any(kind_of(each.value) == FLUX_KUSTOMIZATION for each in self._written)
 
     def run(self, named: Chart | None) -> list[Build]:
         """Return the builds sorted by name, and record the files that no release uses as skipped."""
-        written = self._declared(self._repository.documents(list(self._repository.files)).documents)
+        written = self._declared(self._written)
         written = [each for each in written if each.source.path]
         targets = {each.source.path for each in written}
         # `flux bootstrap` and an "app of apps" write a release into the directory that it deploys.
@@ -69,6 +81,7 @@ class Discovery:
                 [*filter(self._declares, candidates), *self._declared(self._repository.documents(files).documents)]
             )
         self._build_all(list(self._undeclared()))
+        self._retry_with_values()
         builds = [
             each
             for each in self._builds
@@ -78,6 +91,25 @@ class Discovery:
         return sorted(
             _with_distinct_names([*builds, *self._plain_builds(bool(builds))]), key=lambda each: each.release.name
         )
+
+    def _retry_with_values(self) -> None:
+        """A chart that needs values is checked with each values file beside it, if it builds with any of them."""
+        for build in list(self._builds):
+            release, chart = build.release, build.release.source
+            is_broken = build.failure and build.failure.rule == NOT_BUILT and not release.is_declared
+            if is_broken and isinstance(chart, Chart) and not chart.is_named and chart.path not in self._claimed:
+                count, files = len(self._builds), helm.other_values(chart.path)
+                names = (f"{release.name} with {os.path.relpath(file, chart.path)}" for file in files)
+                self._build_all(
+                    [
+                        release._replace(name=name, source=chart._replace(files=[file]))
+                        for name, file in zip(names, files, strict=True)
+                    ]
+                )
+                if all(each.failure for each in self._builds[count:]):
+                    del self._builds[count:]
+                else:
+                    self._builds.remove(build)
 
     def _deploys_itself(self, release: Release) -> bool:
         file, source = absolute(release.subject.file), release.source
@@ -117,7 +149,8 @@ class Discovery:
             is_part |= self._online and not self._inputs.keys().isdisjoint(parents(path))
             if is_named or not (is_part or path in self._claimed or read_mapping(file).get("kind") == "Component"):
                 subject = Subject("Kustomization", "", "", os.path.basename(path), self._repository.shown(file))
-                yield Release(self._repository.shown(path), subject, Kustomization(path, online=self._online))
+                source = Kustomization(path, reads_any_file=self._uses_flux and not self._online, online=self._online)
+                yield Release(self._repository.shown(path), subject, source)
 
     def _chart(self, chart: Chart) -> Release:
         file = os.path.join(chart.path, CHART_FILE) if os.path.isdir(chart.path) else chart.path
@@ -164,6 +197,7 @@ class Discovery:
             if isinstance(source, Files):
                 return Build(release, self._repository.documents(source.files)), set(source.files)
             if isinstance(source, Chart):
+                paths.update(helm.local_dependencies(source.path))
                 return helm.render(release, source, self._repository, self._cluster), paths
             if isinstance(source, Kustomization):
                 inputs = None if release.is_declared else self._inputs[source.path]
@@ -218,7 +252,15 @@ class Discovery:
             yield Build(release, self._repository.documents(group.files))
 
     def _is_template(self, file: str) -> bool:
-        return any("looks like a template" in entry["message"] for entry in self._repository.files[file].unreadable)
+        """A template may happen to be valid YAML, but then its directory shows what it is."""
+        if not self._repository.files[file].unreadable and "templates" not in self._repository.shown(file).split(
+            os.sep
+        ):
+            return False
+        try:
+            return TEMPLATE_MARK.search(Path(file).read_bytes()) is not None
+        except OSError:
+            return False
 
     def _groups(self, files: Sequence[str], has_others: bool) -> Iterator[Files]:
         """Keep a tree together unless it defines an object twice, or only collects the directories of a repository."""

@@ -11,12 +11,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 from typing import Any
 
+from ...module_utils._input.json_text import parse_json
+from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
-from ...module_utils._kube.api.objects import Object, field_at, mapping, text
+from ...module_utils._kube.api.objects import Object, field_at, items, mapping, text
 from ...module_utils._kube.api.workloads import api_group
 
 CHART_FILE = "Chart.yaml"
 KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+TEMPLATE_MARK = re.compile(rb"\{[{%]|<%")  # of Go, Jinja and ERB
 FLUX_KUSTOMIZATION = "kustomize.toolkit.fluxcd.io", "Kustomization"
 HELM_RELEASE = "helm.toolkit.fluxcd.io", "HelmRelease"
 APPLICATION, APPLICATION_SET = ("argoproj.io", "Application"), ("argoproj.io", "ApplicationSet")
@@ -25,12 +28,10 @@ DECLARATIONS = frozenset([APPLICATION, APPLICATION_SET, FLUX_KUSTOMIZATION, HELM
 
 # The settings of these tools look like objects, but no API server has them.
 _TOOL_GROUPS = re.compile(
-    r"skaffold|(.*\.)?(backstage\.io|config\.k8s\.io|ctlptl\.dev|eksctl\.io|k3d\.io|kpt\.dev|kyverno-cli\.io)"
+    r"skaffold|(.*\.)?(backstage\.io|config\.k8s\.io|ctlptl\.dev|eksctl\.io|k3d\.io|kpt\.dev)"
     r"|(audit|kubeadm)\.k8s\.io|kind\.x-k8s\.io|(chainsaw|cli)\.kyverno\.io|kuttl\.dev|k0sctl\.k0sproject\.io"
 )
-_MANIFEST_KEY = re.compile(
-    rb"""^(?:\{|-)?\s*["']?(apiVersion|kind|metadata)["']?\s*:|[{,]\s*"?(kind)"?:""", re.MULTILINE
-)
+_MANIFEST_KEYS = frozenset(["apiVersion", "kind", "metadata"])
 _SNIFFED_BYTES = 1024 * 1024
 
 
@@ -167,10 +168,14 @@ def _is_broken_manifest(entry: Mapping[str, Any]) -> bool:
             content = file.read(_SNIFFED_BYTES)
     except OSError:
         return True
-    matches = _MANIFEST_KEY.finditer(content)
     is_json = entry["file"].lower().endswith(".json")
-    keys = {each[1] or each[2] for each in matches if is_json or each[2] or not each[0].lstrip(b"\n")[:1].isspace()}
-    if len(keys) > 1:
-        return not (is_json and entry["message"] == "kind is missing" and b"apiVersion" not in keys)
+    if entry["message"].startswith(("kind is", "the document is")):  # It is well-formed.
+        values = [each.value for each in (parse_json if is_json else parse_yaml)(content)]
+        objects = (mapping(each) for value in values for each in (value, *items(value)[:1]))
+        return any(len(_MANIFEST_KEYS & each.keys()) > 1 for each in objects)
+    is_flow = content.lstrip().startswith(b"{") and not content.lstrip().startswith((b"{{", b"{%"))
+    keys = re.findall(rb'(\w+)"?:' if is_flow else rb"(?m)^(\w+):", content)
+    if len(_MANIFEST_KEYS.intersection(map(bytes.decode, keys))) > 1:
+        return True
     is_syntax_error = "(while " in entry["message"] or "not allowed" in entry["message"]
-    return is_syntax_error and not is_json and b"{{" not in content and b"{%" not in content
+    return is_syntax_error and not is_json and not TEMPLATE_MARK.search(content)

@@ -53,6 +53,24 @@ def is_library(chart: str) -> bool:
     return read_mapping(os.path.join(chart, CHART_FILE)).get("type") == "library"
 
 
+def local_dependencies(chart: str) -> list[str]:
+    """Return the directories that a chart names with `file://`."""
+    urls = (
+        text(each.get("repository"))
+        for each in mappings(read_mapping(os.path.join(chart, CHART_FILE)).get("dependencies"))
+    )
+    return [
+        os.path.normpath(os.path.join(chart, url.removeprefix("file://"))) for url in urls if url.startswith("file://")
+    ]
+
+
+def other_values(chart: str) -> list[str]:
+    """Return the values files of a chart besides its defaults, including those for chart-testing in `ci/`."""
+    patterns = ("*values*.y*ml", "ci/*-values.yaml", "values/*.y*ml")
+    files = {each for pattern in patterns for each in Path(chart).glob(pattern)} - {Path(chart, "values.yaml")}
+    return sorted(map(str, files))
+
+
 def template_texts(chart: str) -> Iterator[str]:
     """Yield the text of each template of a chart and of its unpacked subcharts, without following links."""
     for directory, _subdirectories, names in os.walk(chart):

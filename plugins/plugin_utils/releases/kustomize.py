@@ -16,7 +16,6 @@ from typing import Any
 
 from ...module_utils._input.manifests import load
 from ...module_utils._input.yaml_text import parse_yaml
-from ...module_utils._kube.api.apply_methods import FLUX
 from ...module_utils._kube.api.documents import Document, Documents
 from ...module_utils._kube.api.findings import WARNING
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, text
@@ -111,8 +110,8 @@ def build(release: Release, source: Kustomization, inputs: Inputs, repository: R
     """Return the objects, each with the file that defines it. Raise `BuildError` or `UnavailableError`."""
     if inputs.obstacle and not source.online:
         raise UnavailableError(*inputs.obstacle[:3])
-    # Flux lets a kustomization read any file. `Inputs` knows them all, unless plugins name more.
-    unrestricted = release.apply_method == FLUX and inputs.leaves_directory
+    # `Inputs` knows all files, unless a kustomization builds the configuration of a plugin.
+    unrestricted = source.reads_any_file and inputs.leaves_directory
     if unrestricted and inputs.has_plugins:
         raise UnavailableError("its generators or transformers could read files outside the given directories")
     with tempfile.TemporaryDirectory(prefix="kubectl-gate-") as name:
@@ -198,6 +197,7 @@ def _explained(error: BuildError, originals: Mapping[str, str], inputs: Inputs, 
         return UnavailableError("it has a remote source", _ONLINE_FIX)
     *outer, message = _STEP.split(message)
     message = re.sub(r"^(accumulating resources: )?(accumulation err=')?(accumulating resources from )?", "", message)
+    message = re.sub(r"': must build at directory: .*file is not directory$", "", message)
     names = {os.path.basename(copy): path for copy, path in originals.items()}
     message = re.sub(r"[^\s'\"]*?(copy-\d+\.yaml)", lambda match: names.get(match[1], match[0]), message)
     file = kustomization_file(outer[-1]) if outer else ""

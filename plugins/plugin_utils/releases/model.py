@@ -34,6 +34,7 @@ class Kustomization(NamedTuple):
     path: str
     overrides: Object = {}
     variables: Variables | None = None
+    reads_any_file: bool = False  # as in Flux, which lifts the restriction to its own directory
     online: bool = False  # The user has asked for this build, so it may download and read anything.
 
 

@@ -10,7 +10,6 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from functools import cached_property
 from pathlib import Path
 
 from ...module_utils._input.yaml_text import parse_yaml
@@ -22,6 +21,7 @@ from .files import Selection, identity, is_below, parents
 from .model import BuildError, Unavailable
 
 OUTSIDE_FIX = "check a directory that contains both"
+_MAIN_BRANCHES = ("refs/heads/", "refs/heads/HEAD", "refs/heads/main", "refs/heads/master")
 
 
 class Repository:
@@ -84,37 +84,41 @@ class Repository:
         closest = by_closeness[max(by_closeness, default=0)]
         return closest[0] if closest and all(each == closest[0] for each in closest) else None
 
-    def locate(self, path: str, url: str, near: Document, is_own: bool = False) -> str | Unavailable:
-        """Return the directory that a path in the Git repository `url` has here, or why it has none.
+    def locate(self, path: str, url: str, near: Document, branch: str = "", is_own: bool = False) -> str | Unavailable:
+        """Return what a path in the Git repository `url` is here, or why it is not here.
 
         A clone may have any remote, so a path that exists counts as local unless the remotes have other names. The
-        root exists everywhere, so it counts only if the repository `is_own` or has the same name.
+        root exists everywhere, so it counts only if the repository `is_own` or has the same name, on its main branch.
         """
         path, name = os.path.normpath(path.lstrip("/")), _repository_name(url)
-        roots = self.roots(near.file)
-        remotes = {each for root in roots for each in self._remotes(root)}
-        is_own = is_own or name in (remotes or set(map(os.path.basename, roots)))
-        remote = Unavailable(f"its source is remote: {without_credentials(url) or 'another repository'}")
-        if not is_own and (path == os.curdir or (remotes and name)):
-            return remote
-        found = next(filter(os.path.exists, (os.path.normpath(os.path.join(root, path)) for root in roots)), None)
-        if found is None:
-            missing = Unavailable(
-                f"its path {path} does not exist", "correct the path, unless another branch has it", WARNING
-            )
-            return missing if is_own else remote
-        return found if self.contains(found) else Unavailable(f"{path} is outside the given directories", OUTSIDE_FIX)
+        result = Unavailable(f"its source is remote: {without_credentials(url) or 'another repository'}")
+        for root in self._roots(near.file):
+            remotes, found = set(self._remotes(root)), os.path.normpath(os.path.join(root, path))
+            is_same = is_own or name in (remotes or [os.path.basename(root)])
+            is_checked_out = is_same and f"refs/heads/{branch}" in _MAIN_BRANCHES
+            if os.path.exists(found) and (
+                is_checked_out or (path != os.curdir and (is_same or not (remotes and name)))
+            ):
+                return (
+                    found
+                    if self.contains(found)
+                    else Unavailable(f"{path} is outside the given directories", OUTSIDE_FIX)
+                )
+            if is_checked_out:
+                result = Unavailable(f"its path {path} does not exist", "correct the path", WARNING)
+            elif is_same:
+                result = Unavailable(f"its source is the revision {branch}")
+        return result
 
-    def roots(self, file: str) -> list[str]:
-        """Return where the paths of a file's declarations may start: at its Git root, else at a directory above it."""
+    def _roots(self, file: str) -> list[str]:
+        """Return where the paths of a file's declarations may start: at a given directory, or at the Git root."""
         above = list(parents(os.path.abspath(file)))
         git = [each for each in above if os.path.exists(os.path.join(each, ".git"))][:1]
-        inside = [each for each in reversed(above) if any(is_below(each, given) for given in self._directories)]
-        return list(dict.fromkeys([*git, *inside, *(each for each in above if not git and each == self._current)]))
-
-    @cached_property
-    def _current(self) -> str:
-        return os.getcwd()
+        given = [each for each in self._directories if each in above]
+        if git:
+            return list(dict.fromkeys([*git, *(each for each in given if is_below(each, git[0]))]))
+        # An archive of a repository may have been unpacked anywhere in a given directory, or in the current one.
+        return [each for each in reversed(above) if each == os.getcwd() or any(is_below(each, top) for top in given)]
 
     @staticmethod
     def _remotes(root: str) -> Iterator[str]:

@@ -38,7 +38,7 @@ def check(context: CheckContext) -> Diagnostics:
         for field, key in keys.items():
             if _is_restricted(key) and not (context.cluster and context.cluster.having(key)):
                 message = f"kubelets may not set the label {key}, so nodes lack it until an administrator adds it"
-                fix = "label the nodes through the API, for example with quorum.kube.node_labels"
+                fix = "label the nodes through the API, for example with kubectl label"
                 yield Diagnostic(workload, STYLE, field, message, fix)
 
 

@@ -127,3 +127,11 @@ def test_an_offline_check_imports_no_client_and_no_other_format():
     imported = {line.split()[-1] for line in process.stderr.partition("| site\n")[2].splitlines()}
     assert command.__name__ in imported
     assert set() == imported & {"ansible", "jinja2", "jmespath", "kubernetes", "ssl", "subprocess", "xml"}
+
+
+def test_a_fix_names_the_flag_instead_of_the_option(gate):
+    output = gate("-f - -o json", "{apiVersion: example.com/v1, kind: Box, metadata: {name: a}}")[1]
+
+    assert [(True, False)] == [
+        ("--crds" in each["fix"], "option" in each["fix"]) for each in json.loads(output)["findings"]
+    ]

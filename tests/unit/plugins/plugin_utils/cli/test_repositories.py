@@ -113,6 +113,7 @@ def test_plain_directories_are_split_if_they_define_the_same_object(kubectl_gate
         (True, "playbook.yml", "- hosts: all\n  tasks:\n    - k8s:\n        kind: Pod\n        apiVersion: v1"),
         (True, "tsconfig.json", '{\n  // a comment\n  "a": 1,\n}'),
         (True, "helmfile.yaml", "releases:\n{{ range .Values }}\n- name: a\n{{ end }}"),
+        (True, "schema.json", json.dumps({"properties": {"apiVersion": {}, "kind": {}}}, indent=1)),
         (True, "kind.yaml", "{apiVersion: kind.x-k8s.io/v1alpha4, kind: Cluster}"),
         (True, "skaffold.yaml", "{apiVersion: skaffold/v3, kind: Config, metadata: {name: a}}"),
         (True, "values.yaml", "kind: Deployment\na: 1\na: 2"),
@@ -125,6 +126,14 @@ def test_a_file_is_skipped_unless_it_may_be_a_manifest(kubectl_gate, is_skipped,
     result = report(kubectl_gate, "-f m", {"m/web.yaml": WEB, f"m/{name}": content})
 
     assert ([f"m/{name}"] * is_skipped, is_skipped) == (result["skipped_files"], not result["summary"]["errors"])
+
+
+def test_the_templates_of_other_tools_are_named_as_not_checked(kubectl_gate):
+    files = {"role/a.yaml": WEB + "{% endif %}", "role/templates/b.yaml": WEB.replace("web", "'{{ name }}'")}
+
+    found = statuses(kubectl_gate, "-R -f .", {**OVERLAYS, **files})
+
+    assert ["not checked", "not checked"] == [found[name] for name in files]
 
 
 def test_a_named_file_is_never_skipped(kubectl_gate):
@@ -314,6 +323,15 @@ def test_a_declared_chart_gets_its_values(kubectl_gate, expected, declaration):
     assert [(each, "invalid") for each in expected] == [(each.severity, each.rule) for each in found]
 
 
+def test_argo_cd_reads_the_parameters_that_a_directory_overrides(kubectl_gate):
+    files = {
+        "a.yaml": argo("a", "chart"),
+        "chart/.argocd-source-a.yaml": "helm: {parameters: [{name: count, value: '1'}]}",
+    }
+
+    assert "accepted" == statuses(kubectl_gate, "-R -f .", {**CHART, **files})["Application a (chart)"]
+
+
 def test_argo_cd_deploys_the_applications_of_a_chart(kubectl_gate):
     applications = [
         argo("plain", "plain", directory={"exclude": "old.yaml"}),
@@ -367,6 +385,74 @@ def test_a_namespace_may_come_from_the_tool_or_from_another_release(kubectl_gate
     found = findings(kubectl_gate, "-R -f . --snapshot .c/c.yml", files)
 
     assert ["namespace-missing"] * errors == [each.rule for each in found if each.release == "Application a (b)"]
+
+
+def application_set(generator, name, path, **source):
+    source = {"repoURL": "https://example.com/shop.git", "path": path, **source}
+    template = {"metadata": {"name": name}, "spec": {"source": source}}
+    return manifest(
+        "argoproj.io/v1alpha1", "ApplicationSet", "all", spec={"generators": [generator], "template": template}
+    )
+
+
+ENVIRONMENTS = {"list": {"elements": [{"env": "a"}, {"env": "b"}]}}
+
+
+@pytest.mark.parametrize(
+    ("generator", "name"),
+    [
+        (ENVIRONMENTS, "{{env}}"),
+        ({"git": {"directories": [{"path": "env/*"}, {"path": "env/old", "exclude": True}]}}, "{{ .path.basename }}"),
+        ({"git": {"files": [{"path": "env/*/settings.json"}]}}, "{{cluster.name}}"),
+        (
+            {"matrix": {"generators": [ENVIRONMENTS, {"git": {"directories": [{"path": "env/{{.env}}"}]}}]}},
+            "{{index .path.segments 1}}",
+        ),
+    ],
+)
+def test_an_application_set(kubectl_gate, generator, name):
+    files = {
+        **CHART,
+        **{f"env/{each}/settings.json": json.dumps({"cluster": {"name": each}}) for each in "ab"},
+        "env/a/values.yaml": "count: 1",
+        "env/b/values.yaml": "count: -1",
+        "env/old/values.yaml": "",
+        "set.yaml": application_set(generator, name, "chart", helm={"valueFiles": [f"../env/{name}/values.yaml"]}),
+    }
+
+    expected = {".": "accepted", "Application a (chart)": "accepted", "Application b (chart)": "rejected"}
+    assert expected == statuses(kubectl_gate, "-R -f .", files)
+
+
+@pytest.mark.parametrize(("generator", "name"), [({"clusters": {}}, "{{name}}"), (ENVIRONMENTS, "{{ .env | lower }}")])
+def test_the_chart_of_an_unknown_application_set_may_need_its_values(kubectl_gate, generator, name):
+    found = statuses(kubectl_gate, "-R -f .", {**CHART, "set.yaml": application_set(generator, name, "chart")})
+
+    assert {".": "accepted", "ApplicationSet all": "not checked", "ApplicationSet all (chart)": "not checked"} == found
+
+
+def test_a_chart_that_needs_values_gets_those_beside_it(kubectl_gate):
+    files = {**CHART, "chart/values-a.yaml": "count: 1", "chart/ci/b-values.yaml": "count: -1"}
+
+    expected = {"chart with ci/b-values.yaml": "rejected", "chart with values-a.yaml": "accepted"}
+    assert expected == statuses(kubectl_gate, "-R -f .", files)
+
+
+def test_the_root_of_another_branch_is_not_this_directory(kubectl_gate):
+    files = {".git/config": "url = https://example.com/shop", "a.yaml": argo("a", ".", targetRevision="team")}
+
+    assert {".": "accepted", "Application a": "not checked"} == statuses(kubectl_gate, "-R -f .", files)
+
+
+@pytest.mark.parametrize(("name", "release"), [("flux-system", "Kustomization a (prod)"), ("other", "prod")])
+def test_with_flux_a_kustomization_may_read_files_of_other_directories(kubectl_gate, name, release):
+    files = {
+        "a.yaml": flux("a", "prod", sourceRef={"kind": "OCIRepository", "name": name}),
+        "prod/kustomization.yaml": "resources: [../base/web.yaml]",
+        "base/web.yaml": BROKEN,
+    }
+
+    assert [(release, "error", "invalid", "base/web.yaml", 6)] == findings(kubectl_gate, "-R -f .", files)
 
 
 def test_the_crd_of_another_release_applies(kubectl_gate):

@@ -20,13 +20,13 @@
       object: Pod default/web
       field: spec.nodeSelector[node-role.kubernetes.io/worker]
       message: kubelets may not set the label node-role.kubernetes.io/worker, so nodes lack it until an administrator adds it
-      fix: label the nodes through the API, for example with quorum.kube.node_labels
+      fix: label the nodes through the API, for example with kubectl label
     - severity: note
       certainty: style
       object: Pod default/web
       field: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0].matchExpressions[0].key
       message: kubelets may not set the label kubernetes.io/role, so nodes lack it until an administrator adds it
-      fix: label the nodes through the API, for example with quorum.kube.node_labels
+      fix: label the nodes through the API, for example with kubectl label
 - case: kubelet labels, administrator labels, third-party labels, and one that a node has
   input:
     - kind: Pod
