@@ -77,9 +77,8 @@ def _measure_repository(scratch: Path) -> bool:
     _show("kubectl-gate, CPU", [(alone.cpu, gate.cpu) for alone, gate in costs], None)
     # The gate and its builds run at the same time, and none of these processes is larger than the largest.
     megabytes = max(gate.mebibytes for _alone, gate in costs) * (1 + MAX_BUILDS_AT_ONCE) * 2**20 // 10**6
-    print(
-        f"    {'memory of all processes, at most':<38}{megabytes:6} MB  of 500 MB  {'ok' if megabytes <= 500 else 'TOO MUCH'}"
-    )
+    status = "ok" if megabytes <= 500 else "TOO MUCH"
+    print(f"    {'memory of all processes, at most':<38}{megabytes:6} MB  of 500 MB  {status}")
     return good and megabytes <= 500
 
 

@@ -93,7 +93,7 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
     if policy and options.policy_test and not policy.test_cases:
         collector.problems.append(Problem("policy_test", "the policy has no case", "test cases in the policy"))
     cluster = None if options.state == ABSENT else _read_cluster(options, collector)
-    selection = Selection(options.manifests.src, options.listed_directories, options.exclude)
+    selection = Selection(options.manifests.src, options.listed_directories, options.exclude, options.cluster.snapshot)
     manifests, unbuilt, has_releases = collector.collect(
         lambda: _read_manifests(options, cluster, selection), _Manifests()
     )

@@ -22,7 +22,16 @@ from ...module_utils._kube.api.findings import Subject
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, string_map, text
 from ...module_utils._kube.api.urls import without_credentials
 from .application_sets import applications
-from .files import APPLICATION, APPLICATION_SET, CHART_FILE, FLUX_KUSTOMIZATION, HELM_RELEASE, is_below, kind_of
+from .files import (
+    APPLICATION,
+    APPLICATION_SET,
+    CHART_FILE,
+    FLUX_KUSTOMIZATION,
+    HELM_RELEASE,
+    is_below,
+    kind_of,
+    parents,
+)
 from .kustomize import kustomization_file
 from .model import Chart, Files, Kustomization, Release, Unavailable, UnavailableError, Variables
 from .repository import Repository, read_mapping
@@ -95,11 +104,11 @@ def _flux_path(declaration: Declaration, reference: Object, path: str) -> str | 
     if kind == "GitRepository":
         branch = "" if is_own else text(field_at(source, "spec.ref.branch"))
         return repository.locate(path, url, declaration.document, branch, is_own)
-    # A pipeline may publish the repository as an artifact.
+    # A pipeline may publish the repository, or one of its directories, as an artifact.
     if kind == "OCIRepository" and is_own and path != os.curdir:
-        found = repository.locate(path, url, declaration.document, is_own=True)
-        if isinstance(found, str):
-            return found
+        candidates = (os.path.join(each, path) for each in parents(os.path.abspath(declaration.document.file)))
+        for found in (each for each in candidates if repository.contains(each) and os.path.isdir(each)):
+            return os.path.normpath(found)
     return Unavailable(f"its source is remote: {without_credentials(url) or f'{kind} {name}'}")
 
 
@@ -252,7 +261,8 @@ def _argo_chart(declaration: Declaration, path: str, helm: Object, sources: Sequ
     for each in mappings(helm.get("parameters")):
         value = text(each.get("value"))
         value = value if value.startswith("{") else re.sub(r"(?<!\\),", r"\\,", value)
-        arguments.append(f"--set{'-string' if each.get('forceString') else ''}={text(each.get('name'))}={value}")
+        flag = "--set-string" if each.get("forceString") or each.get("forcestring") else "--set"
+        arguments.append(f"{flag}={text(each.get('name'))}={value}")
         unknown += re.findall(r"\$\{?ARGOCD_\w+\}?", value)
     arguments += ["--include-crds=false"] if helm.get("skipCrds") else []
     arguments += ["--skip-schema-validation"] if helm.get("skipSchemaValidation") else []

@@ -214,7 +214,7 @@ class Discovery:
             if isinstance(source, Chart) and source.unknown:
                 return _not_checked(release, Unavailable(f"it does not build without {source.unknown}: {error}")), paths
             return _not_built(release, error), paths
-        except (OSError, RecursionError) as error:
+        except (OSError, RecursionError, ValueError) as error:
             return _not_built(release, BuildError(str(error))), paths
 
     def _plain_files(self) -> list[str]:

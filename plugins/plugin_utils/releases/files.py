@@ -9,12 +9,14 @@ import os
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
+from itertools import takewhile
 from typing import Any
 
 from ...module_utils._input.json_text import parse_json
 from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, text
+from ...module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ...module_utils._kube.api.workloads import api_group
 
 CHART_FILE = "Chart.yaml"
@@ -54,10 +56,13 @@ def parents(path: str) -> Iterator[str]:
 class Selection:
     """The files of the option `src`. Those that it names itself are never skipped, only excluded.
 
-    `listed` are directories whose files the caller has put into `src`.
+    `listed` are directories whose files the caller has put into `src`. `other_inputs` are the paths of other
+    options, such as a cluster snapshot, which a directory of `src` may contain.
     """
 
-    def __init__(self, src: Sequence[str], listed: Sequence[str], exclude: Sequence[str]) -> None:
+    def __init__(
+        self, src: Sequence[str], listed: Sequence[str], exclude: Sequence[str], other_inputs: Iterable[str] = ()
+    ) -> None:
         paths = list(map(os.path.expanduser, src))
         self.directories = [*filter(os.path.isdir, paths), *listed]
         found = set(map(os.path.normpath, listed))
@@ -67,9 +72,13 @@ class Selection:
         self.skipped: list[str] = []
         self.unused_patterns = dict.fromkeys(exclude)
         self._exclude = exclude
+        others = {os.path.abspath(os.path.expanduser(each)) for each in other_inputs}
+        self._other_inputs = others.difference(map(os.path.abspath, paths))
 
     def without_excluded(self, files: Sequence[str]) -> list[str]:
-        """Return the files that no pattern of `exclude` matches."""
+        """Return the files that no pattern of `exclude` matches, and that are not the input of another option."""
+        if self._other_inputs:
+            files = [file for file in files if file in self.named or not self._is_other_input(os.path.abspath(file))]
         return [file for file in files if not self.is_excluded(file)] if self._exclude else list(files)
 
     def without_charts(self, files: Sequence[str]) -> list[str]:
@@ -86,6 +95,10 @@ class Selection:
             files = [file for file in files if charts.isdisjoint(parents(os.path.abspath(file)))]
         self.kustomizations = [file for file in files if os.path.basename(file) in KUSTOMIZATION_FILES]
         return files
+
+    def _is_other_input(self, file: str) -> bool:
+        given = set(map(os.path.abspath, self.directories))
+        return not self._other_inputs.isdisjoint(takewhile(lambda each: each not in given, [file, *parents(file)]))
 
     def is_excluded(self, path: str) -> bool:
         """Return whether a pattern matches the end of the path or of a directory above it, as in `.gitignore`."""
@@ -104,6 +117,7 @@ class Selection:
         """Return the documents without those of files that are no manifests, and record these as skipped."""
         kept = {*self.named, *self.kustomizations, *INLINE_SOURCES}
         kept.update(each.file for each in loaded.documents if _is_manifest(each.value))
+        kept -= {each.file for each in self.found(loaded.documents) if each.value["kind"] == SNAPSHOT_KIND}
         other = {each.file for each in loaded.documents} - kept
         for entry in loaded.unreadable:
             if entry["file"] not in kept and entry["file"] not in other:

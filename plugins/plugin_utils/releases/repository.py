@@ -50,7 +50,7 @@ class Repository:
 
     def contains(self, path: str) -> bool:
         """Return whether a path lies in the given directories, even after following its links."""
-        real = os.path.realpath(path)
+        real = "" if "\0" in path else os.path.realpath(path)
         return real in self._boundary or not self._boundary.isdisjoint(parents(real))
 
     def check_links(self, directory: str) -> None:

@@ -136,6 +136,48 @@ def test_the_templates_of_other_tools_are_named_as_not_checked(kubectl_gate):
     assert ["not checked", "not checked"] == [found[name] for name in files]
 
 
+@pytest.mark.parametrize(("flags", "header"), [("--snapshot cluster", ""), ("", "---\nkind: ClusterSnapshot")])
+def test_a_cluster_snapshot_in_the_repository_is_no_manifest(kubectl_gate, flags, header):
+    assert [] == findings(kubectl_gate, f"-R -f . {flags}", {"web.yaml": WEB, "cluster/a.yaml": CLUSTER + header})
+
+
+def malformed(value):
+    """Yield copies of a value in which one part has another type."""
+    yield from (None, 1, "\0", [[]], {"a": {}})
+    for key in range(len(value)) if isinstance(value, list) else value if isinstance(value, dict) else ():
+        for part in malformed(value[key]):
+            changed = value.copy()
+            changed[key] = part
+            yield changed
+
+
+@pytest.mark.parametrize(
+    "declaration",
+    [
+        flux("a", "prod", components=["b"], postBuild={"substituteFrom": [{"kind": "ConfigMap", "name": "a"}]}),
+        helm_release(chart={"valuesFiles": ["a"]}, valuesFrom=[{"kind": "ConfigMap", "name": "a"}]),
+        argo("a", "chart", helm={"valueFiles": ["/a"], "parameters": [{"name": "a", "value": "b"}], "values": "a"}),
+        argo("a", "prod", kustomize={"images": ["a"], "replicas": [{"name": "a", "count": 1}]}),
+        manifest(
+            "argoproj.io/v1alpha1",
+            "ApplicationSet",
+            "a",
+            spec={
+                "generators": [{"git": {"files": [{"path": "a/*"}]}}],
+                "template": {"spec": {"source": {"path": "a"}}},
+            },
+        ),
+    ],
+    ids=["Kustomization", "HelmRelease", "Application with a chart", "Application", "ApplicationSet"],
+)
+def test_a_malformed_declaration_causes_no_traceback(kubectl_gate, monkeypatch, declaration):
+    value = json.loads(declaration.partition("\n")[0])
+    text = "\n---\n".join(json.dumps({**value, "spec": spec}) for spec in malformed(value["spec"]))
+    monkeypatch.setenv("PATH", "")  # The programs would take most of the time.
+
+    assert statuses(kubectl_gate, "-R -f .", {**OVERLAYS, **CHART, "a.yaml": text})
+
+
 def test_a_named_file_is_never_skipped(kubectl_gate):
     assert 2 == kubectl_gate("-f web.yaml values.yaml", {"web.yaml": WEB, "values.yaml": "a: 1"})[0]
 
