@@ -32,14 +32,15 @@ def check(context: CheckContext) -> Diagnostics:
         target = target_port(spec, port)
         for workload in service_workloads(context, namespace, spec) if target else ():
             aliases = port_aliases([workload.spec], target) if target and workload in policies else set()
-            if not aliases or workload.is_job or workload.spec.get("hostNetwork") or (workload, target) in reported:
+            key = workload, frozenset(aliases)
+            if not aliases or workload.is_job or workload.spec.get("hostNetwork") or key in reported:
                 continue
             rules = [rule for _name, each in policies[workload] for rule in mappings(each.get("ingress"))]
             entries = [mappings(rule.get("ports")) for rule in rules]
             if all(entries) and not any(
                 covers(entry, each) for listed in entries for entry in listed for each in (*aliases, MESH_TUNNEL)
             ):
-                reported.add((workload, target))
+                reported.add(key)
                 cause = f"{POLICY} {policies[workload][0][0]} does not allow port {target} of {workload}"
                 message = f"unless another policy allows them, requests to Service {name} fail: {cause}"
                 fix = f"add an ingress rule for port {target} of the pods"

@@ -116,3 +116,29 @@
       metadata: {name: web}
       spec: {podSelector: {}, ingress: [{from: [{namespaceSelector: {}}]}]}
   expected: []
+- case: one finding for the name and the number of a port
+  input:
+    - apiVersion: monitoring.coreos.com/v1
+      kind: ServiceMonitor
+      metadata: {name: web}
+      spec: {selector: {}, endpoints: [{port: a}, {port: b}]}
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec:
+        selector: {app: web}
+        ports: [{name: a, port: 80, targetPort: 8080}, {name: b, port: 81, targetPort: http}]
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: i, ports: [{name: http, containerPort: 8080}]}]}
+    - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
+  expected:
+    - severity: warning
+      certainty: fragile
+      object: ServiceMonitor default/web
+      field: spec.endpoints[0].port
+      message: >-
+        unless another policy allows them, requests to Service web fail: NetworkPolicy deny does not allow port
+        8080/TCP of Pod web
+      fix: add an ingress rule for port 8080/TCP of the pods
