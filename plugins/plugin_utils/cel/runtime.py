@@ -35,12 +35,12 @@ def evaluate(expression: str, variables: Mapping[str, Any]) -> bool | str:
     Raise `EvaluationError` if it fails in the API server, too, and `NotEvaluatedError` after any other failure.
     The library ends an expression after 10,000 iterations.
     """
-    literals = [name for name, value in variables.items() if _has_literals(value)]
-    source = with_bindings(((name, f"dyn({_source(variables[name])})") for name in literals), expression)
-    _check_strings(source)
     try:
+        literals = [name for name, value in variables.items() if _has_literals(value)]
+        source = with_bindings(((name, f"dyn({_source(variables[name])})") for name in literals), expression)
+        _check_strings(source)
         result = _compile(source).eval(data={name: variables[name] for name in variables if name not in literals})
-    except RuntimeError as error:
+    except RuntimeError as error:  # also RecursionError
         raise NotEvaluatedError(_reason(str(error))) from None
     type_name = result.type().name()
     if type_name not in ("BOOL", "ERROR", "STRING"):

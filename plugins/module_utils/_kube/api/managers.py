@@ -26,7 +26,14 @@ class Manager(NamedTuple):
 
     def owns(self, path: str) -> bool:
         """Return whether it has set a field, or a part of it. The path has no lists."""
-        return field_at(self.fields, ".".join(f"f:{name}" for name in path.split("."))) is not None
+        return self._at(path) is not None
+
+    def owns_item(self, path: str, item: Object) -> bool:
+        """Return whether it has added an item to the list at a path."""
+        return any(_child([item], key)[1] is not None for key in mapping(self._at(path)))
+
+    def _at(self, path: str) -> Any:
+        return field_at(self.fields, ".".join(f"f:{name}" for name in path.split(".")))
 
 
 def managers_of(stored: Optional[Object]) -> list[Manager]:

@@ -76,14 +76,11 @@ def header_kinds(document: Object) -> Iterator[str]:
 def prune_object(document: Object) -> dict[str, Any]:
     """Return the object without commands, environments, probes, mounts, addresses and third-party annotations."""
     result = _pruned(document)
+    if document.get("kind") in ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"):
+        result["webhooks"] = list(map(_webhook, mappings(document.get("webhooks"))))
     is_applied = "ownerReferences" not in result["metadata"] and document.get("kind") not in ("CSINode", "Node")
     if is_applied and (managers := managers_record(document, result)):
         result["metadata"].setdefault("annotations", {})[MANAGERS] = managers
-    if document.get("kind") in ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"):
-        result["webhooks"] = [  # A URL may contain a token.
-            {**each, "clientConfig": _pick(mapping(each.get("clientConfig")), ["service"])}
-            for each in mappings(document.get("webhooks"))
-        ]
     return result
 
 
@@ -169,6 +166,13 @@ def _redact(value: Any, is_secret: bool = False) -> Any:
     if isinstance(value, list):
         return [_redact(item, is_secret) for item in value]
     return redacted(value) if is_secret and text(value) else value
+
+
+def _webhook(webhook: Object) -> dict[str, Any]:
+    """A URL may contain a token, and a CA bundle is large. Their checksums still show a conflict."""
+    client = mapping(webhook.get("clientConfig"))
+    checksums = {name: redacted(text(value)) for name, value in _pick(client, ("caBundle", "url")).items()}
+    return {**webhook, "clientConfig": {**client, **checksums}}
 
 
 def _workload_spec(spec: Object) -> dict[str, Any]:

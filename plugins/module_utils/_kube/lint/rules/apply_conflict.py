@@ -36,7 +36,7 @@ def check(context: CheckContext) -> Diagnostics:
             message = f'{method.tool} fails: conflict with the field manager "{manager.name}"{through}'
             for field, new, old in owned_values(manager.fields, manifest, stored):
                 if _differs(new, old):
-                    fix = "set the value that the cluster has, or overwrite it once with --force-conflicts"
+                    fix = "remove the field, or set the value that the cluster has; --force-conflicts overwrites it"
                     if field == "spec.replicas":
                         fix = f"remove spec.replicas from the manifest, which keeps the {old} replicas"
                     yield Diagnostic(obj, BLOCKED, field, message, fix)

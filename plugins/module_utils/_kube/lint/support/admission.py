@@ -82,7 +82,9 @@ def _bound(
 ) -> list[tuple[Object, Object]]:
     pairs = ((policies.get(("", text(field_at(each, "spec.policyName")))), each) for each in bindings.values())
     return [
-        (policy, each) for policy, each in pairs if policy and field_at(policy, "spec.matchConstraints.resourceRules")
+        (policy, each)
+        for policy, each in pairs
+        if field_at(each, "spec.policyName") and policy and field_at(policy, "spec.matchConstraints.resourceRules")
     ]
 
 

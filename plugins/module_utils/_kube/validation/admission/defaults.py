@@ -8,6 +8,7 @@ Upstream (1.28 - 1.37): kubernetes `pkg/apis/*/v*/defaults.go`, and the JSON tag
 
 from __future__ import annotations
 
+import re
 from base64 import b64encode
 from collections.abc import Mapping
 from typing import Any, Callable
@@ -38,7 +39,7 @@ KINDS: Mapping[str, str] = {
     "Secret": "",
     "Service": "clusterIP clusterIPs ipFamilies ipFamilyPolicy sessionAffinityConfig",
     "ServiceAccount": "",
-    "StatefulSet": "persistentVolumeClaimRetentionPolicy",
+    "StatefulSet": "maxUnavailable persistentVolumeClaimRetentionPolicy",
 }
 """The kinds whose defaults are known, each with the names of the fields that are not."""
 SET_BY_SERVER = "creationTimestamp divisor generation managedFields resizePolicy resourceVersion status uid"
@@ -47,6 +48,7 @@ _MODE = {"defaultMode": 0o644}
 _HISTORY = {"revisionHistoryLimit": 10}
 _CONTAINER = {"resources": {}, "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File"}
 _DEFAULTS: Mapping[str, Object] = {
+    "AzureDiskVolumeSource": {"cachingMode": "ReadWrite", "fsType": "ext4", "kind": "Shared", "readOnly": False},
     "ConfigMapVolumeSource": _MODE,
     "Container": _CONTAINER,
     "ContainerPort": {"protocol": "TCP"},
@@ -63,9 +65,12 @@ _DEFAULTS: Mapping[str, Object] = {
     "HTTPGetAction": {"path": "/", "scheme": "HTTP"},
     "HorizontalPodAutoscalerSpec": {"minReplicas": 1},
     "HostPathVolumeSource": {"type": ""},
+    "ISCSIVolumeSource": {"iscsiInterface": "default"},
     "JobTemplateSpec": {"metadata": {}},
+    "Namespace": {"spec": {}},
     "NetworkPolicyPort": {"protocol": "TCP"},
     "ObjectFieldSelector": {"apiVersion": "v1"},
+    "PersistentVolumeClaim": {"apiVersion": "v1", "kind": "PersistentVolumeClaim"},
     "PersistentVolumeClaimSpec": {"volumeMode": "Filesystem"},
     "PodSpec": {
         "dnsPolicy": "ClusterFirst",
@@ -77,23 +82,32 @@ _DEFAULTS: Mapping[str, Object] = {
     "PodTemplateSpec": {"metadata": {}},
     "Probe": {"failureThreshold": 3, "periodSeconds": 10, "successThreshold": 1, "timeoutSeconds": 1},
     "ProjectedVolumeSource": _MODE,
+    "RBDVolumeSource": {"keyring": "/etc/ceph/keyring", "pool": "rbd", "user": "admin"},
     "ReplicaSetSpec": {"replicas": 1},
     "RoleRef": {"apiGroup": "rbac.authorization.k8s.io"},
     "RollingUpdateDaemonSet": {"maxSurge": 0, "maxUnavailable": 1},
     "RollingUpdateDeployment": {"maxSurge": "25%", "maxUnavailable": "25%"},
     "RollingUpdateStatefulSetStrategy": {"partition": 0},
+    "ScaleIOVolumeSource": {"fsType": "xfs", "storageMode": "ThinProvisioned"},
     "Secret": {"type": "Opaque"},
     "SecretVolumeSource": _MODE,
     "ServiceAccountTokenProjection": {"expirationSeconds": 3600},
     "ServicePort": {"protocol": "TCP"},
     "ServiceSpec": {"sessionAffinity": "None", "type": "ClusterIP"},
-    "StatefulSetSpec": {**_HISTORY, "podManagementPolicy": "OrderedReady", "replicas": 1, "updateStrategy": {}},
+    "StatefulSetSpec": {
+        **_HISTORY,
+        "podManagementPolicy": "OrderedReady",
+        "replicas": 1,
+        "serviceName": "",
+        "updateStrategy": {},
+    },
 }
 # These are no pointers, so false and 0 are the same as no value.
 _OMITTED_IF_ZERO = frozenset(["hostIPC", "hostNetwork", "hostPID", "hostPort", "initialDelaySeconds"]).union(
     ["failureThreshold", "minReadySeconds", "nodePort", "paused", "periodSeconds", "publishNotReadyAddresses"],
     ["readOnly", "stdin", "stdinOnce", "successThreshold", "targetPort", "timeoutSeconds", "tty"],
 )
+_IMAGE = re.compile(r"([-\w.]+(:\d+)?/)?[a-z0-9][-a-z0-9._/]*(:(?P<tag>\w[-\w.]*))?(?P<digest>@\w+:\w+)?", re.ASCII)
 _KEPT_IF_EMPTY = ("ingressClassName", "runtimeClassName", "storageClassName")
 
 
@@ -131,6 +145,8 @@ def _completed(type_name: str, fields: dict[str, Any]) -> Object:
     elif type_name == "Namespace" and (name := fields.get("metadata", {}).get("name")):
         labels = {**mapping(fields["metadata"].get("labels")), NAMESPACE_NAME: name}
         fields["metadata"] = {**fields["metadata"], "labels": labels}
+    elif type_name == "PodSpec" and (name := fields.get("serviceAccountName") or fields.get("serviceAccount")):
+        fields.update(serviceAccount=name, serviceAccountName=name)
     elif type_name == "Job":
         once = {"completionMode": "NonIndexed", "parallelism": 1, "suspend": False}
         fields["spec"] = {**once, **{key: each for key, each in fields.get("spec", {}).items() if each is not None}}
@@ -138,9 +154,10 @@ def _completed(type_name: str, fields: dict[str, Any]) -> Object:
 
 
 def _pull_policy(container: Object) -> Object:
-    name, _at, digest = text(container.get("image")).partition("@")
-    tag = name.rpartition("/")[2].partition(":")[2]
-    return {"imagePullPolicy": "Always" if tag == "latest" or not (tag or digest) else "IfNotPresent"}
+    """An image that cannot be parsed has no tag, not even the default `latest`."""
+    image = _IMAGE.fullmatch(text(container.get("image")))
+    is_latest = image and (image["tag"] == "latest" or not (image["tag"] or image["digest"]))
+    return {"imagePullPolicy": "Always" if is_latest else "IfNotPresent"}
 
 
 def _strategy(strategy: Object) -> Object:
@@ -162,11 +179,6 @@ def _service(spec: Object) -> Object:
     }
 
 
-def _service_account(spec: Object) -> Object:
-    name = spec.get("serviceAccountName") or spec.get("serviceAccount")
-    return {"serviceAccount": name, "serviceAccountName": name} if name else {}
-
-
 _DERIVED: Mapping[str, Callable[[Object], Object]] = {
     "Container": _pull_policy,
     "DaemonSetUpdateStrategy": _strategy,
@@ -175,7 +187,6 @@ _DERIVED: Mapping[str, Callable[[Object], Object]] = {
         "podSelector": {},
         "policyTypes": ["Ingress", "Egress"] if list(mappings(spec.get("egress"))) else ["Ingress"],
     },
-    "PodSpec": _service_account,
     "ServicePort": lambda port: {"targetPort": port.get("port", 0)},
     "ServiceSpec": _service,
     "StatefulSetUpdateStrategy": lambda strategy: {} if "type" in strategy else _strategy(strategy),

@@ -31,3 +31,20 @@
   input: *input0
   cluster: *cluster1
   expected: []
+- case: a port was changed by hand (rancher/fleet#2609)
+  input: [{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{name: http, port: 80}]}}]
+  cluster:
+    - apiVersion: v1
+      kind: Service
+      metadata:
+        name: web
+        managedFields:
+          - {manager: kubectl-edit, fieldsV1: {"f:spec": {"f:ports": {'k:{"port":81,"protocol":"TCP"}': {}}}}}
+      spec: {ports: [{name: http, port: 81}]}
+  expected:
+    - severity: error
+      certainty: blocked
+      object: Service default/web
+      field: spec.ports[0].name
+      message: 'Duplicate value: "http" (kubectl apply keeps port 81, which "kubectl-edit" has set)'
+      fix: "first remove or change that port: kubectl edit service web -n default"
