@@ -19,7 +19,7 @@ INSTALL_RUNTIME = "pip install 'quorum-kube[cel]'"
 _MAX_MESSAGE_BYTES = 5120
 _STRING = r"""[bB]?[rR](?:'''.*?'''|\"\"\".*?\"\"\"|'[^']*'|"[^"]*")|[bB]?('''|\"\"\"|'|")(?:\\.|[^\\])*?\1"""
 _NAME = r"[A-Za-z_]\w*"
-_TOKEN = re.compile(rf"{_STRING}|//[^\n]*|(?P<path>(?:\.\??)?{_NAME}(?:\s*\.\??{_NAME}\b(?!\s*\())*)", re.DOTALL)
+_LEXEME = rf"(?s){_STRING}|//[^\n]*|(?P<path>(?:\.\??)?{_NAME}(?:\s*\.\??{_NAME}\b(?!\s*\())*)"
 
 
 class EvaluationError(Exception):
@@ -51,12 +51,12 @@ def paths_in(expression: str) -> list[str]:
 
     A selection from another value, such as the result of a call, starts with a dot.
     """
-    return [_plain(match["path"]) for match in _TOKEN.finditer(expression) if match["path"]]
+    return [_plain(match["path"]) for match in re.finditer(_LEXEME, expression) if match["path"]]
 
 
 def replace_paths(expression: str, replacement: Callable[[str], str]) -> str:
     """Replace each of `paths_in` for which the function returns a text."""
-    return _TOKEN.sub(lambda match: (match["path"] and replacement(match["path"])) or match[0], expression)
+    return re.sub(_LEXEME, lambda match: (match["path"] and replacement(match["path"])) or match[0], expression)
 
 
 def _plain(path: str) -> str:

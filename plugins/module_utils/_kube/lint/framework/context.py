@@ -160,6 +160,13 @@ class CheckContext:
             return None
         return value if value and ("apiVersion" not in value or api_group(value) == obj.group) else None
 
+    @cached_property
+    def has_admission(self) -> bool:
+        """Whether a webhook or an admission policy can apply to the release."""
+        kinds = ("MutatingAdmissionPolicy", "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
+        policies = self.after_apply("ValidatingAdmissionPolicy", "admissionregistration.k8s.io")
+        return bool(policies) or any(map(self.existing, kinds))
+
     def method_of(self, obj: InputObject) -> ApplyMethod:
         """Return how an object is applied."""
         return method_for(obj.value, self.stored(obj), self.apply_method, self._default_method)

@@ -9,10 +9,13 @@ from ...api.findings import BLOCKED, FRAGILE
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.admission import POLICY, run_admission
 
 
 def check(context: CheckContext) -> Diagnostics:
+    if not context.has_admission:
+        return
+    from ..support.admission import POLICY, run_admission  # Most runs need not load it.
+
     reported = set()
     for target, policy, binding, denies, message, doubts in run_admission(context).violations:
         is_pod = isinstance(target, Workload)

@@ -9,11 +9,14 @@ from ...api.findings import BLOCKED
 from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.admission import Target, run_admission
 from ..support.messages import ask_the_server, first_and_more
 
 
 def check(context: CheckContext) -> Diagnostics:
+    if not context.has_admission:
+        return
+    from ..support.admission import Target, run_admission  # Most runs need not load it.
+
     groups: dict[tuple[str, str, bool], list[Target]] = {}
     for target, source, reason in dict.fromkeys(run_admission(context).unchecked):
         groups.setdefault((source, reason, isinstance(target, Workload)), []).append(target)

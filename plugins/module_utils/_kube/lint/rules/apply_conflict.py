@@ -19,7 +19,7 @@ from ...api.snapshot_fields import prune_object
 from ...scheduling.cluster.updates import is_recreated
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
-from ..support.applying import is_applier
+from ..support.applying import is_applier, is_left_alone
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -27,7 +27,7 @@ def check(context: CheckContext) -> Diagnostics:
         method, stored = context.method_of(obj), context.stored(obj)
         if stored is None or method.forces_conflicts or not method.server_side or is_recreated(obj.value):
             continue
-        if stored.get("apiVersion") != obj.value.get("apiVersion"):  # The fields of the versions may differ.
+        if stored.get("apiVersion") != obj.value.get("apiVersion") or is_left_alone(context, obj):
             continue
         is_pruned = MANAGERS in mapping(field_at(stored, "metadata.annotations"))
         manifest = prune_object(obj.value) if is_pruned else obj.value

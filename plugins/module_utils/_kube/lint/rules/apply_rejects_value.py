@@ -8,6 +8,8 @@ Source: sigs.k8s.io/structured-merge-diff 6 `typed/validate.go`; the markers `+l
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from ...api.findings import BLOCKED
 from ...api.objects import Object, mapping
 from ...validation.field import go_json
@@ -34,7 +36,7 @@ def check(context: CheckContext) -> Diagnostics:
 
 
 def _duplicates(
-    context: CheckContext, workload: Workload, parent: Object, path: str, lists: dict[str, tuple[str, ...]]
+    context: CheckContext, workload: Workload, parent: Object, path: str, lists: Mapping[str, tuple[str, ...]]
 ) -> Diagnostics:
     for name, keys in lists.items():
         seen = set()

@@ -58,8 +58,6 @@ def run_admission(context: CheckContext) -> AdmissionResult:
     result = AdmissionResult([], [])
     policies = _bound(context.after_apply(POLICY, GROUP), context.after_apply(f"{POLICY}Binding", GROUP))
     mutating = _bound(context.existing(MUTATING_POLICY), context.existing(f"{MUTATING_POLICY}Binding"))
-    if not (policies or mutating or context.existing(MUTATING_WEBHOOKS) or context.existing(VALIDATING_WEBHOOKS)):
-        return result
     for target, request in requests_of(context):
         mutators = list(_webhooks(context, MUTATING_WEBHOOKS, request))
         mutators += (

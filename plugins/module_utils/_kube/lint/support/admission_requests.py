@@ -19,6 +19,7 @@ from ...validation.objects.served_apis import is_built_in
 from ...validation.objects.strategies import strategy_of
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject, Workload
+from .applying import is_left_alone
 
 _TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount"  # noqa: S105
 _TOKEN_VOLUME = "kube-api-access-xxxxx"  # noqa: S105
@@ -31,7 +32,7 @@ def requests_of(context: CheckContext) -> Iterator[tuple[Union[InputObject, Work
     pods = {each.owner.identity: each for each in context.workloads if each.owner.is_built_in}
     for obj in context.by_identity.values():
         workload, stored = pods.get(obj.identity), context.stored(obj)
-        if (decoded := _decoded(context, obj, workload)) is None:
+        if is_left_alone(context, obj) or (decoded := _decoded(context, obj, workload)) is None:
             continue
         value, unknown = decoded
         crd = context.catalog.crd_of(obj.value)

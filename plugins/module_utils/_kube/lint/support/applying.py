@@ -25,6 +25,16 @@ def is_applier(manager: Manager, method: ApplyMethod) -> bool:
     return not manager.subresource and (manager.name == method.manager or is_migrated)
 
 
+def is_left_alone(context: CheckContext, obj: InputObject) -> bool:
+    """Return whether the tool never updates the stored object, as Helm does with the directory `crds` of a chart."""
+    if obj.kind != "CustomResourceDefinition" or context.stored(obj) is None or context.method_of(obj).annotates:
+        return False
+    directories = str(obj.document.source["file"]).split("/")[:-1]
+    return (
+        context.method_of(obj).manager.startswith("helm") and "crds" in directories and "templates" not in directories
+    )
+
+
 def keeps_rolling_update(context: CheckContext, obj: InputObject) -> bool:
     """Return whether the stored `rollingUpdate` stays if the manifest omits it, because the API server has set it."""
     path, method, stored = f"{STRATEGIES[obj.kind][0]}.rollingUpdate", context.method_of(obj), context.stored(obj)

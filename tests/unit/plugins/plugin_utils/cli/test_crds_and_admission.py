@@ -17,10 +17,12 @@ kind: CustomResourceDefinition
 metadata: {name: pools.example.com}
 spec:
   group: example.com
+  scope: Namespaced
   names: {kind: Pool, plural: pools}
   versions:
     - name: v1
       served: true
+      storage: true
       schema:
         openAPIV3Schema:
           type: object
@@ -88,3 +90,18 @@ def test_a_snapshot_shows_the_conflict_over_a_ca_bundle_and_no_secret(kubectl_ga
 
     assert [("error", "apply-conflict", "webhooks[0].clientConfig.caBundle")] == findings(output)
     assert "battery-staple" not in snapshot
+
+
+@pytest.mark.parametrize(("conflicts", "directory"), [(False, "crds"), (True, "templates")])
+def test_helm_updates_only_the_crds_in_templates(kubectl_gate, conflicts, directory):
+    managed = [{"manager": "kubectl", "operation": "Apply", "fieldsV1": {"f:spec": {"f:versions": {}}}}]
+    stored = {**yaml.safe_load(CRD), "metadata": {"name": "pools.example.com", "managedFields": managed}}
+    files = {
+        "chart/Chart.yaml": "{apiVersion: v2, name: pools, version: 1.0.0}",
+        f"chart/{directory}/pool.yaml": CRD.replace("self > 0", "self > 1"),
+        "cluster.json": json.dumps({"apiVersion": "v1", "kind": "List", "items": [NODE, stored]}),
+    }
+
+    _code, output, _errors = kubectl_gate("--chart chart --snapshot cluster.json -o json", files)
+
+    assert conflicts == (("error", "apply-conflict", "spec.versions") in findings(output))

@@ -12,9 +12,12 @@ from typing import Any, NamedTuple
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
+from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.objects import catalog_of
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.plugin_utils.cel.runtime import evaluate
 from ansible_collections.quorum.kube.tests.kubernetes.odd_values import spoil
 
 TABLES = Path(__file__).parent / "tables"
@@ -38,7 +41,8 @@ def test_no_rule_crashes_on_odd_values(rule: str) -> None:
         documents = [Document(value, {"file": "f", "document": 1, "line": None}) for value in case["input"]]
         snapshot = Snapshot(case["cluster"]) if "cluster" in case else None
         try:
-            findings = run_rules(CheckContext(documents, snapshot)).findings
+            catalog = catalog_of(documents, snapshot, default_feature_gates(), evaluate)
+            findings = run_rules(CheckContext(documents, snapshot, catalog=catalog)).findings
         except Exception as error:
             raise AssertionError(f"seed {seed} of {rule}: {case['case']}") from error
         assert all(finding.message and finding.fix for finding in findings)

@@ -145,3 +145,24 @@
                 requiredDuringSchedulingIgnoredDuringExecution:
                   - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: together}}}
   expected: []
+- case: server-side apply may reject a change to Recreate
+  method: FLUX
+  input:
+    - {kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: data}, spec: {accessModes: [ReadWriteOncePod]}}
+    - kind: Deployment
+      apiVersion: apps/v1
+      metadata: {name: before}
+      spec:
+        template: &with_claim
+          spec: {containers: [{name: c}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
+    - kind: Deployment
+      apiVersion: apps/v1
+      metadata: {name: after-the-fix}
+      spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 100%}}, template: *with_claim}
+  expected:
+    - severity: error
+      certainty: blocked
+      object: Deployment default/before
+      field: spec.template.spec.volumes[0].persistentVolumeClaim.claimName
+      message: "a rollout hangs: the new pod cannot start while the old one uses ReadWriteOncePod claim data"
+      fix: "set spec.strategy.rollingUpdate to maxSurge: 0 and maxUnavailable: 100%"
