@@ -209,6 +209,7 @@ results:
         node-1: {TaintToleration: 300, NodeResourcesFit: 72, ImageLocality: 0}
     suggestions:
       description: Up to five verified sets of changes that make an unschedulable pod fit, the smallest first.
+        Tolerations come last.
       type: list
       elements: dict
       contains:

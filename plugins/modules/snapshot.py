@@ -11,7 +11,8 @@ short_description: Save the objects of a cluster for offline checks
 description:
   - Writes the objects that the gate reads to one file, for O(quorum.kube.manifest#module:snapshot) and the info
     modules.
-  - Never reads Secrets and ConfigMaps. Omits the commands, environments, probes and messages of pods, and all
+  - Never reads Secrets, and no ConfigMap except the status of Cluster Autoscaler, of which it saves the node groups.
+  - Omits the commands, environments, probes and messages of pods, and all
     annotations except those of Kubernetes.
 options:
   path:

@@ -7,8 +7,12 @@ from __future__ import annotations
 
 from ...api.findings import FRAGILE
 from ...api.workloads import WorkloadKey
+from ...scheduling.plugins.volume_binding import REASON_AFFINITY, REASON_AFFINITY_1_32, REASON_BIND
+from ...scheduling.simulation.survival import Survival
 from ..framework.context import CheckContext
+from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
+from ..support.domains import selected_nodes
 from ..support.messages import plural
 
 
@@ -24,8 +28,19 @@ def check(context: CheckContext) -> Diagnostics:
             lost = " and ".join(context.survival[worst].lost)
             total = f" ({len(by_loss)} of {len(context.survival)} scenarios fail)" if len(by_loss) > 1 else ""
             message = f"losing {lost} leaves {plural(len(reasons), 'pod')} unschedulable{total}: {reasons[0]}"
-            fix = "add capacity on other nodes, relax the scheduling constraints, or run fewer replicas"
-            yield Diagnostic(workload, FRAGILE, "", message, fix)
+            yield Diagnostic(
+                workload, FRAGILE, "", message, _fix(context, workload, context.survival[worst], reasons[0])
+            )
+
+
+def _fix(context: CheckContext, workload: Workload, loss: Survival, reason: str) -> str:
+    if any(each in reason for each in (REASON_AFFINITY, REASON_AFFINITY_1_32, REASON_BIND)):
+        return "use storage that the remaining nodes can reach, or let the application replicate its data"
+    cluster = context.cluster
+    selected = selected_nodes(cluster, workload) if cluster else 0
+    if cluster and selected != cluster.all_nodes and not selected & ~cluster.with_names(loss.lost_nodes):
+        return "widen the nodeSelector or node affinity, which allows only the lost nodes"
+    return "add capacity on other nodes, relax the scheduling constraints, or run fewer replicas"
 
 
 RULE = Rule("loss-not-survived", scope=RELEASE, check=check)

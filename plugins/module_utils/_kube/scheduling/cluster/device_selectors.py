@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Evaluate the common CEL selectors of devices: comparisons of the driver and of attributes, joined by `&&`.
+"""Evaluate the common CEL selectors of devices: comparisons of the driver, attributes and capacities, joined by `&&`.
 
 Source: k8s.io/dynamic-resource-allocation/cel/compile.go (1.34 - 1.37). The result of any other term is unknown.
 """
@@ -11,22 +11,40 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
-from typing import NamedTuple, Optional
+from operator import eq, ge, gt, le, lt, ne
+from typing import Any, Callable, NamedTuple, Optional
+
+from ...api.quantity import QuantityError, parse_quantity
 
 Attribute = tuple[str, str]  # domain and name
 DRIVER: Attribute = ("", "driver")
 
 _STRING = r"""(?:'[^'\\]*'|"[^"\\]*")"""
+_NAME = rf"\[(?P<domain>{_STRING})\](?:\.(?P<name>\w+)|\[(?P<key>{_STRING})\])"
+_OPERATOR = r"\s*(?P<operator>[=!<>]=|[<>])\s*"
 _COMPARISON = re.compile(
-    rf"device\.(?:driver|attributes\[(?P<domain>{_STRING})\](?:\.(?P<name>\w+)|\[(?P<key>{_STRING})\]))"
-    rf"\s*(?P<operator>==|!=)\s*(?P<value>{_STRING}|true|false|-?[0-9]{{1,18}})"
+    rf"device\.(?:driver|attributes{_NAME}){_OPERATOR}(?P<value>{_STRING}|true|false|-?[0-9]{{1,18}})"
 )
+_CAPACITY = re.compile(
+    rf"device\.capacity{_NAME}\.(?P<method>compareTo|isGreaterThan|isLessThan)\(quantity\((?P<value>{_STRING})\)\)"
+    rf"(?:{_OPERATOR}0)?"
+)
+_OPERATORS: Mapping[str, Callable[[Any, Any], bool]] = {
+    "==": eq,
+    "!=": ne,
+    "<": lt,
+    "<=": le,
+    ">": gt,
+    ">=": ge,
+    "isGreaterThan": gt,
+    "isLessThan": lt,
+}
 _TOKEN = re.compile(rf"""{_STRING}|&&|\|\||//|[?'"()\[\]{{}}]""")
 
 
 class _Comparison(NamedTuple):
     attribute: Attribute
-    is_equal: bool
+    operator: str
     value: object
 
 
@@ -39,7 +57,7 @@ def selects_device(expressions: Iterable[str], attributes: Mapping[Attribute, ob
 def _evaluate(term: Optional[_Comparison], attributes: Mapping[Attribute, object]) -> Optional[bool]:
     if term is None or type(attributes.get(term.attribute)) is not type(term.value):
         return None
-    return (attributes[term.attribute] == term.value) is term.is_equal
+    return _OPERATORS[term.operator](attributes[term.attribute], term.value)
 
 
 @lru_cache(maxsize=256)
@@ -57,10 +75,25 @@ def _parse(expression: str) -> list[Optional[_Comparison]]:
 
 
 def _comparison(term: str) -> Optional[_Comparison]:
-    match = _COMPARISON.fullmatch(term)
-    if match is None:
+    if match := _COMPARISON.fullmatch(term):
+        literal = match["value"]
+        value = literal[1:-1] if literal[0] in "'\"" else literal == "true" if literal.isalpha() else int(literal)
+        return _Comparison(_attribute(match) if match["domain"] else DRIVER, match["operator"], value)
+    match = _CAPACITY.fullmatch(term)
+    if match is None or (match["method"] == "compareTo") != bool(match["operator"]):
         return None
-    literal = match["value"]
-    value = literal[1:-1] if literal[0] in "'\"" else literal == "true" if literal.isalpha() else int(literal)
-    attribute = (match["domain"][1:-1], match["name"] or match["key"][1:-1]) if match["domain"] else DRIVER
-    return _Comparison(attribute, match["operator"] == "==", value)
+    attribute, amount = capacity(_attribute(match), match["value"][1:-1])
+    return None if amount is None else _Comparison(attribute, match["operator"] or match["method"], amount)
+
+
+def _attribute(match: re.Match[str]) -> Attribute:
+    return match["domain"][1:-1], match["name"] or match["key"][1:-1]
+
+
+def capacity(attribute: Attribute, quantity: object) -> tuple[Attribute, Optional[int]]:
+    """Return a capacity as an attribute of its own. Its value is in thousandths, or None if it is invalid."""
+    key = attribute[0], f"capacity {attribute[1]}"
+    try:
+        return key, parse_quantity(quantity).milli_value()
+    except QuantityError:
+        return key, None

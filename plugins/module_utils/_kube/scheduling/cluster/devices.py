@@ -16,7 +16,7 @@ from itertools import islice, product
 from typing import NamedTuple, Optional
 
 from ...api.objects import NO_EXECUTE, NO_SCHEDULE, Object, field_at, int_or_default, mapping, mappings, text
-from .device_selectors import DRIVER, Attribute, selects_device
+from .device_selectors import DRIVER, Attribute, capacity, selects_device
 from .node_index import NodeIndex
 from .node_set import NodeSet, node_numbers
 from .pod import Pod, PodInfo
@@ -263,3 +263,6 @@ def _attributes(device: Object, driver: str) -> Iterator[tuple[Attribute, object
         domain, _slash, name = text(qualified).rpartition("/")
         for kind in mapping(value).keys() & {"bool", "int", "string"}:
             yield (domain or driver, name), value[kind]
+    for qualified, value in mapping(device.get("capacity")).items():
+        domain, _slash, name = text(qualified).rpartition("/")
+        yield capacity((domain or driver, name), mapping(value).get("value"))

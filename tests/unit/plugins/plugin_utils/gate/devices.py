@@ -13,12 +13,21 @@ API, GPU = "resource.k8s.io/v1", "gpu.example.com"
 GPU_CLASS = resource(
     API, "DeviceClass", GPU, spec={"selectors": [{"cel": {"expression": f"device.driver == '{GPU}'"}}]}
 )
+MEMORY = f"device.capacity['{GPU}'].memory"
 OWN = {"resourceClaims": [{"name": "gpu", "resourceClaimTemplateName": "gpu"}]}
 SHARED = {"resourceClaims": [{"name": "gpu", "resourceClaimName": "gpu"}]}
 
 
 def device_slice(node: str, *models: str) -> Manifest:
-    devices = [{"name": f"gpu-{index}", "attributes": {"model": {"string": each}}} for index, each in enumerate(models)]
+    """Return the devices of a node. The first has 10Gi of memory, the second 20Gi, and so on."""
+    devices = [
+        {
+            "name": f"gpu-{index}",
+            "attributes": {"model": {"string": each}},
+            "capacity": {"memory": {"value": f"{index + 1}0Gi"}},
+        }
+        for index, each in enumerate(models)
+    ]
     pool = {"name": node, "generation": 1, "resourceSliceCount": 1}
     return resource(
         API, "ResourceSlice", node, spec={"driver": GPU, "nodeName": node, "pool": pool, "devices": devices}
@@ -58,6 +67,12 @@ ALLOCATIONS = {
     "one-each": Allocations("aa", [claim_template(request())], 2),
     "two-each": Allocations("aaa", [claim_template(request(count=2))], 1),
     "by-attribute": Allocations("aba", [claim_template(request("b"))], 1),
+    "at-least": Allocations(
+        "aaa", [claim_template(request(expression=f"{MEMORY}.compareTo(quantity('20Gi')) >= 0"))], 2
+    ),
+    "more-than": Allocations(
+        "aaa", [claim_template(request(expression=f"{MEMORY}.isGreaterThan(quantity('20Gi'))"))], 1
+    ),
     "none-matches": Allocations("aa", [claim_template(request("b"))], 0),
     "all": Allocations("aa", [claim_template(request(allocationMode="All"))], 1),
     "backtracking": Allocations("ab", [claim_template(request(), request("a"))], 1),

@@ -157,6 +157,19 @@ def test_the_order_of_fixes(workload, cluster, expected):
     assert expected == fixes([workload], cluster)
 
 
+def test_no_nodes_are_advised_for_a_loss_that_they_cannot_make_up_for():
+    database = app(kind="StatefulSet", container={"volumeMounts": [{"name": "data", "mountPath": "/data"}]})
+    database["spec"]["volumeClaimTemplates"] = [claim(storageClassName="c")]
+    pinned = app(pod={"nodeSelector": {HOSTNAME: "n1"}})
+
+    assert fixes([database], [*workers(2), storage_class("c", "topolvm.io")], survive=1)[0].startswith(
+        "use storage that"
+    )
+    assert ["widen the nodeSelector or node affinity, which allows only the lost nodes"] == fixes(
+        [pinned], workers(2), survive=1
+    )
+
+
 def test_a_typo_in_a_selector_comes_first():
     found = fixes([app(pod={"nodeSelector": {"diskType": "SSD"}})], [node("n1", disktype="ssd")])
 

@@ -152,6 +152,7 @@ def test_read_write_many_is_advised_only_with_a_class_that_provisions_it(classes
         ('device.driver != "gpu.example.com"', False),
         ("device.driver == 'gpu.example.com' &&\n device.attributes['x'].cores == 4", True),
         ("device.attributes['x']['fast'] == false", False),
+        ("device.attributes['x'].cores > 4", False),
         ("device.attributes['x'].cores == '4'", None),
         ("device.attributes['x'].other == 4", None),
         ("device.driver == 'other' && device.capacity['x'].memory.isGreaterThan(quantity('1Gi'))", False),
@@ -179,7 +180,7 @@ def test_gh3_30_devices_are_counted(case):
 
 
 def test_enough_devices_are_unknown_with_an_unknown_selector():
-    template = claim_template(request(expression="device.capacity['x'].memory.isGreaterThan(quantity('1Gi'))"))
+    template = claim_template(request(expression="device.driver.startsWith('gpu')"))
 
     result = check([template, app(2, pod=OWN)], [node("n1"), GPU_CLASS, device_slice("n1", "a")])
 
