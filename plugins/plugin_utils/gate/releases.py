@@ -51,7 +51,7 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         build = request.builds[index]
         single = _release_request(request, build, providers.beside(index), uses_flux)
         result = check(single)
-        findings = _located(result, build, repository, single)
+        findings = _located(result, build, repository, single) if single.is_built else result.findings
         return result._replace(findings=[each._replace(release=build.release.name) for each in findings])
 
     sizes = {index: len(each.documents.documents) for index, each in enumerate(request.builds)}
@@ -121,8 +121,10 @@ class _Providers:
     """
 
     def __init__(self, builds: Sequence[Build], everything: bool) -> None:
+        self._builds = builds
         self._words = [set(re.findall(r"\w+", each.release.name)) for each in builds]  # such as "staging"
         self._own: list[set[Identity]] = []
+        self._owners: dict[Identity, list[int]] = defaultdict(list)
         self._shared: dict[Identity, list[tuple[int, Object]]] = defaultdict(list)
         for index, build in enumerate(builds):
             values = [each.value for each in build.documents.documents if everything or each.value["kind"] == CRD]
@@ -131,24 +133,29 @@ class _Providers:
                 for each in values
             ]
             self._own.append(set(map(identity, values)))
-            if build.release.create_namespace:
+            for key in self._own[index]:
+                self._owners[key].append(index)
+            if build.release.create_namespace and everything:
                 values.append({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": build.release.namespace}})
             for value in values:
                 if value["kind"] in _SHARED_KINDS or not is_built_in_group(api_group(value)):
                     self._shared[identity(value)].append((index, _without_addresses(value)))
+        # Two versions of a CRD accept different objects, and it is unknown which one the cluster gets.
+        for key, ((_index, first), *others) in list(self._shared.items()):
+            if key[0] == CRD and any(each.get("spec") != first.get("spec") for _index, each in others):
+                del self._shared[key]
 
     def beside(self, index: int) -> list[Object]:
         """Return the objects of the other releases. One that defines the same object is an alternative to this one."""
-        own = {each for each in self._own[index] if each[0] not in (CRD, "Namespace")}
-        others = {other for other, keys in enumerate(self._own) if other != index and own.isdisjoint(keys)}
+        alternatives = {
+            other for key in self._own[index] for other in self._owners[key] if key[0] not in (CRD, "Namespace")
+        }
         found = []
-        for key, definitions in self._shared.items():
-            candidates = [each for each in definitions if each[0] in others and key not in self._own[index]]
-            if candidates:
-                closest = max(candidates, key=lambda each: len(self._words[index] & self._words[each[0]]))
-                # Two versions of a CRD accept different objects, and it is unknown which one the cluster gets.
-                if key[0] != CRD or all(each[1].get("spec") == closest[1].get("spec") for each in candidates):
-                    found.append(closest[1])
+        for key, definitions in self._shared.items() if self._builds[index].documents.documents else ():
+            candidates = [each for each in definitions if each[0] != index and each[0] not in alternatives]
+            if candidates and key not in self._own[index]:
+                closeness = [len(self._words[index] & self._words[other]) for other, _value in candidates]
+                found.append(candidates[closeness.index(max(closeness))][1])
         return found
 
 
@@ -165,7 +172,7 @@ def _without_addresses(value: Object) -> Object:
 def _located(result: GateResult, build: Build, repository: Repository, request: Request) -> Iterator[Finding]:
     """Add the place to edit, and turn the errors that a real installation may not have into warnings."""
     source, places = build.release.source, Places(build, repository)
-    documents = {document_key(each): each for each in result.documents} if result.findings and request.is_built else {}
+    documents = {document_key(each): each for each in result.documents} if result.findings else {}
     for finding in result.findings:
         document, doubt = documents.get(document_key(finding.object)), ""
         if finding.object.api_version in build.assumed_apis and is_removed_api(finding, request.manifests.gates):
