@@ -19,7 +19,7 @@ from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollect
 from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
 from ...module_utils._kube.kubelet.cgroups import NodeMemory
-from ...module_utils._kube.results.gate import ABSENT, GATED
+from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ..policy.model import Policy
@@ -124,9 +124,9 @@ def as_one_release(request: Request) -> Request:
         documents = without_tests(documents)
         if options.infers_namespace and (namespace := rendered_namespace(documents)):
             manifests = manifests._replace(namespace=namespace)
+    if options.create_namespace and documents and (cluster or options.state == PRESENT):
+        documents = [*documents, *_new_namespace(manifests, request.snapshot)]
     if cluster:
-        if options.create_namespace and documents:
-            documents = [*documents, *_new_namespace(manifests, cluster.snapshot)]
         objects = (document.value for document in documents)
         cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
     manifests = manifests._replace(documents=manifests.documents._replace(documents=documents))

@@ -115,6 +115,13 @@ def test_feature_gates_follow_the_version_of_the_live_cluster(monkeypatch, expec
         assert server_version == str(read_request(options(**given)).manifests.gates.version)
 
 
+@pytest.mark.parametrize(("state", "kinds"), [("present", ["Pod", "Namespace"]), ("absent", ["Pod"])])
+def test_create_namespace_never_deletes_one(state, kinds):
+    request = read_request(options(definition=POD, namespace="shop", create_namespace=True, state=state, live=False))
+
+    assert kinds == [each.value["kind"] for each in request.manifests.documents.documents]
+
+
 def test_charts_must_be_rendered_to_apply_them(tmp_path):
     chart = tmp_path / "shop"
     for directory in (chart / "templates", chart / "charts" / "db"):
