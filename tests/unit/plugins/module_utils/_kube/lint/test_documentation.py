@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+import sys
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -84,6 +85,8 @@ def test_a_section_has_a_reason_and_a_fix(rule: str) -> None:
 
 @pytest.mark.parametrize("rule", RULES)
 def test_the_example_of_a_section_is_found_by_its_rule(rule: str) -> None:
+    if rule == "admission-denied" and sys.version_info < (3, 11):
+        pytest.skip("CEL runs on the controller")
     section = sections().get(rule, "")
     assert section, f"docs/relations.md has no section {rule}"
     documents, snapshot = example(section)

@@ -10,6 +10,7 @@ The rules of the group `trap` share the table in test_traps.py.
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -48,7 +49,9 @@ class Document(NamedTuple):
 def cases() -> Iterator[Any]:
     for rule, table in CASES.items():
         for case in table:
-            yield pytest.param(rule, case, id=f"{rule}: {case['case']}")
+            needs_cel = rule.startswith(("admission-", "cel-"))
+            mark = pytest.mark.skipif(needs_cel and sys.version_info < (3, 11), reason="CEL runs on the controller")
+            yield pytest.param(rule, case, id=f"{rule}: {case['case']}", marks=mark)
 
 
 def context_of(case: dict[str, Any]) -> CheckContext:
