@@ -15,6 +15,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._clients import api_reader, kube_api
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.objects.served_apis import is_built_in
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import RESOURCES, Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -168,4 +170,5 @@ def test_every_kind_of_a_snapshot_is_found(plane: ControlPlane) -> None:
 
     found = [each["kind"] for each in kube_api.live_objects(access).lists]
 
-    assert [f"{kind}List" for _version, kind in api_reader.KINDS] == found
+    gates = parse_feature_gates(plane.version, None)
+    assert [f"{kind}List" for version, kind in api_reader.KINDS if is_built_in(version, kind, gates)] == found
