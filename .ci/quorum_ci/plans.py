@@ -30,12 +30,13 @@ SCENARIO_GROUPS = (
     ("external_lb",),
     ("smoke",),
     ("etcd",),
-    ("preflight", "ssh_trust", "hosts"),
     ("node_labels", "haproxy"),
     ("etcd_restore",),
-    ("keepalived",),
+    ("ssh_trust",),
     ("ip6",),
-    ("failover",),
+    ("preflight",),
+    ("hosts",),
+    ("keepalived", "failover"),
 )
 # These count changes of the active host, and keepalived takes a host that is silent for 0.4 s for dead.
 # So no other lab runs at the same time.
