@@ -41,6 +41,15 @@ SCENARIO_GROUPS = (
 # These count changes of the active host, and keepalived takes a host that is silent for 0.4 s for dead.
 # So no other lab runs at the same time.
 EXCLUSIVE = {"failover", "cluster"}
+# What scenarios need in addition to the step `programs`.
+ETCD_VERSIONS = "{etcd,etcdctl,etcdutl}@{3.5.33,3.6.14,3.7.3}"
+PROGRAMS = {
+    "cluster": "metrics-server",
+    "etcd": ETCD_VERSIONS,
+    "etcd_restore": "{etcd,etcdctl,etcdutl}@3.6.14",
+    "etcd_upgrade": ETCD_VERSIONS,
+    "operate": "cluster@1.33.4 cluster@1.34.3",
+}
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
 HOST_IMAGE = Step("host-image", "molecule/lab/lab image")
@@ -57,10 +66,12 @@ def step_name(group: Sequence[str]) -> str:
 
 def scenarios(number: int, *names: str, **env: str) -> Step:
     """Return the step that runs these scenarios in a lab of their own."""
+    # Inside a playbook, a long download or build would show no progress.
+    fetch = "".join(f"tests/assets/fetch --copy {PROGRAMS[name]}; " for name in names if name in PROGRAMS)
     subnet = re.sub(r"\d+(?=\.0/24$)", lambda third: str((int(third[0]) + number) % 256), FIRST_SUBNET)
     return Step(
         step_name(names),
-        f".ci/scenarios {' '.join(names)}",
+        f"{fetch}.ci/scenarios {' '.join(names)}",
         ["python", "host-image", "programs"],
         LABS,
         exclusive=not EXCLUSIVE.isdisjoint(names),

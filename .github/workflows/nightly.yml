@@ -38,12 +38,15 @@ jobs:
           - ssh_trust
     env:
       SCENARIO: ${{ matrix.scenario }}
+      # One repeatable round of the scenario chaos.
+      QUORUM_KILLS: 1
+      QUORUM_SEED: 1370
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - name: Run the scenario as root, which the lab needs
-        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE make scenario "NAME=$SCENARIO"
+        run: sudo --preserve-env=CI,QUORUM_KUBE_CACHE,QUORUM_KILLS,QUORUM_SEED make scenario "NAME=$SCENARIO"
   checks:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

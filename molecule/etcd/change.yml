@@ -53,7 +53,7 @@
       ansible.builtin.include_tasks: steps/written.yml
       vars:
         step: the flag change
-        transfers: 1
+        expected_transfers: 1
 
     - name: Start the writer
       ansible.builtin.include_tasks: steps/write.yml
@@ -114,7 +114,7 @@
       ansible.builtin.include_tasks: steps/written.yml
       vars:
         step: the renewal
-        transfers: 0
+        expected_transfers: 0
 
 - name: Bad change
   hosts: etcd

@@ -47,7 +47,6 @@
       ansible.builtin.include_tasks: steps/written.yml
       vars:
         step: the rotation
-        transfers: 2
 
     - name: All certificates are from the new CA, the keys stay, and old certificates are rejected
       ansible.builtin.shell:

@@ -2,8 +2,8 @@
 
     writer.py DIRECTORY ENDPOINT...
 
-Saves `report.json` in DIRECTORY: the numbers of acknowledged and failed writes, the longest time between two
-acknowledged writes in milliseconds, each such time of 200 ms or more with its end, by how much the raft term has
+Saves `report.json` in DIRECTORY: its start, the numbers of acknowledged and failed writes, the longest time between
+two acknowledged writes in milliseconds, each such time of 200 ms or more with its end, by how much the raft term has
 risen, and the acknowledged writes that the cluster has lost.
 """
 
@@ -94,8 +94,9 @@ def main() -> None:
     turns = itertools.cycle(clients)
     acknowledged, terms, failed, longest = set(), set(), 0, 0.0
     gaps: list[dict[str, float]] = []
-    last = time.monotonic()
-    for number in itertools.count():
+    started, last = time.time(), time.monotonic()
+    # The keys of an earlier writer must not hide a lost write.
+    for number in itertools.count(time.time_ns() // 1000):
         begun = time.monotonic()
         while not (term := written(next(turns), number)):
             if time.monotonic() > last + HANG_SECONDS:
@@ -115,6 +116,7 @@ def main() -> None:
         "acknowledged": len(acknowledged),
         "failed_attempts": failed,
         "longest_gap_ms": round(longest * 1000),
+        "started": started,
         "gaps": gaps,
         "elections": max(terms) - min(terms),
         "lost": sorted(acknowledged - held(clients)),

@@ -81,11 +81,10 @@
       become: false
       changed_when: true
 
-    - name: No acknowledged write is lost, and the leader changes once
+    - name: No acknowledged write is lost, and each election was planned
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
       vars:
         step: the growth
-        transfers: 1
 
     - name: "F5: the removed member votes again, with another ID"
       quorum.kube.etcd_cluster_info:
@@ -145,8 +144,7 @@
       loop: [node-1, node-2]
       changed_when: false
 
-    - name: No acknowledged write is lost, and the leader stays
+    - name: No acknowledged write is lost, and each election was planned
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
       vars:
         step: the removal
-        transfers: 0

@@ -66,11 +66,10 @@
       become: false
       changed_when: true
 
-    - name: No acknowledged write is lost, and each version changes the leader once
+    - name: No acknowledged write is lost, and each election was planned
       ansible.builtin.include_tasks: ../etcd/steps/written.yml
       vars:
         step: the upgrades
-        transfers: 3
 
     - name: Every member runs 3.6 again
       quorum.kube.etcd_cluster_info:

@@ -34,7 +34,7 @@ class Advertisements:
 
     def __init__(self, network: Network, interval: float) -> None:
         self.network = network
-        self.silence = 3 * interval
+        self.interval = interval
         self.seen: list[Advertisement] = []
 
     def listen(self, done: threading.Event) -> None:
@@ -59,7 +59,12 @@ class Advertisements:
                 except TimeoutError:
                     continue
                 if result and ipaddress.ip_address(result.source) in self.network:
-                    self.seen.append(Advertisement(time.monotonic(), result.source, result.priority))
+                    self.note(Advertisement(time.monotonic(), result.source, result.priority))
+
+    def note(self, new: Advertisement) -> None:
+        """Save an advertisement, unless it is a copy: each one goes to every peer, through several interfaces."""
+        if not any(old[1:] == new[1:] and new.time - old.time < self.interval / 2 for old in self.seen[-3:]):
+            self.seen.append(new)
 
     def claims(self, start: int) -> list[tuple[str, int]]:
         """Return the senders since that index of `seen`, each with its number of advertisements in a row."""
@@ -71,7 +76,7 @@ class Advertisements:
         spans: dict[str, list[list[float]]] = {}
         for now, source, _priority in (each for each in self.seen if each.priority):
             own = spans.setdefault(source, [])
-            if not own or now - own[-1][1] > self.silence:
+            if not own or now - own[-1][1] > 3 * self.interval:
                 own.append([now, now])
             own[-1][1] = now
         pairs = combinations(spans.values(), 2)

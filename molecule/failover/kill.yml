@@ -7,10 +7,12 @@
     kube_failover_test_limit_seconds: 15
     kube_failover_test_seconds: 25
 
-- name: Show the downtime
-  hosts: master-1
+# The playbook also accepts that the restarted services keep the VIP.
+- name: Verify the failover
+  hosts: kube_control_plane
   gather_facts: false
   tasks:
-    - name: Show what the client saw
-      ansible.builtin.debug:
-        msg: "[keepalived and haproxy killed: {{ __failover_result.downtime }} s]"
+    - name: Verify that the VIP has moved
+      ansible.builtin.assert:
+        that: not (__failover_before.holds_vip and __failover_after.holds_vip)
+        success_msg: "[keepalived and haproxy killed: {{ __failover_result.downtime }} s]"

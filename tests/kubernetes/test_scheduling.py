@@ -31,7 +31,7 @@ from ansible_collections.quorum.kube.tests.kubernetes.worlds import NAMESPACES, 
 
 PODS_PER_WORLD = 30
 CONFIGURED_DECISIONS = 120
-SEEN_SECONDS = 5
+SEEN_SECONDS = 30
 SHARE = 3
 """A decision takes ten times as long as a validation: of `--pods` generated pods a third is decided."""
 

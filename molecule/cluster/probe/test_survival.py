@@ -187,12 +187,17 @@ def web_endpoints():
     return {each["addresses"][0]: each["nodeName"] for each in endpoints if each["conditions"]["ready"]}
 
 
+def proxied_addresses(node):
+    return set(re.findall(r"\d+\.\d+\.\d+\.\d+", on(node, "nft list table ip kube-proxy")))
+
+
 def kill_under_load(victim, until_not_ready):
     """Return the outage of each target, as a pod on another node sees it."""
     node, server = (next(host for host in group if host != victim) for group in (WORKERS, CONTROL_PLANE))
     command = python_in_pod(node, (HERE / "client.py").read_text(), VIP, SETTINGS["port"], through=server)
     survivors = {address: host for address, host in web_endpoints().items() if host != victim}
     dead = web_endpoints().keys() - survivors.keys()
+    wait_for("the rules", lambda: dead <= proxied_addresses(node))
     from_fixed_ports = python_in_pod(node, FIXED_PORTS, through=server)
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as client:
         assert client.stdout.readline() == "started\n"
@@ -206,8 +211,7 @@ def kill_under_load(victim, until_not_ready):
         if until_not_ready:
             wait_for(f"{victim} to be NotReady", lambda: nodes()[victim]["status"] != "True")
             wait_for(f"only the pods of {victim} to leave the endpoints", lambda: web_endpoints() == survivors)
-            rules = "nft list table ip kube-proxy"
-            wait_for("the new rules", lambda: not any(f"{address} . 8080" in on(node, rules) for address in dead))
+            wait_for("the new rules", lambda: dead.isdisjoint(proxied_addresses(node)))
         time.sleep(5)  # The client's last requests show whether everything has recovered.
         results = json.loads(client.communicate("", timeout=60)[0])
     outages = {target: Outage.of(requests) for target, requests in results.items()}

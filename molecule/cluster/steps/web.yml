@@ -25,6 +25,7 @@ items:
               readinessProbe:
                 httpGet: {path: /, port: 8080}
                 periodSeconds: 1
+                timeoutSeconds: 30
   - apiVersion: v1
     kind: Service
     metadata: {name: web, namespace: default}

@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._clients.https import HttpClient, status_code, tls_context
 
 OK = b"HTTP/1.1 200 OK\r\n"
-SLOW = [bytes([byte]) for byte in OK + b"\r\n"]
+SLOW = [bytes([byte]) for byte in OK + b"Padding: " + 60 * b"x" + b"\r\n\r\n"]  # takes over 5 s
 
 
 @pytest.fixture(scope="module")
@@ -69,7 +69,7 @@ def test_a_broken_response_raises_oserror(serve, response):
 
 
 def test_the_timeout_of_a_request_applies_to_each_read(serve):
-    assert (200, b"") == serve(*SLOW).request("/", 1)
+    assert (200, b"") == serve(*SLOW).request("/", 5)
 
 
 def test_the_timeout_of_a_probe_applies_in_total(serve):
