@@ -46,7 +46,8 @@ CREATED_LATER = ("CronJob",)
 def cases(with_errors: bool) -> list[Any]:
     """Return the cases with an error, or those without findings.
 
-    `skip_api_server` marks cases that have no finding only because something is unknown or malformed.
+    `skip_api_server` marks cases that have no finding only because something is unknown or malformed, or
+    because an operator creates it.
     """
     found = []
     for rule in ADMISSION_RULES:

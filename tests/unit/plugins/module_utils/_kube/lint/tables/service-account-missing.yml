@@ -71,6 +71,7 @@
       message: ServiceAccount default/db does not exist; without it, the API server rejects the pods
       fix: add the ServiceAccount, or correct serviceAccountName
 - case: a known operator creates it
+  skip_api_server: true
   input:
     - apiVersion: v1
       kind: Pod
