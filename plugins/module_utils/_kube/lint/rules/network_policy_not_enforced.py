@@ -14,14 +14,16 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 # An agent that filters the traffic of pods mounts a host path that contains one of these.
 AGENT_PATHS = ("bpf", "cni", "modules", "netns", "nri", "openvswitch", "xtables")
-FIX = "set kube_network_policy: true, or use a pod network that enforces policies, such as Calico or Cilium"
+FIX = "use a pod network that enforces policies, such as Calico or Cilium"
 
 
 def check(context: CheckContext) -> Diagnostics:
     policies = context.of_kind("NetworkPolicy", "networking.k8s.io")
     if policies and (cause := _cause(context)):
+        is_inventory = context.pod_network == "routed-without-policy"
+        fix = f"set kube_network_policy: true, or {FIX}" if is_inventory else FIX
         for policy in policies:
-            yield Diagnostic(policy, DEAD, "spec", f"the NetworkPolicy has no effect: {cause}", FIX)
+            yield Diagnostic(policy, DEAD, "spec", f"the NetworkPolicy has no effect: {cause}", fix)
 
 
 def _cause(context: CheckContext) -> str:
@@ -33,7 +35,7 @@ def _cause(context: CheckContext) -> str:
     # Without kubeadm's kube-proxy, this may be a distribution with a built-in agent, such as k3s.
     agents = [key for key, value in context.after_apply("DaemonSet", "apps").items() if _is_network_agent(value)]
     if context.is_complete("DaemonSet") and agents == [("kube-system", "kube-proxy")]:
-        return "the cluster has no network DaemonSet besides kube-proxy, as with kube_network_policy: false"
+        return "the cluster has no network DaemonSet besides kube-proxy"
     return ""
 
 

@@ -20,10 +20,9 @@
       object: NetworkPolicy default/deny
       field: spec
       message: >-
-        the NetworkPolicy has no effect: the cluster has no network DaemonSet besides kube-proxy, as with
-        kube_network_policy: false
+        the NetworkPolicy has no effect: the cluster has no network DaemonSet besides kube-proxy
       fix: >-
-        set kube_network_policy: true, or use a pod network that enforces policies, such as Calico or Cilium
+        use a pod network that enforces policies, such as Calico or Cilium
 - case: F9, an exporter enforces nothing
   input:
     - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
@@ -52,10 +51,9 @@
       object: NetworkPolicy default/deny
       field: spec
       message: >-
-        the NetworkPolicy has no effect: the cluster has no network DaemonSet besides kube-proxy, as with
-        kube_network_policy: false
+        the NetworkPolicy has no effect: the cluster has no network DaemonSet besides kube-proxy
       fix: >-
-        set kube_network_policy: true, or use a pod network that enforces policies, such as Calico or Cilium
+        use a pod network that enforces policies, such as Calico or Cilium
 - case: the release brings an agent
   input:
     - {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}
