@@ -53,6 +53,7 @@ _WITH_APPLIED_FIELDS = frozenset(["CSIDriver", "Job", "PersistentVolume", "Persi
     ["Deployment", "PriorityClass", "ResourceClaimTemplate", "ResourceQuota", "Service", "StatefulSet", "StorageClass"]
 )
 _KEPT_ANNOTATION_DOMAINS = ("kubernetes.io", "k8s.io", "quorum.kube")
+_CHANGE_CAUSE = "kubernetes.io/change-cause"  # `kubectl --record` writes its whole command line there.
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
 _KEPT_CONTAINER_STATUS = ("allocatedResources", "allocatedResourcesStatus", "name", "ready", "resources")
@@ -214,7 +215,7 @@ def is_kept_annotation(annotation: str) -> bool:
     """Return whether a snapshot has the annotations with this key."""
     domain, slash, _name = text(annotation).partition("/")
     known = any(domain == each or domain.endswith(f".{each}") for each in _KEPT_ANNOTATION_DOMAINS)
-    return bool(slash) and known and annotation != LAST_APPLIED
+    return bool(slash) and known and annotation not in (LAST_APPLIED, _CHANGE_CAUSE)
 
 
 def _pod_spec(spec: Object) -> dict[str, Any]:

@@ -158,3 +158,9 @@ def test_a_pod_without_an_owner_keeps_its_fields_but_no_secrets():
     assert "hunter2" not in str(saved)
     assert POD["spec"]["containers"][0].keys() == saved["spec"]["containers"][0].keys()
     assert tolerations == saved["spec"]["tolerations"]
+
+
+def test_a_recorded_command_line_is_dropped():
+    annotations = {"kubernetes.io/change-cause": "kubectl set env deployment/web PASSWORD=hunter2 --record"}
+
+    assert "hunter2" not in str(prune_object({"kind": "Deployment", "metadata": {"annotations": annotations}}))
