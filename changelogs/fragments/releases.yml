@@ -6,5 +6,8 @@ minor_changes:
   - manifest - the new option ``exclude`` skips paths, and ``baseline`` reports only the findings that an earlier report lacks.
   - manifest - files in a directory that are no manifests are skipped and counted. Encrypted and substituted values are unknown.
   - manifest - the brief report of an accepted release only counts its notes.
+security_fixes:
+  - manifest - with ``state=gated``, a link in a directory of ``src`` is unreadable if it leads out of the given directories.
+  - snapshot - the file omits the annotation ``kubernetes.io/change-cause``, which may contain a command line with credentials.
 bugfixes:
   - manifest - a document may define a YAML anchor again, and the output of ``helm template`` may repeat a key.

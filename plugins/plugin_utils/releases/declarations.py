@@ -28,7 +28,6 @@ from .files import (
     CHART_FILE,
     FLUX_KUSTOMIZATION,
     HELM_RELEASE,
-    is_below,
     kind_of,
     parents,
 )
@@ -225,12 +224,12 @@ def _argo_source(declaration: Declaration, source: Object, sources: Sequence[Obj
     settings = mapping(source.get("directory"))
     if os.path.isdir(path) and any(name.endswith(".jsonnet") for name in os.listdir(path)):
         return Unavailable("it is written in Jsonnet", "check its output with -f -", path=path)
-    names = [os.path.relpath(file, path) for file in repository.files if is_below(file, path)]
+    files = (os.path.join(parent, name) for parent, _directories, found in os.walk(path) for name in found)
+    names = sorted(os.path.relpath(file, path) for file in files)
     names = [name for name in names if settings.get("recurse") or os.sep not in name]
     names = [name for name in names if _matches(name, text(settings.get("include")) or "*")]
-    return Files(
-        path, [os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude")))]
-    )
+    included = (os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude"))))
+    return Files(path, list(filter(repository.is_deployed, included)))
 
 
 def _with_overrides(source: Object, path: str, declaration: Declaration) -> Object:
@@ -281,7 +280,7 @@ def _argo_overrides(settings: Object) -> Object:
     if "replicas" in overrides:  # Argo CD also accepts the count as a string.
         counts = ((each.get("name"), str(each.get("count"))) for each in mappings(settings["replicas"]))
         overrides["replicas"] = [
-            {"name": name, "count": int(count)} for name, count in counts if count.removeprefix("-").isdecimal()
+            {"name": name, "count": int(count)} for name, count in counts if re.fullmatch(r"-?[0-9]{1,18}", count)
         ]
     return overrides
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 from itertools import takewhile
 from typing import Any
@@ -20,6 +20,7 @@ from ...module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ...module_utils._kube.api.workloads import api_group
 
 CHART_FILE = "Chart.yaml"
+GIT_DIRECTORY = ".git"  # CI keeps its token there.
 KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 TEMPLATE_MARK = re.compile(rb"\{[{%]|<%")  # of Go, Jinja and ERB
 FLUX_KUSTOMIZATION = "kustomize.toolkit.fluxcd.io", "Kustomization"
@@ -53,6 +54,13 @@ def parents(path: str) -> Iterator[str]:
         yield (path := parent)
 
 
+def is_inside(path: str, boundary: Collection[str]) -> bool:
+    """Return whether a path lies in one of the real directories after following its links, and not in `.git`."""
+    real = "" if "\0" in path else os.path.realpath(path)
+    above = takewhile(lambda each: os.path.basename(each).lower() != GIT_DIRECTORY, [real, *parents(real)])
+    return any(each in boundary for each in above)
+
+
 class Selection:
     """The files of the option `src`. Those that it names itself are never skipped, only excluded.
 
@@ -72,6 +80,7 @@ class Selection:
         self.skipped: list[str] = []
         self.unused_patterns = dict.fromkeys(exclude)
         self._exclude = exclude
+        self._escaping_links: list[str] = []
         others = {os.path.abspath(os.path.expanduser(each)) for each in other_inputs}
         self._other_inputs = others.difference(map(os.path.abspath, paths))
 
@@ -93,8 +102,15 @@ class Selection:
         files = self.without_excluded(files)
         if charts:
             files = [file for file in files if charts.isdisjoint(parents(os.path.abspath(file)))]
+        self._escaping_links = [file for file in files if os.path.islink(file) and self._escapes(file)]
+        files = [file for file in files if file not in self._escaping_links]
         self.kustomizations = [file for file in files if os.path.basename(file) in KUSTOMIZATION_FILES]
         return files
+
+    def _escapes(self, link: str) -> bool:
+        is_found = any(is_below(os.path.abspath(link), os.path.abspath(each)) for each in self.directories)
+        boundary = set(map(os.path.realpath, self.directories))
+        return is_found and link not in self.named and os.path.exists(link) and not is_inside(link, boundary)
 
     def _is_other_input(self, file: str) -> bool:
         given = set(map(os.path.abspath, self.directories))
@@ -116,14 +132,17 @@ class Selection:
     def manifests(self, loaded: Documents) -> Documents:
         """Return the documents without those of files that are no manifests, and record these as skipped."""
         kept = {*self.named, *self.kustomizations, *INLINE_SOURCES}
-        kept.update(each.file for each in loaded.documents if _is_manifest(each.value))
+        kept.update(each.file for each in loaded.documents if is_manifest(each.value))
         kept -= {each.file for each in self.found(loaded.documents) if each.value["kind"] == SNAPSHOT_KIND}
         other = {each.file for each in loaded.documents} - kept
         for entry in loaded.unreadable:
             if entry["file"] not in kept and entry["file"] not in other:
                 (kept if _is_broken_manifest(entry) else other).add(entry["file"])
         self.skipped += sorted(other)
-        return without_files(loaded, other) if other else loaded
+        result = without_files(loaded, other) if other else loaded
+        message = "the link leads out of the given directories: check a directory that contains both, or exclude it"
+        links = ({"file": file, "document": 1, "line": None, "message": message} for file in self._escaping_links)
+        return result._replace(unreadable=[*result.unreadable, *links])
 
     def found(self, documents: Iterable[Document]) -> Iterator[Document]:
         """Yield the documents that come from a directory or a glob."""
@@ -165,7 +184,8 @@ def _matches(name: str, pattern: str) -> bool:
     return fnmatchcase(name, pattern) or fnmatchcase(name, pattern.replace("/**/", "/"))
 
 
-def _is_manifest(value: Object) -> bool:
+def is_manifest(value: Object) -> bool:
+    """Return whether a document with a `kind` is meant for an API server."""
     group = api_group(value)
     if group and _TOOL_GROUPS.fullmatch(group):
         return False

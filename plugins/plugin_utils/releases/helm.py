@@ -5,11 +5,14 @@
 
 from __future__ import annotations
 
+import io
 import json
 import os
 import re
 import shutil
+import tarfile
 import tempfile
+import zlib
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -22,13 +25,15 @@ from ...module_utils._kube.api.urls import without_credentials
 from ...module_utils._kube.api.versions import FeatureGates
 from ...module_utils._kube.validation.objects.removed_apis import removal_hint
 from ...module_utils._kube.validation.objects.served_apis import served_by_default
-from .files import CHART_FILE
+from .files import CHART_FILE, GIT_DIRECTORY
 from .model import Build, BuildError, Chart, Release, UnavailableError
-from .programs import DEAD_PROXY, run_program
+from .programs import run_program
 from .repository import OUTSIDE_FIX, Repository, read_mapping
 
 MAX_DEPENDENCY_DEPTH = 10
-_EXTERNAL_SCHEMA = re.compile(r'"\$(ref|dynamicRef|schema)"\s*:\s*"(?!#|https?://json-schema\.org/)')
+_MAX_UNPACKED_BYTES = 100 * 1024 * 1024  # Helm has the same limit.
+_SCHEMA_FILE = "values.schema.json"
+_EXTERNAL_SCHEMA = re.compile(r'"\$(ref|dynamicRef|recursiveRef|schema)"\s*:\s*"(?!#|https?://json-schema\.org/)')
 _PLACE = re.compile(r"([^\s(\"]+/templates/[^\s:)\"]+)(?::(\d+))?")
 
 
@@ -98,11 +103,12 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
         files = [*chart.files, *(os.path.join(scratch, f"{index}.json") for index in range(len(chart.values)))]
         for file, values in zip(files[len(chart.files) :], chart.values, strict=True):
             Path(file).write_text(json.dumps(values), encoding="utf-8")
-        command += [*(f"--values={each}" for each in files), *chart.arguments]
+        # Helm reads the flag as a line of CSV, so a comma in a name would add another file.
+        command += [*('--values="{}"'.format(each.replace('"', '""')) for each in files), *chart.arguments]
         directory = _with_dependencies(chart, repository, os.path.join(scratch, "chart"))
         command += ["--skip-schema-validation"] if _has_external_schema(directory) else []
         try:
-            output = _run(command, chart.name, directory)
+            output = run_program([*command, "--", chart.name, directory])
         except BuildError as error:
             raise _with_place(error, chart, repository) from None
 
@@ -118,38 +124,68 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
     return Build(release, Documents(documents, unreadable, {}), assumed_apis=assumed)
 
 
-def _run(command: Sequence[str], name: str, directory: str) -> bytes:
-    try:
-        return run_program([*command, "--", name, directory])
-    except BuildError as error:
-        if DEAD_PROXY not in str(error):
-            raise
-    # The schema of a dependency in an archive refers to a URL.
-    return run_program([*command, "--skip-schema-validation", "--", name, directory])
-
-
 def _has_external_schema(chart: str) -> bool:
-    """Return whether Helm would follow a `values.schema.json` to a URL or another file."""
-    texts = (
-        each.read_text(encoding="utf-8", errors="replace")
-        for each in Path(chart).rglob("values.schema.json")
-        if each.is_file()
+    """Return whether Helm may follow a `values.schema.json` of the chart or a subchart to a URL or another file."""
+    remaining = _MAX_UNPACKED_BYTES
+
+    def refers(content: bytes) -> bool:
+        nonlocal remaining
+        if not content.startswith(b"\x1f\x8b"):  # not gzip
+            schema = content.decode(errors="replace").replace("\\/", "/")
+            schema = re.sub(r"\\u00([2-7][0-9a-fA-F])", lambda match: chr(int(match[1], 16)), schema)
+            return _EXTERNAL_SCHEMA.search(schema) is not None
+        with tarfile.open(fileobj=io.BytesIO(content), mode="r:gz", ignore_zeros=True) as archive:
+            for member in archive:
+                remaining -= tarfile.BLOCKSIZE + member.size
+                if remaining < 0:
+                    return True
+                file = archive.extractfile(member) if member.isfile() and _may_have_schema(member.name) else None
+                if file and refers(file.read()):
+                    return True
+        return False
+
+    files: Iterable[str] = (
+        [chart]
+        if os.path.isfile(chart)
+        else (each for each in _linked_files(chart) if _may_have_schema(os.path.basename(each)))
     )
-    return any(map(_EXTERNAL_SCHEMA.search, texts))
+    try:
+        return any(refers(Path(each).read_bytes()) for each in files)
+    except (EOFError, OSError, RecursionError, tarfile.TarError, zlib.error):
+        return True
+
+
+def _may_have_schema(file: str) -> bool:
+    return _SCHEMA_FILE in file or ".tgz" in file
+
+
+def _linked_files(chart: str) -> Iterator[str]:
+    """Yield the files that Helm loads. It follows links to directories."""
+    seen: set[str] = set()
+    for parent, directories, names in os.walk(chart, followlinks=True):
+        if (real := os.path.realpath(parent)) in seen:
+            directories.clear()
+        else:
+            seen.add(real)
+            yield from filter(os.path.isfile, (os.path.join(parent, name) for name in names))
 
 
 def _with_dependencies(chart: Chart, repository: Repository, copy: str) -> str:
-    """Return the chart's directory, or a copy with the `file://` dependencies that `helm dependency build` adds."""
+    """Return the chart's directory, or a copy with the `file://` dependencies that `helm dependency build` adds.
+
+    The copy lacks `.git`, which a template could read.
+    """
 
     def assemble(source: str, target: str, depth: int) -> None:
         if depth > MAX_DEPENDENCY_DEPTH:
             raise BuildError("the dependencies form a cycle")
         missing = _missing_dependencies(source, repository, chart.is_named)
-        shutil.copytree(source, target, ignore=shutil.ignore_patterns(".git"), ignore_dangling_symlinks=True)
+        shutil.copytree(source, target, ignore=shutil.ignore_patterns(GIT_DIRECTORY), ignore_dangling_symlinks=True)
         for index, dependency in enumerate(missing):
             assemble(dependency, os.path.join(target, "charts", f"dependency-{index}"), depth + 1)
 
-    if not _missing_dependencies(chart.path, repository, chart.is_named):
+    has_git = os.path.isdir(os.path.join(chart.path, GIT_DIRECTORY))
+    if not (_missing_dependencies(chart.path, repository, chart.is_named) or has_git):
         return chart.path
     try:
         assemble(chart.path, copy, 0)

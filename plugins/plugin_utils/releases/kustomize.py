@@ -15,12 +15,14 @@ from pathlib import Path
 from typing import Any
 
 from ...module_utils._input.manifests import load
-from ...module_utils._input.yaml_text import parse_yaml
+from ...module_utils._input.yaml_text import compose, parse_yaml
 from ...module_utils._kube.api.documents import Document, Documents
 from ...module_utils._kube.api.findings import WARNING
-from ...module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, text
+from ...module_utils._kube.api.objects import Object, items, mapping, mappings, text
 from ...module_utils._kube.api.urls import without_credentials
-from .files import FLUX_KUSTOMIZATION, KUSTOMIZATION_FILES, identity, is_below, kind_of, parents
+from ...module_utils._kube.api.workloads import flatten_list
+from ...module_utils._kube.api.yaml_scalars import MERGE
+from .files import FLUX_KUSTOMIZATION, GIT_DIRECTORY, KUSTOMIZATION_FILES, identity, is_below, kind_of, parents
 from .model import Build, BuildError, Kustomization, Release, Unavailable, UnavailableError
 from .programs import DEAD_PROXY, run_program
 from .repository import OUTSIDE_FIX, Repository, read_mapping
@@ -43,25 +45,34 @@ def kustomization_file(directory: str) -> str:
 class Inputs:
     """Everything that a build reads: `paths` has the files and directories, `layers` the kustomizations.
 
-    `obstacle` is the first reason why it cannot be built offline from the given directories.
+    `obstacle` is the first reason why it cannot be built offline from the given directories. With an `error`, it is
+    unknown what kustomize would read.
     """
 
     def __init__(self, source: Kustomization, repository: Repository) -> None:
         self.paths: set[str] = set()
         self.layers: list[str] = []
         self.obstacle: Unavailable | None = None
+        self.error: BuildError | None = None
         self.leaves_directory = self.has_plugins = False
         self._repository, self._online = repository, source.online
         self.resources = [source.path] if kustomization_file(source.path) else _generated(source.path, repository)
-        for path in [*self.resources, *map(text, items(source.overrides.get("components")))]:
-            self._add(path, source.path)
+        try:
+            for path in [*self.resources, *map(text, items(source.overrides.get("components")))]:
+                self._add(path, source.path)
+        except RecursionError:
+            self.error = BuildError("its bases are nested too deeply")
+        except (OSError, ValueError) as error:
+            self.error = BuildError(str(error))
 
     def _add(self, name: str, directory: str) -> None:
-        path = os.path.normpath(os.path.join(directory, name))
-        if "\n" in name or "\0" in name or path in self.paths:  # An inline patch, or a shared base.
+        if "\0" in name:
             return
+        path = _resolved(name, directory)
         if _REMOTE.match(name):
             self._block(f"its source is remote: {without_credentials(name)}", _ONLINE_FIX)
+        elif path in self.paths or ("\n" in name and not os.path.exists(path)):  # A shared base, or an inline patch.
+            return
         elif not (self._online or self._repository.contains(path)):
             reason = f"{self._repository.shown(path)} is outside the given directories"
             self.obstacle = Unavailable(reason, f"{OUTSIDE_FIX}, or use -k", WARNING)
@@ -69,7 +80,7 @@ class Inputs:
             self.paths.add(path)
             if not os.path.isdir(path):
                 self.leaves_directory |= not is_below(os.path.realpath(path), os.path.realpath(directory))
-            elif file := kustomization_file(path):
+            for file in filter(os.path.isfile, (os.path.join(path, each) for each in KUSTOMIZATION_FILES)):
                 self._add_layer(file)
 
     def _add_layer(self, file: str) -> None:
@@ -79,28 +90,49 @@ class Inputs:
         self._add(file, directory)
         if file not in self.paths:
             return
-        value = read_mapping(file)
+        value = next(iter(self._parse(Path(file).read_bytes(), file)), {})
         for name in filter(None, map(text, _file_names(value))):
             self._add(name, directory)
-        for name in self._plugin_files(value, directory):
+        for name in self._plugin_files(value, file):
             self._add(name, directory)
         self.layers.append(file)
-        self.has_plugins |= any(map(value.get, _PLUGINS))
-        for chart in mappings([*items(value.get("helmCharts")), *items(value.get("helmChartInflationGenerator"))]):
+        self.has_plugins |= bool(plugins := _entries(value, *_PLUGINS))
+        # A kustomization that builds the configuration of a plugin can name any file of its directory.
+        builds_plugin = any(os.path.isdir(os.path.join(directory, text(each))) for each in plugins)
+        if builds_plugin and os.path.isdir(os.path.join(directory, GIT_DIRECTORY)):
+            self._block("its generators or transformers could read .git", "check it with -k")
+        for chart in mappings(_entries(value, "helmCharts", "helmChartInflationGenerator")):
             if url := text(chart.get("repo")):
                 self._block(f"its chart {text(chart.get('name'))} is remote: {without_credentials(url)}")
             else:
                 self._block("it needs --enable-helm, with which a repository can pass any option to helm")
 
-    def _plugin_files(self, value: Object, directory: str) -> Iterator[str]:
+    def _plugin_files(self, value: Object, file: str) -> Iterator[str]:
         """Yield the files that the configurations of built-in plugins name. Each is a file, or inline text."""
-        for entry in (text(each) for key in _PLUGINS for each in items(value.get(key))):
-            path = os.path.normpath(os.path.join(directory, entry))
-            content = Path(path).read_bytes() if path in self.paths and os.path.isfile(path) else entry.encode()
-            for plugin in mappings([each.value for each in parse_yaml(content, allows_duplicates=True)]):
-                as_fields = {"configMapGenerator": [plugin], "patches": [plugin], "resources": plugin.get("paths")}
-                names = _file_names({**as_fields, "replacements": plugin.get("replacements")})
-                yield from filter(None, map(text, names if plugin.get("apiVersion") == "builtin" else ()))
+        for entry in map(text, _entries(value, *_PLUGINS)):
+            documents = self._parse(entry.encode(errors="replace"), file)
+            path = "" if "\0" in entry else _resolved(entry, os.path.dirname(file))
+            if os.path.isfile(path) and (self._online or self._repository.contains(path)):
+                documents += self._parse(Path(path).read_bytes(), path)
+            for plugin in (each for document in documents for each in flatten_list(document)):
+                if "builtin" in text(plugin.get("apiVersion")):
+                    as_fields = {
+                        "configMapGenerator": [plugin],
+                        "patches": [plugin],
+                        "replacements": _entries(plugin, "replacements"),
+                        "resources": [*_entries(plugin, "paths"), *_fields(plugin, "targetFilePath")],
+                    }
+                    yield from filter(None, map(text, _file_names(as_fields)))
+
+    def _parse(self, content: bytes, file: str) -> list[Object]:
+        """Return the documents, and record an error unless kustomize is certain to read the same."""
+        documents = list(parse_yaml(content, allows_duplicates=True))
+        problem = next((f"line {each.line}: {each.message}" for each in documents if each.message), "")
+        if not problem and any(map(_has_late_merge, compose(content))):
+            problem = "a merge key (<<) follows other keys, which it replaces in kustomize; move it before them"
+        if problem:
+            self.error = self.error or BuildError(problem, "", self._repository.shown(file))
+        return list(mappings([each.value for each in documents if each.value]))
 
     def _block(self, reason: str, fix: str = "check the output of `kustomize build --enable-helm` with -f -") -> None:
         self.obstacle = self.obstacle or Unavailable(reason, fix)
@@ -110,6 +142,8 @@ def build(release: Release, source: Kustomization, inputs: Inputs, repository: R
     """Return the objects, each with the file that defines it. Raise `BuildError` or `UnavailableError`."""
     if inputs.obstacle and not source.online:
         raise UnavailableError(*inputs.obstacle[:3])
+    if inputs.error and not source.online:
+        raise inputs.error
     # `Inputs` knows all files, unless a kustomization builds the configuration of a plugin.
     unrestricted = source.reads_any_file and inputs.leaves_directory
     if unrestricted and inputs.has_plugins:
@@ -136,17 +170,50 @@ def build(release: Release, source: Kustomization, inputs: Inputs, repository: R
     return Build(release, Documents(documents, unreadable, {}), layers=inputs.layers)
 
 
+def _resolved(name: str, directory: str) -> str:
+    """Return the path that kustomize opens. It resolves the links of a directory before it appends a name."""
+    path = os.path.normpath(os.path.join(directory, name))
+    opened = name if os.path.isabs(name) else os.path.normpath(os.path.join(os.path.realpath(directory), name))
+    real = os.path.realpath(opened)
+    return path if os.path.realpath(path) == real else real
+
+
+def _has_late_merge(root: Any) -> bool:
+    pending = [root]
+    seen: set[int] = set()
+    while pending:
+        node = pending.pop()
+        if id(node) in seen or not isinstance(node.value, list):
+            continue
+        seen.add(id(node))
+        for index, child in enumerate(node.value):
+            is_pair = isinstance(child, tuple)
+            if is_pair and child[0].value == "<<" and (index or child[0].tag is not MERGE):
+                return True
+            pending.append(child[1] if is_pair else child)
+    return False
+
+
+def _fields(value: object, *keys: str) -> list[Any]:
+    """Return the values of the keys. Like all programs in Go, kustomize ignores their case."""
+    return [each for key in keys for name, each in mapping(value).items() if name.casefold() == key.casefold()]
+
+
+def _entries(value: object, *keys: str) -> list[Any]:
+    return [each for field in _fields(value, *keys) for each in items(field)]
+
+
 def _file_names(value: Object) -> Iterator[Any]:
-    for key in _LISTS:
-        yield from items(value.get(key))
-    for key in ("patches", "patchesJson6902", "replacements"):
-        yield from (each if isinstance(each, str) else mapping(each).get("path") for each in items(value.get(key)))
-    for generator in mappings([*items(value.get("configMapGenerator")), *items(value.get("secretGenerator"))]):
-        yield from (text(each).split("=", 1)[-1] for each in items(generator.get("files")))
-        yield from (*items(generator.get("envs")), generator.get("env"))
-    for chart in mappings(value.get("helmCharts")):
-        yield from (chart.get("valuesFile"), *items(chart.get("additionalValuesFiles")))
-    yield field_at(value, "openapi.path")
+    yield from _entries(value, *_LISTS)
+    for entry in _entries(value, "patches", "patchesJson6902", "replacements"):
+        yield from [entry] if isinstance(entry, str) else _fields(entry, "path")
+    for generator in _entries(value, "configMapGenerator", "secretGenerator"):
+        yield from (text(each).split("=", 1)[-1] for each in _entries(generator, "files"))
+        yield from (*_entries(generator, "envs"), *_fields(generator, "env"))
+    for chart in _entries(value, "helmCharts"):
+        yield from (*_fields(chart, "valuesFile"), *_entries(chart, "additionalValuesFiles"))
+    for settings in _fields(value, "openapi"):
+        yield from _fields(settings, "path")
 
 
 def _generated(directory: str, repository: Repository) -> list[str]:
@@ -159,7 +226,7 @@ def _generated(directory: str, repository: Repository) -> list[str]:
         else:
             subdirectories.sort()
             files = (os.path.join(parent, name) for name in sorted(names) if name.endswith((".yaml", ".yml")))
-            resources += (file for file in files if file in repository.files)
+            resources += filter(repository.is_deployed, files)
     return resources
 
 
@@ -177,6 +244,10 @@ def _write_wrapper(scratch: str, source: Kustomization, resources: Sequence[str]
         raise BuildError(str(error)) from None
     directories = [each for each in resources if os.path.isdir(each)]
     wrapper = {**source.overrides, "buildMetadata": ["originAnnotations"]}
+    if patches := list(mappings(wrapper.get("patches"))):  # A `path` could name any file or URL.
+        wrapper["patches"] = [
+            {key: each[key] for key in each.keys() & {"options", "patch", "target"}} for each in patches
+        ]
     wrapper["resources"] = [os.path.relpath(each, scratch) for each in (*originals, *directories)]
     if components := items(wrapper.get("components")):
         wrapper["components"] = [os.path.relpath(os.path.join(source.path, text(each)), scratch) for each in components]
@@ -219,7 +290,9 @@ def _with_origin(
     value = {**document.value, "metadata": {**metadata, "annotations": annotations} if annotations else metadata}
     path = os.path.normpath(os.path.join(scratch, origin.get("path") or origin.get("configuredIn") or ""))
     path = originals.get(path, path)
-    if "repo" in origin or path == scratch or scratch in parents(path):
+    is_online = isinstance(release.source, Kustomization) and release.source.online
+    is_forged = not (is_online or repository.contains(path))  # by a patch of the annotation
+    if "repo" in origin or path == scratch or scratch in parents(path) or is_forged:
         return Document(value, release.subject.file, document.document, None)
     file = repository.shown(path)
     loaded = repository.files.get(path) or (load([path]) if os.path.isfile(path) and "path" in origin else None)

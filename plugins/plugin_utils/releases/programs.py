@@ -25,14 +25,16 @@ _OFFLINE = {
 def run_program(command: Sequence[str], online: bool = False) -> bytes:
     """Return the output of a program from PATH. Raise `BuildError` with its message if it fails.
 
-    Unless it is `online`, the program gets none of the caller's environment, and cannot download.
+    Unless it is `online`, the program gets none of the caller's environment, and cannot download. It also starts
+    elsewhere, because a version manager would run the program that a file such as `.tool-versions` names.
     """
     name, *arguments = command
     if not (path := shutil.which(name)):
         raise BuildError(f"{name} is not in PATH", f"install {name}")
     try:
         return subprocess.run(  # noqa: S603
-            [path, *arguments],
+            [os.path.abspath(path), *arguments],
+            cwd=None if online else os.sep,
             env=None if online else _offline_environment(path),
             stdin=subprocess.DEVNULL,
             capture_output=True,

@@ -12,12 +12,14 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from ...module_utils._input.manifests import SUFFIXES, load
 from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
 from ...module_utils._kube.api.findings import WARNING
 from ...module_utils._kube.api.objects import Object, mapping
+from ...module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ...module_utils._kube.api.urls import without_credentials
-from .files import Selection, identity, is_below, parents
+from .files import GIT_DIRECTORY, Selection, identity, is_below, is_inside, is_manifest, parents
 from .model import BuildError, Unavailable
 
 OUTSIDE_FIX = "check a directory that contains both"
@@ -37,6 +39,7 @@ class Repository:
         for entry in loaded.unreadable:
             self.files[absolute(entry["file"])].unreadable.append(entry)
         self.files = dict(self.files)
+        self._passed_over: dict[str, Documents] = {}
         own = [*selection.charts, *map(os.path.dirname, selection.kustomizations)]
         given = list(map(os.path.abspath, selection.directories))
         own = [each for each in map(os.path.abspath, own) if not any(is_below(each, other) for other in given)]
@@ -50,14 +53,16 @@ class Repository:
 
     def contains(self, path: str) -> bool:
         """Return whether a path lies in the given directories, even after following its links."""
-        real = "" if "\0" in path else os.path.realpath(path)
-        return real in self._boundary or not self._boundary.isdisjoint(parents(real))
+        return is_inside(path, self._boundary)
 
     def check_links(self, directory: str) -> None:
         """Raise `BuildError` if a program that follows the links in a directory could leave the given ones."""
         pending, seen = [directory], {os.path.realpath(directory)}
         while pending:
-            for parent, directories, names in os.walk(pending.pop()):
+            top = pending.pop()
+            for parent, directories, names in os.walk(top):
+                if top != directory and GIT_DIRECTORY in directories:
+                    raise BuildError(f"a link leads to the root of a Git repository: {self.shown(parent)}")
                 for link in filter(os.path.islink, (os.path.join(parent, each) for each in directories + names)):
                     if not self.contains(link):
                         message = f"the link {self.shown(link)} leads out of the given directories"
@@ -68,9 +73,30 @@ class Repository:
 
     def documents(self, files: Sequence[str]) -> Documents:
         """Return the content of the files that have manifests."""
-        found = [self.files[file] for file in files if file in self.files]
+        found = list(filter(None, (self.files.get(file) or self._passed_over.get(file) for file in files)))
         documents = [document for each in found for document in each.documents]
         return Documents(documents, [entry for each in found for entry in each.unreadable], {})
+
+    def is_deployed(self, file: str) -> bool:
+        """Return whether a file in a directory of Flux or Argo CD has manifests.
+
+        They also deploy what the search passes over, such as a hidden directory, or a file beside a `Chart.yaml`.
+        """
+        if file in self.files or file in self._passed_over:
+            return True
+        is_readable = file.endswith(SUFFIXES) and os.path.isfile(file) and self.contains(file)
+        if not is_readable or not self.selection.without_excluded([file]):
+            return False
+        loaded = load([os.path.join(os.curdir, name) if (name := self.shown(file)).startswith("~") else name])
+        values = [each.value for each in loaded.documents]
+        if (
+            loaded.unreadable
+            or not any(map(is_manifest, values))
+            or any(each["kind"] == SNAPSHOT_KIND for each in values)
+        ):
+            return False
+        self._passed_over[file] = loaded
+        return True
 
     def find(self, kind: str, name: str, near: Document, siblings: Sequence[Document]) -> Object | None:
         """Return an object that a declaration refers to: one of its release, or else the one closest to its file."""

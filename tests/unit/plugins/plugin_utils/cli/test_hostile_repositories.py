@@ -1,0 +1,175 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A stranger's pull request must not make the real helm and kustomize read, download or run anything else."""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import shutil
+import tarfile
+from pathlib import Path
+
+import pytest
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, statuses
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import (
+    BROKEN,
+    argo,
+    flux,
+    manifest,
+)
+
+SECRET = "HUNTER_2"
+LEAK = manifest("v1", "ConfigMap", SECRET)  # The finding about its name shows that it was read.
+METADATA = "{apiVersion: v2, name: shop, version: 1.0.0}"
+FAIL = '{{ fail (print .Values (.Files.Get "%s")) }}'
+
+
+@pytest.fixture
+def attack(kubectl_gate):
+    """Return a function that checks the directory `repo`, and returns all that the command prints."""
+
+    def run(files, links=None):
+        for name, target in (links or {}).items():
+            Path("repo", name).parent.mkdir(parents=True, exist_ok=True)
+            Path("repo", name).symlink_to(target)
+        files = {"../out/kustomization.yaml": "resources: [a.yaml]", "../out/a.yaml": LEAK, **files}
+        Path("repo").mkdir(exist_ok=True)
+        files = {f"repo/{name}": content for name, content in {".git/config": LEAK, **files}.items()}
+        return "".join(kubectl_gate("-v -R -f repo", files)[1:])
+
+    return run
+
+
+def archive(files):
+    content = io.BytesIO()
+    with tarfile.open(fileobj=content, mode="w:gz") as tar:
+        for name, data in files.items():
+            member = tarfile.TarInfo(name)
+            member.size = len(data)
+            tar.addfile(member, io.BytesIO(data))
+    return content.getvalue()
+
+
+@pytest.mark.parametrize("target", ["../out/a.yaml", ".git/config"])
+def test_a_manifest_cannot_link_to_another_place(attack, target):
+    output = attack({}, {"a.yaml": target})
+
+    assert (False, True) == (SECRET in output, "the link leads out" in output)
+
+
+def test_a_manifest_may_link_to_a_given_file(attack):
+    assert SECRET in attack({"a.txt": LEAK}, {"a.yaml": "a.txt"})
+
+
+@pytest.mark.parametrize(
+    ("chart", "file", "links"),
+    [(".", ".git/config", {}), ("app", "x", {"app/x": "../.git/config"}), ("app", "x/.git/config", {"app/x": ".."})],
+)
+def test_a_chart_cannot_read_the_credentials_of_git(attack, chart, file, links):
+    files = {"Chart.yaml": METADATA, "templates/a.yaml": FAIL % file, ".helmignore": "x/app/"}
+    output = attack({f"{chart}/{name}": content for name, content in files.items()}, links)
+
+    assert (False, True) == (SECRET in output, "release-not-built" in output)
+
+
+def test_a_comma_does_not_add_a_values_file(attack, tmp_path):
+    application = argo("a", "app", helm={"valueFiles": [f"values.yaml,{tmp_path}/out/a.yaml"]})
+    files = {"a.yaml": application, "app/Chart.yaml": METADATA, "app/values.yaml": "", "app/templates/a": FAIL % ""}
+    output = attack(files)
+
+    assert (False, True) == (SECRET in output, "release-not-built" in output)
+
+
+@pytest.mark.parametrize(
+    ("files", "links"),
+    [
+        ({"kustomization.yaml": "Re\u017fources: [../out]"}, {}),
+        ({"kustomization.yaml": 'resources: ["a\\n/../../out"]'}, {}),
+        ({"kustomization.yaml": "resources: []\n<<: {resources: [../out]}"}, {}),
+        (
+            {"kustomization.yaml": "resources: [.a]", ".a/Kustomization": "resources: [../../out]\n---\n" + "[" * 3000},
+            {},
+        ),
+        ({"kustomization.yaml": "resources: [.git/config]"}, {}),
+        (
+            {"kustomization.yaml": "resources: [a/b/.c]", ".c/kustomization.yaml": "resources: [../../out]"},
+            {"a/b": ".."},
+        ),
+    ],
+    ids=["case", "newline", "merge", "deep", "git", "link"],
+)
+def test_a_kustomization_cannot_disguise_a_path(attack, files, links):
+    output = attack(files, links)
+
+    assert (False, True) == (SECRET in output, "is outside the given" in output or "release-not-built" in output)
+
+
+def test_a_patch_of_flux_has_no_path(attack, web_server):
+    attack({"a.yaml": flux("a", "app", patches=[{"path": f"{web_server.url}/a"}]), "app/a.yaml": BROKEN})
+
+    assert [] == web_server.requests
+
+
+def test_a_plugin_cannot_read_the_credentials_of_git(attack):
+    generator = manifest("builtin", "ConfigMapGenerator", "a", files=[".git/config"])
+    files = {"kustomization.yaml": "generators: [a]", "a/kustomization.yaml": "resources: [a]", "a/a": generator}
+
+    assert "could read .git" in attack(files)
+
+
+@pytest.mark.parametrize("place", ["escaped", "archive", "link"])
+def test_a_schema_cannot_disguise_a_reference(attack, web_server, place):
+    schema = json.dumps({"$ref": f"{web_server.url}/schema.json"})
+    files, links = {"app/Chart.yaml": METADATA}, {}
+    if place == "escaped":
+        files["app/values.schema.json"] = schema.replace("$", "\\u0024")
+    elif place == "link":
+        files.update({".sub/Chart.yaml": METADATA, ".sub/values.schema.json": schema})
+        links["app/charts/shop"] = "../../.sub"
+    else:
+        inner = archive({"shop/Chart.yaml": METADATA.encode(), "shop/values.schema.json": schema.encode()})
+        Path("repo/app/charts").mkdir(parents=True)
+        Path("repo/app/charts/a.tgz").write_bytes(
+            archive({"shop/Chart.yaml": METADATA.encode(), "shop/charts/b.tgz": inner})
+        )
+
+    assert (True, []) == ("gate: accepted" in attack(files, links), web_server.requests)
+
+
+def test_a_version_manager_does_not_see_the_settings_of_the_repository(kubectl_gate, monkeypatch, tmp_path):
+    shim = f'#!/bin/sh\ntest -e .tool-versions && exit 1\nexec {shutil.which("helm")} "$@"\n'
+    kubectl_gate("--version", {"shims/helm": shim, ".tool-versions": "helm path:.", "app/Chart.yaml": METADATA})
+    Path("shims/helm").chmod(0o755)
+    monkeypatch.setenv("PATH", f"{tmp_path}/shims:{os.environ['PATH']}")
+
+    assert {"app": "accepted"} == statuses(kubectl_gate, "-R -f .")
+
+
+@pytest.mark.parametrize(
+    "declaration", [flux("a", "app"), argo("a", "app", directory={"recurse": True})], ids=["flux", "argo"]
+)
+@pytest.mark.parametrize(
+    "files",
+    [{"app/.a/web.yaml": BROKEN}, {"app/a/web.yaml": BROKEN, "app/a/Chart.yaml": "type: library"}],
+    ids=["hidden", "chart"],
+)
+def test_a_declared_directory_cannot_hide_a_manifest(kubectl_gate, declaration, files):
+    found = findings(kubectl_gate, "-R -f .", {"a.yaml": declaration, **files})
+
+    assert [("error", "invalid")] == [each[1:3] for each in found]
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"a.yaml": argo("a", "b", kustomize={"replicas": [{"count": "9" * 5000}]}), "b/kustomization.yaml": "{}"},
+        {"kustomization.yaml": "resources: [./.0]"}
+        | {f".{index}/kustomization.yaml": f"resources: [../.{index + 1}]" for index in range(600)},
+    ],
+    ids=["number", "depth"],
+)
+def test_a_hostile_kustomization_causes_no_traceback(attack, files):
+    assert "gate: " in attack(files)
