@@ -53,7 +53,6 @@ PROGRAMS = {
 
 PYTHON = Step("python", '. .ci/lib.sh; venv "$(oldest_core)"; venv "$(newest_core)"')
 HOST_IMAGE = Step("host-image", "molecule/lab/lab image")
-PREBUILT_PROGRAMS = Step("programs", "tests/assets/fetch cluster", env=PREBUILT)
 
 
 def check(name: str, command: str) -> Step:
@@ -97,7 +96,7 @@ DEMO = (
 TEST = (
     PYTHON,
     HOST_IMAGE,
-    PREBUILT_PROGRAMS,
+    Step("programs", "tests/assets/fetch cluster", env=PREBUILT),
     scenarios(0, "smoke", **PREBUILT),
     check("lint", ".ci/lint --quick"),
     check("sanity", ".ci/sanity --quick"),
@@ -107,12 +106,14 @@ TEST = (
     check("reports", ".ci/reports"),
 )
 
+ALL_SCENARIOS = [scenarios(number, *group, **CHAOS) for number, group in enumerate(SCENARIO_GROUPS, 1)]
+
 TEST_ALL = (
     PYTHON,
     HOST_IMAGE,
     # At the priority of the checks, so that these finish during a long build.
     Step("programs", ".ci/assets", pool=Pool("builds", 1, CHECKS.niceness)),
-    *(scenarios(number, *group, **CHAOS) for number, group in enumerate(SCENARIO_GROUPS, 1)),
+    *ALL_SCENARIOS,
     # These three come first, because servers and the browser can time out once all labs run.
     Step("kubernetes", ".ci/kubernetes", ["python", "programs"], CHECKS),
     check("reports", ".ci/reports"),
@@ -138,10 +139,5 @@ PLANS = {
     "demo": DEMO,
     "test": TEST,
     "test-all": TEST_ALL,
-    "scenarios": (
-        PYTHON,
-        HOST_IMAGE,
-        PREBUILT_PROGRAMS,
-        *(scenarios(number, *group, **CHAOS, **PREBUILT) for number, group in enumerate(SCENARIO_GROUPS, 1)),
-    ),
+    "scenarios": (PYTHON, HOST_IMAGE, Step("programs", "tests/assets/fetch cluster"), *ALL_SCENARIOS),
 }

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Starts this version of kube-apiserver on the etcd cluster, writes and reads through it, and stops it.
-# apiserver.sh VERSION ENDPOINTS
+# Starts a kube-apiserver of the lab on the etcd cluster, writes and reads through it, and stops it.
+# apiserver.sh DIRECTORY ENDPOINTS
 set -u
 directory=$(mktemp -d)
 cd "$directory" || exit 1
 openssl genrsa -out sa.key 2048 2>/dev/null
 echo 'token,admin,admin,system:masters' >tokens
-"/opt/lab/programs/kubernetes-v$1/kube-apiserver" --etcd-servers="$2" --etcd-cafile=/etc/kubernetes/etcd/ca.crt \
+"/opt/lab/programs/$1/kube-apiserver" --etcd-servers="$2" --etcd-cafile=/etc/kubernetes/etcd/ca.crt \
     --etcd-certfile=/etc/kubernetes/etcd/client.crt --etcd-keyfile=/etc/kubernetes/etcd/client.key \
     --secure-port=16443 --cert-dir="$directory" --token-auth-file=tokens --authorization-mode=RBAC \
     --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=sa.key --service-account-signing-key-file=sa.key \

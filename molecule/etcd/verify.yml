@@ -150,6 +150,6 @@
 
     - name: A real API server works with the client certificate
       ansible.builtin.script:
-        cmd: apiserver.sh {{ kube_version }} {{ endpoints | join(',') }}
+        cmd: apiserver.sh {{ lookup('pipe', playbook_dir ~ '/../../tests/assets/fetch kube-apiserver') | basename }} {{ endpoints | join(',') }}
       changed_when: false
       when: inventory_hostname == 'master-1'
