@@ -148,6 +148,7 @@ def _unhealthy_nodes(request: Request, pod: PodInfo, models: NodeModels) -> Iter
         if (key := str(taint.get("key"))).startswith("node.") and is_state_taint(key) and key != CORDON_TAINT
     }
     if taints:
-        (name, key), more = next(iter(taints.items())), f" and {len(taints) - 1} more" if len(taints) > 1 else ""
+        (name, key), *others = taints.items()
+        more = f" and {len(others)} more" if others else ""
         repaired = [healthy(documents[each]) for each in taints]
         yield Fix(f"repair {name} ({key}){more}", with_cluster_objects(request, repaired), precedes_capacity=True)

@@ -87,7 +87,8 @@ class Repository:
         is_readable = file.endswith(SUFFIXES) and os.path.isfile(file) and self.contains(file)
         if not is_readable or not self.selection.without_excluded([file]):
             return False
-        loaded = load([os.path.join(os.curdir, name) if (name := self.shown(file)).startswith("~") else name])
+        name = self.shown(file)
+        loaded = load([os.path.join(os.curdir, name) if name.startswith("~") else name])
         values = [each.value for each in loaded.documents]
         if (
             loaded.unreadable
