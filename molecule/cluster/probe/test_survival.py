@@ -188,7 +188,8 @@ def web_endpoints():
 
 
 def proxied_addresses(node):
-    return set(re.findall(r"\d+\.\d+\.\d+\.\d+", on(node, "nft list table ip kube-proxy")))
+    """Return the pods that kube-proxy sends web requests to. An emptied chain keeps an address in its name."""
+    return set(re.findall(r"(\d+\.\d+\.\d+\.\d+)(?::| \. )8080", on(node, "nft list table ip kube-proxy")))
 
 
 def kill_under_load(victim, until_not_ready):
