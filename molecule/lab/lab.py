@@ -14,6 +14,7 @@ from quorum_lab.apiservers import apiservers as start_apiservers
 from quorum_lab.apiservers import stub as start_stub
 from quorum_lab.apiservers import unstub
 from quorum_lab.balancer import balancer_down, balancer_up
+from quorum_lab.cloud import cloud_up, harden
 from quorum_lab.engine import KEEP_CLOCK, open_engine
 from quorum_lab.errors import LabError
 from quorum_lab.image import ensure_image, remove_images
@@ -25,6 +26,7 @@ EPILOG = """environment:
   QUORUM_LAB_NAME    name of the lab (default: quorum); labs with different names and subnets can run in parallel
   QUORUM_LAB_SUBNET  its network (default: 172.19.170.0/24); hosts .183-.187, VIP .100, load balancer .200
   QUORUM_LAB_IPV6    yes: add IPv6 addresses (fd00:172:19:170::183 and up), and use them for the cluster
+  QUORUM_LAB_CLOUD   yes: give master-3 and node-1 the addresses .85 and .86, which `cloud` puts into a second subnet
   QUORUM_LAB_ENGINE  podman or docker (default: whichever is installed)
   QUORUM_LAB_USER    SSH user in the inventory of `connection`: root (default) or deploy
   QUORUM_KUBE_CACHE  directory for state, binaries and image build files (default: ~/.cache/quorum.kube)
@@ -65,6 +67,8 @@ def arguments() -> argparse.ArgumentParser:
     command("unstub", "remove the stub and restore the host's API server", host=True)
     sub = command("balancer", "start or remove an external load balancer (.200) for port 6443 of the control plane")
     sub.add_argument("direction", choices=("up", "down"))
+    command("harden", "make the hosts like a hardened cloud image after its first boot; log in as deploy afterward")
+    command("cloud", "put the hosts behind a router, with a proxy and mirrors as their only way out")
     sub = command("connection", "print the path of an inventory with the connection settings of the hosts")
     user = os.environ.get("QUORUM_LAB_USER") or USERS[0]
     sub.add_argument("--user", choices=USERS, default=user, help="deploy uses sudo with a password")
@@ -145,6 +149,16 @@ def balancer(settings: Settings, options: argparse.Namespace) -> int:
     return 0
 
 
+def harden_hosts(settings: Settings, _options: argparse.Namespace) -> int:
+    harden(settings)
+    return 0
+
+
+def cloud(settings: Settings, _options: argparse.Namespace) -> int:
+    cloud_up(settings)
+    return 0
+
+
 def down(settings: Settings, _options: argparse.Namespace) -> int:
     hosts.down(settings)
     return 0
@@ -175,10 +189,12 @@ COMMANDS = {
     **dict.fromkeys(HOST_COMMANDS, change_host),
     "apiservers": apiservers,
     "balancer": balancer,
+    "cloud": cloud,
     "connection": connection,
     "down": down,
     "engine": engine,
     "exec": execute,
+    "harden": harden_hosts,
     "image": image,
     "programs": programs,
     "prune": prune,

@@ -41,11 +41,11 @@ class Access:
     def versions_file(self) -> Path:
         return self.settings.state / "versions.json"
 
-    def versions(self) -> dict[str, str]:
-        """Return the version variables, such as kube_version; none before `lab programs`."""
+    def versions(self) -> dict[str, Any]:
+        """Return the variables that `lab programs` and `lab cloud` have saved, such as kube_version."""
         return json.loads(self.versions_file.read_text()) if self.versions_file.exists() else {}
 
-    def save_versions(self, versions: dict[str, str]) -> None:
+    def save_versions(self, versions: dict[str, Any]) -> None:
         """Add the version variables to the inventory, now or when the hosts start."""
         write_file(self.versions_file, json.dumps(versions))
         if self.known_hosts.exists():
@@ -116,7 +116,7 @@ cat /etc/ssh/ssh_host_*_key.pub
     def _shared_variables(self) -> dict[str, Any]:
         """Return the variables of all hosts. If the lab provides API servers, no role creates any."""
         made = Authority(self.settings).kubeconfig.exists()
-        return {**containers.variables(), **({"kube_bootstrap": "none"} if made else {})}
+        return {**containers.variables(self.settings.is_cloud), **({"kube_bootstrap": "none"} if made else {})}
 
     def _host_keys(self, host: Host) -> Path:
         return self.settings.state / "ssh" / f"{host.name}.pub"

@@ -93,13 +93,16 @@ def host_script(settings: Settings, host: Host) -> str:
     return "\n".join([*parts, "systemctl daemon-reload"]) if parts else ""
 
 
-def variables() -> dict[str, Any]:
+def variables(is_cloud: bool = False) -> dict[str, Any]:
     """Return the inventory variables for the source of the binaries and for the limitations of this machine."""
-    found: dict[str, Any] = {
+    local = {
         "kube_source": "local",
         "kube_source_dir": PROGRAMS_MOUNT,
         "kube_source_remote": True,
         "container_runtime_image_archives": IMAGE_ARCHIVES,
+    }
+    found: dict[str, Any] = {
+        **({} if is_cloud else local),
         # The host's network namespace does not have this setting.
         "kubeadm_kube_proxy_configuration": {"conntrack": {"maxPerCore": 0, "min": 0}},
         "kubeadm_kubelet_configuration": SHARED_DISK,
@@ -111,6 +114,8 @@ def variables() -> dict[str, Any]:
             "kubeadm_kubelet_configuration": {**SHARED_DISK, "failCgroupV1": False, "cgroupDriver": "cgroupfs"},
             "kubeadm_ignore_preflight_errors": ["SystemVerification"],
         }
+    if machine.has_swap():
+        found["kube_swap"] = "allow"  # The hosts would turn off the machine's swap.
     if machine.has_fixed_limits():
         found["container_runtime_settings"] = {
             "plugins": {"io.containerd.cri.v1.runtime": {"restrict_oom_score_adj": True, "disable_apparmor": True}}

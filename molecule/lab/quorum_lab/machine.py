@@ -117,6 +117,10 @@ def _has_capability(number: int) -> bool:
     return found is not None and bool(int(found.group(1), 16) >> number & 1)
 
 
+def has_swap() -> bool:
+    return len(Path("/proc/swaps").read_text().splitlines()) > 1
+
+
 def has_pure_cgroup2() -> bool:
     return ("/sys/fs/cgroup", "cgroup2") in _mounts()
 

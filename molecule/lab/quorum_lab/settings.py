@@ -29,6 +29,8 @@ DISTROS = tuple(BASE_IMAGES)
 
 # The last byte of the address of the guides' five hosts, and of the two API endpoints.
 HOST_BYTES = {"master-1": 183, "master-2": 184, "master-3": 185, "node-1": 186, "node-2": 187}
+# In a cloud, the lab's network has two subnets of 128 addresses. These hosts move to the lower one, which has the VIP.
+CLOUD_BYTES = {"master-3": 85, "node-1": 86}
 GATEWAY_BYTE = 1
 VIP_BYTE = 100
 BALANCER_BYTE = 200
@@ -61,6 +63,7 @@ class Settings:
     cache: Path
     engine: str
     has_ip6: bool = False
+    is_cloud: bool = False
 
     @property
     def subnet6(self) -> ipaddress.IPv6Network:
@@ -110,7 +113,8 @@ class Settings:
 
     @property
     def hosts(self) -> dict[str, Host]:
-        return {name: self._host(name, byte) for name, byte in HOST_BYTES.items()}
+        places = HOST_BYTES | CLOUD_BYTES if self.is_cloud else HOST_BYTES
+        return {name: self._host(name, byte) for name, byte in places.items()}
 
     def address(self, byte: int) -> str:
         return str(self.subnet.network_address + byte)
@@ -139,13 +143,18 @@ def read_settings(environ: Mapping[str, str]) -> Settings:
     engine = environ.get("QUORUM_LAB_ENGINE", "")
     if engine not in ("", "podman", "docker"):
         raise LabError(f'QUORUM_LAB_ENGINE: "{engine}" (expected podman or docker)')
-    ip6 = environ.get("QUORUM_LAB_IPV6", "")
-    if ip6 not in ("", "yes"):
-        raise LabError(f'QUORUM_LAB_IPV6: "{ip6}" (expected yes or nothing)')
+    has_ip6, is_cloud = _switch(environ, "QUORUM_LAB_IPV6"), _switch(environ, "QUORUM_LAB_CLOUD")
     home = Path(environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     cache = Path(environ.get("QUORUM_KUBE_CACHE") or home / "quorum.kube")
     subnet = _subnet(environ.get("QUORUM_LAB_SUBNET") or DEFAULT_SUBNET)
-    return Settings(name, subnet, cache.absolute(), engine, has_ip6=ip6 == "yes")
+    return Settings(name, subnet, cache.absolute(), engine, has_ip6, is_cloud)
+
+
+def _switch(environ: Mapping[str, str], name: str) -> bool:
+    value = environ.get(name, "")
+    if value not in ("", "yes"):
+        raise LabError(f'{name}: "{value}" (expected yes or nothing)')
+    return value == "yes"
 
 
 def _subnet(text: str) -> ipaddress.IPv4Network:

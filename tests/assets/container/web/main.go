@@ -1,8 +1,9 @@
 // A workload for tests. "web" answers every request on port 8080 with the name of its host, which is the pod's;
-// "web get URL" prints what is answered there, and fails unless that is a 200.
+// /large adds 1 MiB. "web get URL" prints what is answered there, and fails unless that is a 200.
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"net/http"
@@ -17,6 +18,9 @@ func main() {
 	}
 	name, _ := os.Hostname()
 	http.HandleFunc("/", func(response http.ResponseWriter, _ *http.Request) { fmt.Fprintln(response, name) })
+	http.HandleFunc("/large", func(response http.ResponseWriter, _ *http.Request) {
+		fmt.Fprintf(response, "%s\n%s", name, bytes.Repeat([]byte("."), 1<<20))
+	})
 	fail(http.ListenAndServe(":8080", nil))
 }
 
