@@ -5,14 +5,84 @@ plugin_routing:
     host_probe:
       redirect: quorum.kube.host_info
   modules:
+    affinity_info: &module
+      action_plugin: quorum.kube.host_module
+    api_security: *module
+    api_server_update: *module
+    bundle_download: *module
+    bundle_source: *module
+    certificate_timer: *module
+    cluster_backup_info: *module
+    cluster_restore: *module
+    config_files: *module
+    container_images: *module
+    container_runtime_info: *module
+    container_runtime_test: *module
+    control_plane_pods: *module
+    endpoint_downtime: *module
     endpoint_gap:
       redirect: quorum.kube.endpoint_downtime
+    endpoint_probe: *module
+    etcd_backup_info: *module
+    etcd_cluster_info: *module
+    etcd_defrag: *module
+    etcd_host_info: *module
+    etcd_key_files: *module
+    etcd_member: *module
+    etcd_restore_info: *module
+    etcd_service: *module
+    etcd_upgrade_info: *module
+    etcd_wal_info: *module
+    eviction_info: *module
+    external_lb_host_info: *module
+    haproxy_host_info: *module
+    haproxy_info: *module
     health_info:
       action_plugin: quorum.kube.host_info
     host_probe:
       redirect: quorum.kube.host_info
+    hosts_file: *module
+    keepalived_host_info: *module
+    kernel_settings: *module
+    kubeadm: *module
+    kubeadm_endpoint: *module
+    kubeadm_images: *module
+    kubeadm_info: *module
+    kubeadm_join_credentials: *module
+    kubeadm_objects: *module
+    kubeadm_upgrade: *module
+    kubelet_certificates: *module
+    kubelet_update: *module
+    load_balancer_info: *module
+    membership_info: *module
+    metrics_server: *module
+    network_policy_service: *module
     node_certificates:
       action_plugin: quorum.kube.host_info
+    node_drain: *module
+    node_eviction_info: *module
+    node_labels: *module
+    node_services: *module
+    nodes_info: *module
+    os_updates: *module
+    package_hold: *module
+    packages: *module
+    pod_network: *module
+    pod_network_probe: *module
+    pod_qos_info: *module
+    registry_mirrors: *module
+    release_binaries: *module
+    remove_files: *module
+    schedule_info: *module
+    service_config: *module
+    snapshot: *module
+    ssh_trust_key: *module
+    ssh_trust_logins_info: *module
+    ssh_trust_peers: *module
+    ssh_trust_revoked_keys: *module
+    swap: *module
+    upgrade_info: *module
+    vrrp_info: *module
 action_groups:
   kube:
     - affinity_info
@@ -56,6 +126,7 @@ action_groups:
     - kernel_settings
     - kubeadm
     - kubeadm_endpoint
+    - kubeadm_images
     - kubeadm_info
     - kubeadm_join_credentials
     - kubeadm_objects
@@ -72,10 +143,13 @@ action_groups:
     - node_eviction_info
     - node_labels
     - node_services
+    - nodes_info
     - nodes_plan
     - os_updates
     - package_hold
-    - package_record
+    - packages
+    - pod_network
+    - pod_network_probe
     - pod_qos_info
     - preflight
     - registry_mirrors
@@ -89,6 +163,7 @@ action_groups:
     - ssh_trust_peers
     - ssh_trust_revoked_keys
     - status
+    - swap
     - upgrade_info
     - upgrade_plan
     - vrrp_info

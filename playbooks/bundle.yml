@@ -6,11 +6,16 @@
   gather_facts: false
   become: false
   any_errors_fatal: true
+  vars_files: [steps/container_runtime_values.yml]
   vars:
     # The variables of these two hosts select the versions.
     __node: "{{ (__topology.control_plane + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
     __member: "{{ (__topology.etcd + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
     __versions: "{{ (__topology.upgrade_via + [__topology.version]) | unique }}"
+    # The controller is often in another network than the hosts.
+    kube_http_proxy: >-
+      {{ lookup('ansible.builtin.env', 'https_proxy') or lookup('ansible.builtin.env', 'HTTPS_PROXY')
+         or hostvars[inventory_hostname].kube_http_proxy | default('') }}
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
@@ -25,15 +30,6 @@
       run_once: true
 
   tasks:
-    - name: Get the architecture of the controller
-      ansible.builtin.command:
-        argv: [uname, -m]
-      delegate_to: localhost
-      run_once: true
-      changed_when: false
-      check_mode: false
-      register: __machine
-
     - name: Download Kubernetes
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
@@ -41,11 +37,9 @@
         apply: &controller
           delegate_to: localhost
       vars:
-        kubeadm_version: "{{ __topology.version }}"
         kubeadm_staged_versions: "{{ __versions }}"
         kubeadm_source_dir: "{{ __topology.source_dir }}"
-        kubeadm_architecture: "{{ __machine.stdout }}"
-      when: inventory_hostname == __node and not ansible_check_mode
+      when: inventory_hostname == __node
 
     - name: Download etcd
       ansible.builtin.include_role:
@@ -54,16 +48,13 @@
         apply: *controller
       vars:
         etcd_source_dir: "{{ __topology.source_dir }}"
-        etcd_architecture: "{{ __machine.stdout }}"
-      when: inventory_hostname == __member and not ansible_check_mode
+      when: inventory_hostname == __member
 
     - name: Download containerd and the CNI plugins
       ansible.builtin.include_role:
         name: quorum.kube.container_runtime
         tasks_from: download
         apply: *controller
-      vars:
-        container_runtime_source_dir: "{{ __topology.source_dir }}"
       when: inventory_hostname == __node
 
     - name: Download the images and packages
@@ -78,11 +69,11 @@
         offline_bundle_cluster_configuration: >-
           {{ ({'etcd': {'external': {'endpoints': __topology.etcd_endpoints}}} if __topology.etcd_endpoints else {})
              | combine(kubeadm_cluster_configuration | default({}), recursive=true) }}
-        # Ansible's apt module needs python3-apt, and the routed pod network needs nftables.
+        # The pod network needs nftables.
         offline_bundle_required:
           images: "{{ container_runtime_requirements.images }}"
           metrics_server: "{{ __topology.metrics_server }}"
           packages: >-
-            {{ container_runtime_requirements.packages + ['nftables', 'python3-apt']
+            {{ container_runtime_requirements.packages + ['nftables']
                + [haproxy_package | default('haproxy'), keepalived_package | default('keepalived')] }}
       when: inventory_hostname == __node

@@ -34,12 +34,14 @@
         namespace: "{{ kube_gate_namespace | default(omit) }}"
         kubernetes_version: "{{ kube_version | default(omit) }}"
         pod_network: >-
-          {{ 'routed-without-policy' if kube_network | default('') == 'routed'
-             and not kube_network_policy | default(true) | bool else kube_network | default(omit) }}
+          {{ __network ~ '-without-policy' if __network != 'none' and not kube_network_policy | default(true) | bool
+             else kube_network | default(omit) }}
         rollout: "{{ kube_gate_rollout | default(omit) }}"
         survive: "{{ kube_gate_survive | default(omit) }}"
         state: "{{ kube_gate_state | default('gated') }}"
         return_values: []
+      vars:
+        __network: "{{ kube_network | default('none' if kube_network_manifests is defined else 'vxlan') }}"
       register: __gate
       # The gate has shown its result. If this task failed, Ansible would add all of its return values.
       failed_when: __gate.passed is not defined

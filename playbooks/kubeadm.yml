@@ -34,6 +34,7 @@
     kubeadm_cluster_name: "{{ __topology.cluster_name }}"
     kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
     kubeadm_service_subnet: "{{ __topology.service_subnet }}"
+    kubeadm_swap: "{{ kube_swap | default('') }}"
     kubeadm_security: "{{ __topology.security }}"
     kubeadm_etcd_endpoints: "{{ __topology.etcd_endpoints }}"
 
@@ -51,6 +52,8 @@
     kubeadm_kubeconfig: "{{ __topology.kubeconfig }}"
     kubeadm_api_url: "{{ __topology.url }}"
     kubeadm_network: "{{ __topology.network }}"
+    kubeadm_network_is_default: "{{ __topology.network_is_default }}"
+    kubeadm_vxlan_port: "{{ __topology.vxlan_port }}"
     kubeadm_network_policy: "{{ __topology.network_policy }}"
     kubeadm_network_manifests: "{{ __topology.network_manifests }}"
     kubeadm_excluded_hosts: "{{ __topology.hosts | selectattr('name', 'in', __excluded_hosts) }}"

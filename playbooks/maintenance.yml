@@ -98,7 +98,7 @@
           ansible.builtin.reboot:
             # The default, `shutdown -r 0`, fails on hosts without systemd-logind.
             reboot_command: systemctl reboot --message=quorum.kube.maintenance
-            reboot_timeout: 1800
+            reboot_timeout: "{{ (1800 * kube_timeout_factor | default(1) | float) | int }}"
             # A system container keeps the boot ID of its machine, but its first process gets a new start time.
             boot_time_command: cut -d " " -f 22 /proc/sys/kernel/random/boot_id /proc/1/stat
 

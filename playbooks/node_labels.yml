@@ -9,8 +9,7 @@
     __nodes: "{{ hostvars | quorum.kube.declared_nodes(groups, ansible_play_hosts_all) }}"
     __has_declarations: "{{ __nodes | selectattr('labels') is any or __nodes | selectattr('annotations') is any or __nodes | selectattr('taints') is any }}"
     # Skip the API call if nothing is declared, and the nodes listed earlier in this run have no ownership record.
-    __record: node-labels.quorum.kube/
-    __needs_update: "{{ __has_declarations or __record in kubeadm_node_list.stdout | default(__record) }}"
+    __needs_update: "{{ __has_declarations or kubeadm_node_list.has_label_records | default(true) }}"
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml

@@ -5,6 +5,9 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts | default(['all', 'localhost'], true) }}"
   gather_facts: false
   tags: [always, preflight]
+  vars:
+    __probe: "{{ __preflight_options[inventory_hostname].pod_network | default({}) }}"
+    __node: "{{ __preflight_probe.roles.kubeadm | default({}) }}"
   tasks:
     - name: Get the network probes of each host
       ansible.builtin.set_fact:
@@ -15,6 +18,8 @@
     - name: Get the state of the host
       quorum.kube.host_info:
         roles: "{{ __preflight_options[inventory_hostname].roles }}"
+        sources: "{{ __preflight_options[inventory_hostname].sources }}"
+        downloads: "{{ __preflight_options[inventory_hostname].downloads }}"
         neighbors: "{{ __preflight_options[inventory_hostname].neighbors }}"
         vrrp_seconds: "{{ __preflight_options[inventory_hostname].vrrp_seconds }}"
         vrrp_router: "{{ __preflight_options[inventory_hostname].vrrp_router | default(omit) }}"
@@ -24,6 +29,45 @@
       when: inventory_hostname in __preflight_options
       register: __preflight_probe
       failed_when: false
+      ignore_unreachable: true
+
+    # Only nodes that do not have this pod network yet, because a running tunnel occupies its port.
+    - name: Start to listen for the packets of the pod network
+      quorum.kube.pod_network_probe:
+        step: listen
+        node: "{{ __probe }}"
+      become: true
+      when: >-
+        __probe.network is defined and __node.pod_network is defined
+        and (__node.pod_network != __probe.network or __node.vxlan_port not in [0, __probe.port])
+      register: __preflight_probe_listen
+      ignore_unreachable: true
+
+    - name: Get the nodes that listen
+      ansible.builtin.set_fact:
+        __preflight_listeners: >-
+          {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__preflight_probe_listen.error', 'defined')
+             | map(attribute='inventory_hostname') | map('extract', __preflight_options, ['pod_network', 'address']) }}
+      run_once: true
+      connection: local
+
+    - name: Test the connections of the pod network
+      quorum.kube.pod_network_probe:
+        step: send
+        node: "{{ __probe }}"
+        targets: "{{ __preflight_listeners }}"
+      become: true
+      when: __preflight_listeners | length > 0 and __probe.network is defined and __node.pod_network is defined
+      register: __preflight_probe_send
+      ignore_unreachable: true
+
+    - name: Get the packets that have arrived
+      quorum.kube.pod_network_probe:
+        step: collect
+        node: "{{ __probe }}"
+      become: true
+      when: __preflight_probe_listen.error is defined
+      register: __preflight_probe_collect
       ignore_unreachable: true
 
     - name: Run the preflight checks

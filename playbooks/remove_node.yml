@@ -122,8 +122,11 @@
         kubeadm_source: "{{ __topology.source }}"
         kubeadm_control_plane_host: "{{ inventory_hostname }}"
         kubeadm_inventory_nodes: "{{ __topology.kubelets }}"
+        kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
+        kubeadm_network: "{{ __topology.network }}"
+        kubeadm_network_is_default: "{{ __topology.network_is_default }}"
         kubeadm_network_policy: "{{ __topology.network_policy }}"
-      when: __topology.network == 'routed'
+      when: __topology.network != 'none'
 
 - name: Remove the hosts from routes and etcd settings
   hosts: "{{ '!all' if ansible_check_mode else groups | quorum.kube.cluster_hosts }}"
@@ -137,11 +140,13 @@
         name: quorum.kube.kubeadm
         tasks_from: routes
       vars:
-        kubeadm_nodes: "{{ hostvars[__plan.coordinator].kubeadm_node_list.stdout | from_json }}"
+        kubeadm_nodes: "{{ hostvars[__plan.coordinator].kubeadm_node_list.nodes }}"
+        kubeadm_network: "{{ __topology.network }}"
+        kubeadm_vxlan_port: "{{ __topology.vxlan_port }}"
         kubeadm_node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
         kubeadm_pod_subnet: "{{ __topology.pod_subnet }}"
         kubeadm_service_subnet: "{{ __topology.service_subnet }}"
-      when: __topology.network == 'routed' and inventory_hostname in __plan.staying_nodes
+      when: __topology.network != 'none' and inventory_hostname in __plan.staying_nodes
 
     - name: Update the member lists of etcd
       ansible.builtin.include_role:

@@ -4,6 +4,19 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
 
+# First, so that a damaged archive leaves no host half installed.
+- name: Download the release archives
+  hosts: "{{ groups | quorum.kube.cluster_hosts }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  tags: download
+  tasks:
+    - name: Download and verify the archives that the host needs
+      quorum.kube.release_binaries:
+        releases: "{{ __preflight_probe.sources.archives }}"
+      when: __preflight_probe.sources.archives | default([]) | length > 0
+
 - name: Move a running cluster to another API endpoint
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false

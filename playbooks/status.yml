@@ -57,6 +57,7 @@
         mesh: "{{ ssh_trust_mesh | default(omit) }}"
         pairs: "{{ ssh_trust_pairs | default(omit) }}"
         user: "{{ ssh_trust_user | default(omit) }}"
+        login_user: "{{ ansible_user | default(omit) }}"
       register: __status_logins
       when: __reachable and ssh_trust_logins is not defined
       failed_when: false

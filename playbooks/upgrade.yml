@@ -73,13 +73,9 @@
         tasks_from: stage
       vars:
         kubeadm_staged_versions: "{{ __own_hops | map(attribute='version') }}"
-        kubeadm_version: "{{ __topology.version }}"
         kubeadm_source: "{{ __topology.source }}"
         kubeadm_source_dir: "{{ __topology.source_dir }}"
         kubeadm_source_remote: "{{ __topology.source_remote }}"
-        kubeadm_control_plane: "{{ __topology.api_servers }}"
-        kubeadm_endpoint: "{{ __topology.name }}"
-        kubeadm_endpoint_port: "{{ __topology.port }}"
       when: __own_hops | length > 0 and __topology.source != 'packages'
 
     - name: Import the image archives of each version

@@ -5,3 +5,7 @@ container_runtime_source_dir: "{{ __topology.source_dir }}"
 container_runtime_source_remote: "{{ __topology.source_remote }}"
 container_runtime_ipv6: "{{ ':' in __topology.pod_subnet }}"
 container_runtime_bundle_archives: "{{ offline_bundle_archives | default([]) }}"
+container_runtime_default_sandbox_image: >-
+  {{ kubeadm_cluster_configuration.imageRepository | default('registry.k8s.io') }}/pause:{{ __topology.pause_version }}
+container_runtime_http_proxy: "{{ kube_http_proxy | default('', true) }}"
+container_runtime_no_proxy: "{{ __topology.no_proxy }}"

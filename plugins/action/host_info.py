@@ -9,19 +9,18 @@ import time
 from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
-from ansible.plugins.action import ActionBase
+
+from ..plugin_utils.host_action import HostAction
 
 
-class ActionModule(ActionBase):
+class ActionModule(HostAction):
     """Turns errors such as a wrong sudo password into task failures, which `failed_when` can override."""
 
-    _supports_check_mode = True
-
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        result: dict[str, Any] = super().run(tmp, task_vars)
+        result: dict[str, Any] = {}
         started = time.time()
         try:
-            result.update(self._execute_module(task_vars=task_vars))
+            result.update(super().run(tmp, task_vars))
         except AnsibleConnectionFailure:
             raise
         except AnsibleError as error:

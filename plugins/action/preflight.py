@@ -39,6 +39,9 @@ class ActionModule(ActionBase):
             if options["probe"] and options["probe"] in hostvars[host.name]
         }
         probes = {name: probe for name, probe in probes.items() if not probe.get("skipped")}
+        for name, probe in probes.items():
+            steps = {step: f"{options['probe']}_{step}" for step in ("listen", "send", "collect")}
+            probe["pod_network"] = {step: plain(hostvars[name].get(result, {})) for step, result in steps.items()}
         findings = run_checks(inventory, probes)
         if change := plan_change(PreflightContext(parse_topology(inventory)[0], probes)):
             self._display.display(describe(change), color=constants.COLOR_CHANGED)

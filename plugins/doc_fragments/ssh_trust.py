@@ -36,7 +36,8 @@ options:
       source: {type: str, required: true, description: Host that logs in.}
       target: {type: str, required: true, description: Host that accepts the login.}
   authorized_from_addresses: {type: bool, default: true, description: Whether a key works only from its host.}
-  user: {type: str, default: root, description: User on both ends of a login.}
+  user: {type: str, default: "", description: User on both ends of a login. Empty is root unless sshd rejects root.}
+  login_user: {type: str, default: root, description: User that replaces a rejected root.}
   key_file: {type: str, default: "", description: Private key in the home directory. Empty is C(.ssh/quorum_<cluster>).}
 requirements:
   - OpenSSH

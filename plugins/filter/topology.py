@@ -48,10 +48,11 @@ _value:
     - C(bootstrap), C(cluster_name), C(domain), C(etcd_allow_even_members), C(external_lb_method),
       C(external_lb_proxy_address), C(external_lb_proxy_port), C(network), C(network_manifests) (as absolute paths),
       C(pod_subnet), C(preflight_clock_seconds), C(preflight_ignore), C(service_subnet), C(source), C(source_dir),
-      C(source_remote), C(version), C(certificate_*) and C(status_*)
+      C(source_remote), C(version), C(vxlan_port), C(certificate_*) and C(status_*)
       have the value or default of the variable C(kube_<key>).
     - C(address), C(address_only), C(mode), C(name), C(port) and C(vrid) have that of C(kube_ha_<key>), and
       C(kubeconfig) has that of C(kube_admin_kubeconfig).
+    - C(no_proxy) lists what the hosts reach without the proxy. C(pause_version) is the tag of kubeadm's sandbox image.
     - C(url) is the URL of the API endpoint with its IP address. C(api_port) is the port of kube-apiserver.
     - C(etcd_mode) is V(external) if the role etcd manages etcd, V(stacked) if kubeadm does, and otherwise V(none).
       C(etcd_endpoints) lists the URLs of an external etcd for the API servers.

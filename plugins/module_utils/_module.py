@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from typing import Any, Callable, Optional
 
@@ -48,10 +49,13 @@ def run(
 
 def execute(work: Work, host: Host, params: Params) -> dict[str, Any]:
     """Return the result of `work`. Convert InputError and OSError to a failed result."""
+    umask = os.umask(0o022)  # With that of a hardened login, services could not read their files.
     try:
         result = work(host, params)
     except InputError as error:
         return {"failed": True, "msg": str(error), "problems": [problem._asdict() for problem in error.problems]}
     except OSError as error:
         return {"failed": True, "msg": f"{error.filename or 'the host'}: {error.strerror or error}"}
+    finally:
+        os.umask(umask)
     return {"msg": "the input has errors", **result} if result.get("failed") else {"changed": False, **result}

@@ -22,6 +22,7 @@ extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
   - quorum.kube.attributes.internal
+  - quorum.kube.downloads
 attributes:
   check_mode:
     support: partial
@@ -48,7 +49,8 @@ import os
 
 from ..module_utils._cluster import metrics_server
 from ..module_utils._cluster.bundle import INDEX, PACKAGES, Index, image_files, parse_index, system_name
-from ..module_utils._host.bundle import checksum, download_image, download_packages
+from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
+from ..module_utils._host.bundle import checksum, download_image, download_packages, skopeo
 from ..module_utils._host.host import Host
 from ..module_utils._host.upgrade.release import config_flag
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -61,6 +63,7 @@ ARGUMENT_SPEC = {
     "images": {"type": "list", "elements": "str", "default": []},
     "metrics_server": {"type": "bool", "default": False},
     "packages": {"type": "list", "elements": "str", "default": []},
+    "downloads": DOWNLOADS_OPTION,
 }
 
 
@@ -77,7 +80,7 @@ def machine_problems(host: Host, old: Index, new: Index) -> list[Problem]:
     problems = []
     if old.architecture != new.architecture:
         problems.append(Problem(INDEX, f"a bundle for {old.architecture}", f"another directory for {new.architecture}"))
-    if not host.which("skopeo"):
+    if not skopeo(host):
         problems.append(Problem("skopeo", "not installed", "the package skopeo on the controller"))
     if new.packages and not host.which("apt-get"):
         problems.append(Problem("apt-get", "not installed", "Debian or Ubuntu, or offline_bundle_with_packages: false"))
@@ -85,7 +88,7 @@ def machine_problems(host: Host, old: Index, new: Index) -> list[Problem]:
 
 
 def work(host: Host, params: Params) -> Result:
-    directory, version = params["directory"], params["version"]
+    directory, version, downloads = params["directory"], params["version"], Downloads.from_option(params["downloads"])
     new = Index(os.uname().machine, system_name(host.read("/etc/os-release")), sorted(set(params["packages"])), {})
     old = parse_index(host.read(f"{directory}/{INDEX}")) if host.exists(f"{directory}/{INDEX}") else new
     if problems := machine_problems(host, old, new):
@@ -102,9 +105,9 @@ def work(host: Host, params: Params) -> Result:
         checksums = {name: digest for name, digest in old.checksums.items() if name not in removed}
         for name in downloaded:
             if name == PACKAGES:
-                download_packages(host, new.packages, f"{directory}/{name}")
+                download_packages(host, downloads, new.packages, f"{directory}/{name}")
             else:
-                download_image(host, images[name], f"{directory}/{name}")
+                download_image(host, downloads, images[name], f"{directory}/{name}")
             checksums[name] = checksum(host, f"{directory}/{name}")
         for name in removed:
             host.remove(f"{directory}/{name}")

@@ -42,7 +42,6 @@ from typing import Any, Optional
 
 from ..module_utils._cluster.backup import CHUNK_BYTES, SavedFile, named_files, pack, with_manual_changes
 from ..module_utils._cluster.kubeadm_config import KUBEADM
-from ..module_utils._cluster.routed import parse_nodes
 from ..module_utils._etcd.paths import BACKUP_SCRIPT
 from ..module_utils._etcd.urls import CLIENT_PORT
 from ..module_utils._host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
@@ -53,6 +52,11 @@ from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {"snapshot": {"type": "path"}, "offset": {"type": "int", "default": 0}}
 MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
+
+
+def internal_address(node: Params) -> str:
+    addresses = node.get("status", {}).get("addresses", [])
+    return next((entry["address"] for entry in addresses if entry["type"] == "InternalIP"), "")
 
 
 def generated_manifest(host: Host, cluster: Params, address: str) -> dict[str, Any]:
@@ -94,7 +98,7 @@ def read_control_plane(host: Host, address: str) -> Result:
             "cluster_configuration": cluster,
             "kubelet_configuration": parse_yaml(host, kubelet),
             "nodes": nodes,
-            "api_servers": {node.name: node.address for node in parse_nodes(json.loads(servers))},
+            "api_servers": {node["metadata"]["name"]: internal_address(node) for node in json.loads(servers)["items"]},
         },
     }
 

@@ -57,6 +57,7 @@ import os
 import shutil
 from typing import Any
 
+from ..module_utils._clients.timeouts import duration
 from ..module_utils._cluster.backup import RESTORE_DIR, RESTORE_SNAPSHOT, Backup, RestoreState, unpack
 from ..module_utils._etcd.paths import INITIAL_ENV
 from ..module_utils._host.cluster_state import host_lock, read_host_state, ready_api_servers
@@ -142,7 +143,7 @@ def wait(host: Host, params: Params) -> Result:
 
     if names := host.poll(not_ready, lambda found: not found, params["timeout"], interval=2):
         host.warn(
-            f"the cluster is restored, but these pods are not ready after {params['timeout']} s: "
+            f"the cluster is restored, but these pods are not ready after {duration(params['timeout'])}: "
             f"{', '.join(names[:10])} ({len(names)} in total); see kubectl get pods --all-namespaces"
         )
     return {}

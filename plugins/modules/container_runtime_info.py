@@ -43,27 +43,25 @@ oci_name: {type: str, returned: always, description: "O(oci_runtime), or crun wh
 oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
 oci_runtime_version: {type: str, returned: always, description: Version of the OCI runtime., sample: 1.1.15}
 paths: {type: list, elements: str, returned: always, description: The O(paths) that exist.}
-architecture: {type: str, returned: always, description: CPU architecture as Go names it., sample: amd64}
 package: {type: str, returned: always, description: The package that owns containerd. Can be empty.}
 system_packages: {type: list, elements: str, returned: always, description: Missing SELinux and kernel packages.}
+sandbox_image: {type: str, returned: always, description: The sandbox image of a node. Empty on other hosts.}
 is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
 """
 
 import os
 import re
 
-from ..module_utils._cluster.runtime import ARCHITECTURES, runtime_problems
+from ..module_utils._cluster.runtime import runtime_problems
 from ..module_utils._host.distribution import runtime_packages
 from ..module_utils._host.host import Host
 from ..module_utils._host.packages import package_of
-from ..module_utils._host.runtime import find_oci_runtime, read_runtime_state, read_version
+from ..module_utils._host.runtime import BUILD_VERSION, find_oci_runtime, read_runtime_state, read_version
 from ..module_utils._host.services import Service
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 
 BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
-# Debian's builds print "version unknown". The next line has the versions of the protocol.
-PLUGIN_VERSION = re.compile(r"\sv?(\d+\.\d+\.\d+\S*|(?<=version )unknown)")
 
 ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
@@ -84,7 +82,7 @@ def binary_version(host: Host, name: str, params: Params) -> str:
 
 
 def plugin_version(host: Host, name: str, params: Params) -> str:
-    version = read_version(host, f"{params['cni_bin_dir']}/{name}", pattern=PLUGIN_VERSION)
+    version = read_version(host, f"{params['cni_bin_dir']}/{name}", pattern=BUILD_VERSION)
     if version == "unknown" and params["cni_record"]:
         return host.read(params["cni_record"]).strip() or version
     return version
@@ -96,6 +94,7 @@ def work(host: Host, params: Params) -> Result:
         problems := list(runtime_problems(state, params["version"], params["source"]))
     ):
         raise InputError(problems)
+    sandbox = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
     return {
         "binaries": {name: binary_version(host, name, params) for name in BINARIES},
         "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
@@ -103,9 +102,9 @@ def work(host: Host, params: Params) -> Result:
         "oci_runtime": find_oci_runtime(host, state.oci_runtime),
         "oci_runtime_version": state.oci_version,
         "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
-        "architecture": ARCHITECTURES.get(state.architecture, state.architecture),
         "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
         "system_packages": runtime_packages(host),
+        "sandbox_image": sandbox[1] if sandbox and host.exists("/etc/kubernetes/kubelet.conf") else "",
         # A kubelet that keeps crashing counts, because a broken containerd causes that.
         "is_node": host.exists("/etc/kubernetes/kubelet.conf") and Service(host, "kubelet").show().active != "inactive",
     }

@@ -40,6 +40,7 @@ log: {type: list, elements: str, returned: failure, description: Last errors in 
 import json
 import secrets
 
+from ..module_utils._clients.timeouts import duration
 from ..module_utils._host.health import MANIFESTS, kubectl
 from ..module_utils._host.host import Host
 from ..module_utils._host.services import Service
@@ -92,7 +93,7 @@ def failure(host: Host, params: Params) -> str:
     """Return what does not work, or ""."""
     reported = host.clock.monotonic() + REPORT_SECONDS
     if not starts_pod(host, params):
-        return f"a test pod did not start within {params['timeout']} s"
+        return f"a test pod did not start within {duration(params['timeout'])}"
     if not host.glob("/etc/cni/net.d/*"):
         return ""
     host.clock.sleep(max(0, reported - host.clock.monotonic()))

@@ -40,6 +40,7 @@ import re
 import signal
 from contextlib import suppress
 
+from ..module_utils._clients.timeouts import duration
 from ..module_utils._cluster.stopped import STOPPED_MANIFESTS
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -80,7 +81,7 @@ def wait_for_port(host: Host, directory: str, desired: str, timeout: int) -> Non
         return "open" if port in ports else "closed"
 
     if (state := host.poll(read_state, lambda state: state == desired, timeout, interval=0.5)) != desired:
-        found = f"port {port} is {state} after {timeout} s"
+        found = f"port {port} is {state} after {duration(timeout)}"
         raise InputError([Problem("kube-apiserver", found, f"{desired}; see journalctl -u kubelet")])
 
 

@@ -8,14 +8,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: etcd_host_info
 short_description: "Internal: get the problems that prevent a host from running etcd"
-description: Checks the settings and the host, and plans the installation and the flags. Contacts no other host.
+description: Checks the settings and the host, and plans the flags. Contacts no other host.
 options:
   version: {type: str, description: Desired version of etcd. Omit it to get only RV(present) and RV(held).}
   members: {type: list, elements: dict, default: [], description: Name and address of each member.}
   member_name: {type: str, default: "", description: Name of this host in O(members).}
   allow_even_members: {type: bool, default: false, description: Whether to accept an even number of members.}
   upgrade_allowed: {type: bool, default: false, description: Whether to accept a change of the minor version.}
-  source: {type: dict, default: {}, description: "C(kind), C(directory), C(remote), C(url) and C(packages)."}
+  source: {type: dict, default: {}, description: "C(kind), C(directory) and C(packages)."}
   settings: {type: dict, default: {}, description: Unprefixed role variables that become flags.}
   ca_cert: {type: str, default: "", description: PEM bundle of the CA. Empty if it does not exist yet.}
   bin_dir: {type: path, default: /usr/local/bin, description: Directory of the binaries.}
@@ -42,7 +42,7 @@ unheld: {type: list, elements: str, returned: always, description: Installed pac
 problems: {type: list, elements: str, returned: with O(version), description: One message per problem.}
 binaries: {type: dict, returned: with O(version), description: Version of each binary in O(bin_dir).}
 installed: {type: bool, returned: with O(version), description: Whether all binaries have O(version).}
-install: {type: dict, returned: with O(version), description: Arguments of the installation tasks.}
+packages: {type: list, elements: str, returned: with O(version), description: Packages to install.}
 flags: {type: list, elements: str, returned: with O(version), description: Flags of etcd. Empty for invalid settings.}
 managed: {type: bool, returned: with O(version), description: Whether the role has configured a member here.}
 has_user: {type: bool, returned: with O(version), description: Whether the user etcd exists.}
@@ -61,7 +61,7 @@ from ..module_utils._cluster.backup import RESTORE_SNAPSHOT
 from ..module_utils._etcd.declared import member_problems, version_problems
 from ..module_utils._etcd.flags import build_flags
 from ..module_utils._etcd.host_problems import DesiredMember, host_problems
-from ..module_utils._etcd.install import BINARIES, Source, package_names, plan_install, source_problems
+from ..module_utils._etcd.install import BINARIES, Source, package_names, source_problems
 from ..module_utils._etcd.paths import BACKUP_SCRIPTS, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
 from ..module_utils._host.etcd_state import PACKAGED, read_state, read_version
 from ..module_utils._host.holds import read_holds
@@ -100,8 +100,8 @@ def work(host: Host, params: Params) -> Result:
         "client": host.exists(f"{params['client_dir']}/client.crt"),
     }
     version, name, source = params["version"], params["member_name"], Source(**params["source"])
-    apt = host.exists("/usr/bin/apt-get")
-    installation = {"present": present, **read_holds(host, package_names(source, apt))}
+    packages = package_names(source.packages, host.exists("/usr/bin/apt-get")) if source.kind == "packages" else []
+    installation = {"present": present, **read_holds(host, packages)}
     if version is None:
         return installation
 
@@ -120,7 +120,7 @@ def work(host: Host, params: Params) -> Result:
         "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
         "binaries": binaries,
         "installed": binaries == dict.fromkeys(BINARIES, version),
-        "install": plan_install(source, version, os.uname().machine, apt),
+        "packages": [f"{package}={version}" for package in packages],
         "flags": [] if problems else build_flags(members[name], settings, version),
         "managed": state.managed,
         "has_user": bool(re.search("^etcd:", host.read("/etc/passwd"), re.MULTILINE)),

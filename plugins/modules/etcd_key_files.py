@@ -39,7 +39,7 @@ certificates: {type: dict, returned: success, description: PEM certificate for t
 import os
 import pwd
 
-from ..module_utils._host.files import set_permissions
+from ..module_utils._host.files import repair_directories, set_permissions
 from ..module_utils._host.host import Host
 from ..module_utils._host.ssh_keygen import new_key
 from ..module_utils._kube.api.errors import InputError, Problem
@@ -85,6 +85,7 @@ def ensure_key(host: Host, path: str, owner: str) -> tuple[bool, str]:
 
 def work(host: Host, params: Params) -> Result:
     directory, changed, public_keys = params["directory"], bool(params["certificates"]), {}
+    changed |= repair_directories(host, f"{directory}/ca.crt")
     for name, owner in params["owners"].items():
         key_changed, public_keys[name] = ensure_key(host, f"{directory}/{name}.key", owner)
         changed |= key_changed

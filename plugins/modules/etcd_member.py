@@ -48,6 +48,7 @@ log: {type: list, elements: str, returned: failure to join, description: Last li
 from typing import Any
 
 from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient, EtcdError, RejectedError
+from ..module_utils._clients.timeouts import scaled
 from ..module_utils._etcd.cluster import EtcdCluster
 from ..module_utils._etcd.members import by_peer_url, decimal_id
 from ..module_utils._etcd.membership import START, initial_cluster, membership_view, plan_join, plan_removal
@@ -81,7 +82,7 @@ def voter_url(cluster: EtcdCluster, exclude_id: str = "") -> str:
 
 def request_change(host: Host, client: EtcdClient, url: str, verb: str, body: dict[str, Any], timeout: int) -> None:
     """Send a membership change, and retry it after connection errors and transient rejections."""
-    deadline = host.clock.monotonic() + timeout
+    deadline = host.clock.monotonic() + scaled(timeout)
     while True:
         try:
             client.call(url, f"/v3/cluster/member/{verb}", body, REQUEST_SECONDS)

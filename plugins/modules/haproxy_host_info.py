@@ -41,10 +41,10 @@ import os
 import sys
 
 from ..module_utils._host.config_files import checksums
-from ..module_utils._host.distribution import has_selinux, has_selinux_boolean
+from ..module_utils._host.distribution import disabled_selinux_boolean
 from ..module_utils._host.host import Host
 from ..module_utils._host.info import listening
-from ..module_utils._host.packages import removable_packages, uses_apt
+from ..module_utils._host.packages import removable_packages
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.endpoint import parse_backends
@@ -57,9 +57,9 @@ ARGUMENT_SPEC = {
     "ca_cert": {"type": "str", "default": ""},
     "settings": {"type": "dict"},
 }
-ANY_PORT = "haproxy_connect_any"
+ANY_PORT = ("haproxy_connect_any", "haproxy_connect_all_tcp_ports")  # in the policies of Red Hat and of Debian
 CHROOT = "/var/lib/haproxy"
-SYSCTL_FILE = "/etc/sysctl.d/90-quorum-kube-haproxy.conf"
+SYSCTL_NAME = "90-quorum-kube-haproxy"
 
 
 def work(host: Host, params: Params) -> Result:
@@ -68,8 +68,8 @@ def work(host: Host, params: Params) -> Result:
     ca_copy, state_script = f"{directory}/quorum-kube-ca.crt", f"{directory}/quorum-kube-save-state.py"
     if params["settings"] is None:
         packages = removable_packages(host, haproxy.package_record)
-        files = [*([CHROOT] if packages else []), SYSCTL_FILE, ca_copy, state_script]
-        return {**haproxy.uninstall_plan(packages, files), "apt": uses_apt(host)}
+        files = [*([CHROOT] if packages else []), f"/etc/sysctl.d/{SYSCTL_NAME}.conf", ca_copy, state_script]
+        return haproxy.uninstall_plan(packages, files)
     settings = Settings(**{**params["settings"], "backends": parse_backends(params["settings"]["backends"])})
     ca_file = settings.backend_ca_file if host.exists(settings.backend_ca_file) else ca_copy
     copies = ca_file == ca_copy and bool(params["ca_cert"])
@@ -78,6 +78,7 @@ def work(host: Host, params: Params) -> Result:
     new_ports = not host.exists(haproxy.drop_in) or settings.adds_ports(host.read(haproxy.config))
     if problems := list(settings.problems(ca_readable or copies, listening(host) if new_ports else [])):
         raise InputError(problems)
+    families = ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"]
     return {
         **haproxy.install_plan(host.check_mode),
         "checksums": checksums(host, [haproxy.config, haproxy.drop_in, state_script]),
@@ -86,9 +87,9 @@ def work(host: Host, params: Params) -> Result:
         "ca_copy": [{"path": ca_copy, "content": params["ca_cert"]}] if copies else [],
         "state_script": state_script,
         "python": host.which("/usr/bin/python3") or sys.executable,
-        "selinux_denies": has_selinux(host) and settings.selinux_denies() and not has_selinux_boolean(host, ANY_PORT),
-        "ip_families": ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"],
-        "sysctl_file": SYSCTL_FILE,
+        "selinux_boolean": disabled_selinux_boolean(host, ANY_PORT) if settings.selinux_denies() else "",
+        "sysctls": {f"net.{family}.ip_nonlocal_bind": 1 for family in families},
+        "sysctl_name": SYSCTL_NAME,
     }
 
 

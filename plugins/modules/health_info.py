@@ -54,6 +54,7 @@ ARGUMENT_SPEC = {
 
 
 def work(host: Host, params: Params) -> Result:
+    rejects_swap = health.kubelet_setting(host, "failSwapOn") != "false"
     started = host.clock.time()
     managed, services = bool(params["service_subnet"]), next_start.running_services(host)
     cluster = health.cluster(host, managed)
@@ -82,8 +83,8 @@ def work(host: Host, params: Params) -> Result:
         corefile_error=resilience.corefile_error(host),
         file_systems=tuple(health.file_systems(host, params["directories"])),
         memory_used_percent=health.memory_used_percent(host),
-        swap=swap.is_on(host),
-        swap_at_boot=tuple(swap.at_boot(host)),
+        swap=rejects_swap and swap.is_on(host),
+        swap_at_boot=tuple(swap.at_boot(host) if rejects_swap else ()),
         certificates=tuple(health.certificates(host)),
         kernel_losses=tuple(resilience.kernel_losses(host)),
         service_error=resilience.service_error(host, params["service_subnet"]),

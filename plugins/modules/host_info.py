@@ -13,12 +13,15 @@ author:
   - The quorum.kube authors (@quorum-kube)
 description:
   - Returns the data that M(quorum.kube.preflight) checks. Needs only Python on the host.
+  - First waits until cloud-init has finished, because it changes the host.
   - Optionally probes the network for the owners of addresses, for VRRP routers and for open TCP ports.
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.info_module
+  - quorum.kube.downloads
 options:
   roles: {type: dict, default: {}, description: "Internal: the variables of the roles whose rules to apply."}
+  sources: {type: dict, default: {}, description: "Internal: the archives, images and packages that the host needs."}
   neighbors:
     description: IP addresses to look up with ARP or Neighbor Discovery. Addresses in other subnets are skipped.
     type: list
@@ -71,11 +74,14 @@ EXAMPLES = r"""
 
 RETURN = r"""
 roles: {type: dict, returned: success, description: "Internal: what each of O(roles) would reject."}
+sources: {type: dict, returned: success, description: "Internal: what the host lacks of O(sources), and cannot get."}
+cloud_init_error: {type: str, returned: success, description: What cloud-init still does after 10 minutes.}
 certificates: {type: list, elements: dict, returned: success, description: C(path) and C(seconds_left) of each.}
 disconnected: {type: list, elements: str, returned: success, description: Addresses of O(connect) where even SSH fails.}
 keepalived_stands_by: {type: bool, returned: success, description: Whether keepalived certainly does not claim the VIP.}
 pipelining: {type: bool, returned: always, description: Whether Ansible runs modules without writing them to files.}
 swap_at_boot: {type: list, elements: str, returned: success, description: What enables swap at the next boot.}
+swap_excess_bytes: {type: int, returned: success, description: Used swap that the available memory cannot take.}
 hostname:
   description: Hostname.
   returned: success
@@ -217,14 +223,18 @@ import socket
 import threading
 from typing import Any
 
+from ..module_utils._clients.timeouts import scaled
 from ..module_utils._cluster.backup import RESTORE_DIR
 from ..module_utils._cluster.endpoint import Endpoint
+from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
 from ..module_utils._host import info, network_probe
 from ..module_utils._host.endpoint_usage import endpoint_state
 from ..module_utils._host.health import certificates
 from ..module_utils._host.host import Host
+from ..module_utils._host.packages import wait_for_cloud_init
 from ..module_utils._host.role_checks import check_role
 from ..module_utils._host.services import keepalived_stands_by
+from ..module_utils._host.sources import check_sources
 from ..module_utils._kube.api.errors import InputError
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net import host_facts
@@ -240,12 +250,14 @@ TARGET = {"address": {"type": "str", "required": True}, "port": {"type": "int", 
 
 ARGUMENT_SPEC = {
     "roles": {"type": "dict", "default": {}},
+    "sources": {"type": "dict", "default": {}},
     "neighbors": {"type": "list", "elements": "str", "default": []},
     "vrrp_seconds": {"type": "float", "default": 0},
     "vrrp_router": {"type": "dict", "options": ROUTER},
     "connect": {"type": "list", "elements": "dict", "default": [], "options": TARGET},
     "connect_seconds": {"type": "float", "default": 1.5},
     "api_endpoint": {"type": "dict"},
+    "downloads": DOWNLOADS_OPTION,
 }
 
 
@@ -260,7 +272,8 @@ def validate(neighbors: list[str], targets: list[dict[str, Any]]) -> None:
 
 
 def work(host: Host, params: Params) -> Result:
-    started = host.clock.time()
+    started, connect_seconds = host.clock.time(), scaled(params["connect_seconds"])
+    cloud_init_error = wait_for_cloud_init(host)
     validate(params["neighbors"], params["connect"])
     interfaces = info.interfaces()
     seconds, router = params["vrrp_seconds"], params["vrrp_router"]
@@ -273,9 +286,10 @@ def work(host: Host, params: Params) -> Result:
     if seconds > 0:
         listener.start()
     hostname = socket.gethostname()
-    resolved = info.resolve_names([hostname, "localhost"], RESOLVE_SECONDS)
+    resolved = info.resolve_names([hostname, "localhost"], scaled(RESOLVE_SECONDS))
     result = {
         "hostname": hostname,
+        "cloud_init_error": cloud_init_error,
         **info.system(host),
         "interfaces": interfaces,
         "listening": info.listening(host),
@@ -287,15 +301,16 @@ def work(host: Host, params: Params) -> Result:
         "sshd": info.sshd(host),
         "manage_etc_hosts": host_facts.manage_etc_hosts(info.cloud_init_configs(host)),
         "neighbors": network_probe.probe_neighbors(params["neighbors"], interfaces),
-        "connections": network_probe.probe_ports(params["connect"], params["connect_seconds"]),
+        "connections": network_probe.probe_ports(params["connect"], connect_seconds),
         "certificates": [certificate._asdict() for certificate in certificates(host)],
         "keepalived_stands_by": keepalived_stands_by(host),
         "roles": {role: check_role(host, role, values) for role, values in params["roles"].items()},
     }
     ssh_ports = result["sshd"]["ports"] if result["sshd"] else [22]
-    result["disconnected"] = network_probe.disconnected(result["connections"], ssh_ports, params["connect_seconds"])
+    result["disconnected"] = network_probe.disconnected(result["connections"], ssh_ports, connect_seconds)
     if seconds > 0:
         listener.join()
+    result["sources"] = check_sources(host, Downloads.from_option(params["downloads"]), params["sources"])
     clock = {"started": started, "ended": host.clock.time(), "synchronized": info.clock_synchronized()}
     return {**result, "vrrp": routers, "clock": clock}
 

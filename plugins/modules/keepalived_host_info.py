@@ -43,7 +43,7 @@ files: {type: list, elements: str, returned: without O(settings), description: "
 from ..module_utils._host.config_files import checksums
 from ..module_utils._host.host import Host
 from ..module_utils._host.info import interfaces
-from ..module_utils._host.packages import removable_packages, uses_apt
+from ..module_utils._host.packages import removable_packages
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.installation import Installation
 from ..module_utils._net.interfaces import interface_for, routed_peers
@@ -70,7 +70,7 @@ def work(host: Host, params: Params) -> Result:
     if settings is None:
         packages = removable_packages(host, keepalived.package_record)
         plan = keepalived.uninstall_plan(packages, [f"{params['script_dir']}/allow_vrrp"])
-        return {**plan, "apt": uses_apt(host), "remove_user": USER_COMMENT in user.stdout.split(":")}
+        return {**plan, "remove_user": USER_COMMENT in user.stdout.split(":")}
     vrrp = vrrp_instance(**settings)
     if routed := routed_peers(vrrp["source"], vrrp["peers"], interfaces()):
         host.warn(f"pods can forge the VRRP packets of peers outside this host's subnet: {', '.join(routed)}")

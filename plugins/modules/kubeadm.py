@@ -37,7 +37,7 @@ options:
       - A restored cluster keeps the settings of its backup.
     type: dict
   pod_network:
-    description: The routed pod network. A reset removes it.
+    description: The built-in pod network. A reset removes it.
     type: dict
     suboptions:
       service: {type: str, required: true, description: Unit to stop.}

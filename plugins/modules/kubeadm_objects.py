@@ -42,6 +42,7 @@ objects: {type: list, elements: str, returned: success, description: The changed
 import json
 from typing import Optional
 
+from ..module_utils._clients.timeouts import duration
 from ..module_utils._cluster.dns import POLICY_API, POLICY_NAME, Change, Dns, Object, admission_policy, find_dns
 from ..module_utils._cluster.node_defaults import with_controller_manager_flags
 from ..module_utils._host import kube_proxy
@@ -90,7 +91,7 @@ def scale_down(host: Host, timeout: int) -> bool:
 
     if not is_safe(host.poll(lambda: find_dns(get(host, *DNS_OBJECTS)), is_safe, timeout, interval=2)):
         host.warn(
-            f"the DaemonSet coredns is not ready after {timeout} s, so the Deployment keeps running; "
+            f"the DaemonSet coredns is not ready after {duration(timeout)}, so the Deployment keeps running; "
             "see kubectl --namespace=kube-system describe pods --selector=k8s-app=kube-dns, and repeat the run"
         )
         return False
@@ -103,7 +104,7 @@ def wait_for_kube_proxy(host: Host, timeout: int) -> None:
     try:
         kubectl(host, "rollout", "status", *kube_proxy.DAEMON_SET, timeout=timeout)
     except OSError:
-        host.warn(f"the rollout of kube-proxy is incomplete after {timeout} s; it continues when all nodes are Ready")
+        host.warn(f"kube-proxy is not rolled out after {duration(timeout)}; it continues when all nodes are Ready")
 
 
 def work(host: Host, params: Params) -> Result:

@@ -29,6 +29,7 @@ extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
   - quorum.kube.attributes.internal
+  - quorum.kube.downloads
 attributes:
   diff_mode:
     support: none
@@ -48,6 +49,7 @@ RETURN = r"""
 
 import signal
 
+from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
 from ..module_utils._host.cluster_state import host_lock
 from ..module_utils._host.host import Host
 from ..module_utils._host.upgrade.release import Release
@@ -65,13 +67,15 @@ ARGUMENT_SPEC = {
     "etcd_tag": {"type": "str", "default": ""},
     "cluster_configuration": {"type": "dict", "default": {}},
     "ignore_preflight_errors": {"type": "list", "elements": "str", "default": []},
+    "downloads": DOWNLOADS_OPTION,
 }
 
 
 def work(host: Host, params: Params) -> Result:
     if host.check_mode:
         return {}
-    step, release = params["step"], Release(host, params["version"], params["source"] == "packages")
+    step, downloads = params["step"], Downloads.from_option(params["downloads"])
+    release = Release(host, params["version"], params["source"] == "packages", downloads)
     node = NodeUpgrade(host, release, params["node_name"], params["control_plane"], params["ignore_preflight_errors"])
     with host_lock(host):
         if step == "stage":

@@ -43,6 +43,7 @@ approved: {type: list, elements: str, returned: success, description: The approv
 import ssl
 
 from ..module_utils._clients.https import HttpClient, tls_context
+from ..module_utils._clients.timeouts import duration
 from ..module_utils._cluster.expiry import KUBELET_PORT, KUBELET_SIGNED, parse_certificate
 from ..module_utils._cluster.kubelet_csrs import allowed_names
 from ..module_utils._host import kubelet_csrs
@@ -88,8 +89,9 @@ def work(host: Host, params: Params) -> Result:
         host.warn(f"a request for a kubelet's certificate is not approved: {reason}; see kubectl get csr")
     if waiting:
         host.warn(
-            f"the kubelets of {', '.join(waiting)} have no valid serving certificate after {params['timeout']} s, "
-            "so kubectl logs and exec fail there; see kubectl get csr, and repeat the run"
+            f"the kubelets of {', '.join(waiting)} have no valid serving certificate after "
+            f"{duration(params['timeout'])}, so kubectl logs and exec fail there; "
+            "see kubectl get csr, and repeat the run"
         )
     return {"changed": recorded or bool(approved), "approved": approved}
 

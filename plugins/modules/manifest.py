@@ -100,10 +100,10 @@ options:
     type: path
   pod_network:
     description:
-      - The cluster's C(kube_network), or V(routed-without-policy) if C(kube_network_policy) is false.
-      - With V(routed-without-policy), each NetworkPolicy gets a warning that it has no effect.
+      - The cluster's C(kube_network), with the suffix V(-without-policy) if C(kube_network_policy) is false.
+      - With that suffix, each NetworkPolicy gets a warning that it has no effect.
     type: str
-    choices: [none, routed, routed-without-policy]
+    choices: [none, routed, routed-without-policy, vxlan, vxlan-without-policy]
   node_memory:
     description: Memory of a node, as a quantity. Required to compute C(oom_score_adj).
     type: str

@@ -9,7 +9,7 @@ DOCUMENTATION = r"""
 module: network_policy_service
 short_description: "Internal: install or remove the service that enforces NetworkPolicy on a node"
 description:
-  - The service compiles the policies into an nftables table for the routed pod network. It runs without Ansible.
+  - The service compiles the policies into an nftables table for the built-in pod network. It runs without Ansible.
   - After a start, waits until the rules are current. A removal also deletes the table.
 options:
   enabled: {type: bool, default: true, description: Whether the host has the service.}
@@ -84,7 +84,8 @@ WantedBy=multi-user.target
 
 def install(host: Host, params: Params) -> Result:
     if not (subnet := parse_cidr(params["subnet"])):
-        raise InputError([Problem(params["node_name"], f"the pod subnet {params['subnet']!r}", "its spec.podCIDR")])
+        expected = "a Node with a part of kube_pod_subnet; see kubectl describe node, and the kubelet's journal"
+        raise InputError([Problem(params["node_name"], f"the pod subnet {params['subnet']!r}", expected)])
     outdated = write_application(host, PROGRAM, "policy_service")
     text = UNIT_TEXT.format(python=python(host), program=PROGRAM, node_name=params["node_name"], subnet=subnet)
     result = write_config_files(host, [{"path": UNIT, "content": text, "mode": "0644", "validate": ""}])

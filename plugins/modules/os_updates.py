@@ -23,6 +23,7 @@ extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
   - quorum.kube.attributes.internal
+  - quorum.kube.downloads
 attributes:
   diff_mode:
     support: none
@@ -45,59 +46,54 @@ import os
 import re
 import signal
 
+from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
 from ..module_utils._host.host import Host
-from ..module_utils._host.packages import uses_apt
+from ..module_utils._host.packages import KEEP_FILES, PackageManager
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["ignored", "installed", "listed"], "required": True},
     "held": {"type": "list", "elements": "str", "default": []},
+    "downloads": DOWNLOADS_OPTION,
 }
-ENVIRONMENT = {"LC_ALL": "C", "DEBIAN_FRONTEND": "noninteractive"}
-KEEP_FILES = "--force-confold"
-APT = ("apt-get", "--yes", "--option=DPkg::Lock::Timeout=300", f"--option=DPkg::Options::={KEEP_FILES}")
-DNF = ("dnf", "--assumeyes", "--quiet")
-DNF_UPDATES = ("--refresh", "repoquery", "--upgrades", "--queryformat=%{name} ")
+DNF_UPDATES = ("repoquery", "--refresh", "--upgrades", "--queryformat=%{name} ")
 
 
 def work(host: Host, params: Params) -> Result:
     state, packages = params["state"], []
     install = state == "installed" and not host.check_mode
     if state != "ignored":
-        packages = (apt if uses_apt(host) else dnf)(host, params["held"], install)
+        manager = PackageManager(host, Downloads.from_option(params["downloads"]))
+        packages = (apt if manager.is_apt else dnf)(manager, params["held"], install)
     changed = state == "installed" and bool(packages)
     return {"changed": changed, "packages": sorted(set(packages)), "reboot_required": reboot_required(host)}
 
 
-def output(host: Host, *argv: str) -> str:
-    return host.run(argv, env=ENVIRONMENT, check=True).stdout
-
-
-def apt(host: Host, held: list[str], install: bool) -> list[str]:
+def apt(manager: PackageManager, held: list[str], install: bool) -> list[str]:
     commands = [["upgrade", "--with-new-pkgs"]]
     commands += [["install", "--only-upgrade", "--allow-change-held-packages", name] for name in held]
     if install:
         # Completes an interrupted installation. If that fails, apt reports why.
-        host.run(["dpkg", KEEP_FILES, "--configure", "--pending"], env=ENVIRONMENT)
-    elif not host.check_mode:
-        output(host, *APT, "update", "--error-on=any")
-    plan = "".join(output(host, *APT, "--simulate", *command) for command in commands)
+        manager.unlocked(["dpkg", KEEP_FILES, "--configure", "--pending"])
+    elif not manager.host.check_mode:
+        manager.output("update", "--error-on=any")
+    plan = "".join(manager.output(*command, "--simulate") for command in commands)
     try:
         for command in commands if install else []:
-            output(host, *APT, *command)
+            manager.output(*command)
     finally:
         if install and held:  # apt lifts the hold of a package that it updates
-            output(host, "apt-mark", "hold", *held)
+            manager.host.run(["apt-mark", "hold", *held], check=True)
     return re.findall(r"^(?:Inst|Conf) (\S+)", plan, re.MULTILINE)
 
 
-def dnf(host: Host, held: list[str], install: bool) -> list[str]:
+def dnf(manager: PackageManager, held: list[str], install: bool) -> list[str]:
     selections = [["--exclude=etcd,kubeadm,kubectl,kubelet"], *(["--disableexcludes=main", name] for name in held)]
     names = []
     for selection in selections:
-        due = output(host, *DNF, *DNF_UPDATES, *selection).split()
+        due = manager.output(*DNF_UPDATES, *selection).split()
         if due and install:
-            output(host, *DNF, "upgrade", *selection)
+            manager.output("upgrade", *selection)
         names += due
     return names
 

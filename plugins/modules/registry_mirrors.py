@@ -12,22 +12,12 @@ description:
   - Writes one C(hosts.toml) per registry to C(/etc/containerd/certs.d), and removes the managed files of other mirrors.
   - Changes nothing if an unmanaged C(hosts.toml) is in the way. containerd reads the files at each pull.
 options:
-  mirrors:
-    description: All mirrors of the host. containerd tries those of a registry in this order.
-    type: list
-    elements: dict
-    default: []
-    suboptions:
-      registry: {type: str, required: true, description: Registry as in image names. V(_default) means all others.}
-      url: {type: str, required: true, description: URL of the mirror.}
-      ca_cert: {type: str, description: PEM certificates of the mirror's CA.}
-      username: {type: str, description: User name of the login.}
-      password: {type: str, description: Password of the login.}
   marker: {type: path, required: true, description: File that exists as long as the host has managed mirrors.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
   - quorum.kube.attributes.internal
+  - quorum.kube.downloads
 attributes:
   diff_mode:
     support: partial
@@ -38,7 +28,8 @@ author: The quorum.kube authors (@quorum-kube)
 EXAMPLES = r"""
 - name: Configure a mirror of Docker Hub
   quorum.kube.registry_mirrors:
-    mirrors: [{registry: docker.io, url: "https://mirror.example.com"}]
+    downloads:
+      mirrors: [{upstream: docker.io, url: "https://mirror.example.com"}]
     marker: /var/lib/example/mirrors
 """
 
@@ -50,39 +41,28 @@ removed: {type: list, elements: str, returned: success, description: Files of mi
 import os
 from contextlib import suppress
 
-from ..module_utils._cluster.mirrors import CA_PREFIX, HEADER, mirror_files
+from ..module_utils._cluster.mirrors import CA_PREFIX, DOWNLOADS_OPTION, HEADER, HOSTS_DIR, Downloads, containerd_files
 from ..module_utils._host.files import file_diff, set_permissions
 from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
-MIRROR_OPTIONS = {
-    "registry": {"type": "str", "required": True},
-    "url": {"type": "str", "required": True},
-    "ca_cert": {"type": "str"},
-    "username": {"type": "str"},
-    "password": {"type": "str", "no_log": True},
-}
-ARGUMENT_SPEC = {
-    "mirrors": {"type": "list", "elements": "dict", "default": [], "options": MIRROR_OPTIONS},
-    "marker": {"type": "path", "required": True},
-}
-DIRECTORY = "/etc/containerd/certs.d"
+ARGUMENT_SPEC = {"marker": {"type": "path", "required": True}, "downloads": DOWNLOADS_OPTION}
 
 
 def work(host: Host, params: Params) -> Result:
-    files = mirror_files(params["mirrors"], DIRECTORY)
-    existing = host.glob(f"{DIRECTORY}/*/hosts.toml")
+    files = containerd_files(Downloads.from_option(params["downloads"]))
+    existing = host.glob(f"{HOSTS_DIR}/*/hosts.toml")
     managed = [path for path in existing if host.read(path).startswith(HEADER)]
     if conflicts := [path for path in existing if path in files and path not in managed]:
-        expected = "no such file; move its mirrors to container_runtime_registry_mirrors, and delete it"
+        expected = "no such file; move its mirrors to kube_mirrors, and delete it"
         raise InputError([Problem(path, "an unmanaged file", expected) for path in conflicts])
     written = [
         path
         for path, file in files.items()
         if host.read(path) != file.content or set_permissions(host, path, file.mode, os.geteuid())
     ]
-    removed = [path for path in managed + host.glob(f"{DIRECTORY}/*/{CA_PREFIX}*.pem") if path not in files]
+    removed = [path for path in managed + host.glob(f"{HOSTS_DIR}/*/{CA_PREFIX}*.pem") if path not in files]
     if not host.check_mode:
         if files and not host.exists(params["marker"]):
             host.write(params["marker"], "")
@@ -99,12 +79,8 @@ def work(host: Host, params: Params) -> Result:
     return {"changed": bool(diff), "written": written, "removed": removed, "diff": diff}
 
 
-def urls_with_login(params: Params) -> set[str]:
-    return {mirror["url"] for mirror in params["mirrors"] if "@" in mirror["url"]}
-
-
 def main() -> None:
-    run(work, ARGUMENT_SPEC, secrets=urls_with_login)
+    run(work, ARGUMENT_SPEC)
 
 
 if __name__ == "__main__":

@@ -62,9 +62,8 @@ log: {type: list, elements: str, returned: failure, description: Last lines of t
 
 from ..module_utils._host.config_files import FILE_OPTIONS, write_config_files
 from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service, fingerprint_files
+from ..module_utils._host.services import converge
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.unit_state import required_verbs
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},
@@ -81,40 +80,6 @@ ARGUMENT_SPEC = {
     "apply": {"type": "str", "choices": ["reload", "restart"], "default": "reload"},
     "timeout": {"type": "int", "default": 30},
 }
-TRANSITIONS = ("activating", "reloading", "deactivating")
-NOTIFY_SECONDS = 0.3  # a service may take this long to notify systemd that its reload has begun
-
-
-def apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int) -> Result:
-    """Run the verbs and wait for the unit. The result is a failure unless the unit is healthy."""
-    if "start" in verbs:
-        service.systemctl(["reset-failed"])
-    error = service.systemctl(verbs)
-    host.clock.sleep(NOTIFY_SECONDS)
-    unit = host.poll(service.show, lambda unit: unit.active not in TRANSITIONS, timeout, interval=0.1)
-    result = {"steps": verbs, "state": str(unit), "pid": unit.pid}
-    if error or not unit.healthy:
-        message = f"{service.name} is {unit} (expected active). {error}".strip()
-        return {**result, "failed": True, "msg": message, "log": service.journal(15)}
-    return result
-
-
-def converge(host: Host, params: Params) -> Result:
-    """Make the service run with the files on disk."""
-    service = Service(host, params["name"])
-    unit = service.show()
-    on_disk = fingerprint_files(host, params["files"])
-    drop_ins = [path for path in params["drop_ins"] if host.exists(path)]
-    verbs = required_verbs(unit, on_disk, service.loaded_fingerprint(), params["apply"], drop_ins)
-    if host.check_mode or not verbs:
-        return {"steps": verbs, "state": str(unit), "pid": unit.pid}
-    if on_disk:
-        service.save_fingerprint("")  # if this run is interrupted, the next one reloads again
-    result = apply_verbs(host, service, verbs, params["timeout"])
-    if on_disk and not result.get("failed"):
-        loaded = (*params["files"], *drop_ins)
-        service.save_fingerprint(on_disk, [file["path"] for file in params["config"] if file["path"] in loaded])
-    return result
 
 
 def work(host: Host, params: Params) -> Result:

@@ -152,7 +152,7 @@ def remove_managed(host: Host, candidates: list[str]) -> bool:
 
 def work(host: Host, params: Params) -> Result:
     """Create, rotate or remove the key pair, and return the identity of the host."""
-    options = parse_options(params)
+    options = parse_options(host, params)
     user, trust, key_path = options.user, options.trust, options.key_path
     if trust is None:
         with acting_as(user):

@@ -40,6 +40,7 @@ unreachable_hosts: {type: list, elements: str, returned: success, description: O
 from concurrent.futures import ThreadPoolExecutor
 from typing import Optional, cast
 
+from ..module_utils._clients.timeouts import duration, scaled
 from ..module_utils._host.files import acting_as
 from ..module_utils._host.host import TIMED_OUT, Host
 from ..module_utils._host.ssh_trust import (
@@ -81,7 +82,7 @@ ARGUMENT_SPEC = {
 
 def ssh_command(options: TrustOptions, peer: Peer, stage: str, timeout: int, source: Optional[str]) -> list[str]:
     """Return the command that logs in to `peer`. `source` is the local address that ssh_config binds, if any."""
-    ssh = ["ssh", "-n", "-T", *SSH_OPTIONS, f"-oConnectTimeout={timeout}", "-l", options.user.pw_name]
+    ssh = ["ssh", "-n", "-T", *SSH_OPTIONS, f"-oConnectTimeout={scaled(timeout):.0f}", "-l", options.user.pw_name]
     if stage != "next":
         return [*ssh, peer.name, "true"]
     # Bypass ssh_config, which would also offer the old key.
@@ -94,9 +95,9 @@ def log_in(host: Host, options: TrustOptions, argv: list[str], timeout: int) -> 
     """Return OK or the last error line of ssh. Retry while sshd is busy."""
     for attempt in range(ATTEMPTS):
         host.clock.sleep(attempt)
-        result = host.run(argv, timeout=3 * timeout, user=options.user, env={"LC_ALL": "C"})
+        result = host.run(argv, timeout=3 * timeout, user=options.user)
         if result.rc == TIMED_OUT:
-            return f"no login within {3 * timeout} seconds"
+            return f"no login within {duration(3 * timeout)}"
         if result.rc == 0:
             return OK
         error = (result.stderr.strip() or f"ssh exited with code {result.rc}").splitlines()[-1].strip()
@@ -121,7 +122,7 @@ def authorized_lines(host: Host, options: TrustOptions) -> list[str]:
 
 def work(host: Host, params: Params) -> Result:
     """Test the login to each target."""
-    options, stage, timeout = parse_options(params), params["stage"], params["timeout"]
+    options, stage, timeout = parse_options(host, params), params["stage"], params["timeout"]
     trust = cast(Trust, options.trust)  # this module has no `state: absent`
     sources = trust.source_addresses() if params["authorized_from_addresses"] else {}
     argv = {peer: ssh_command(options, peer, stage, timeout, sources.get(peer.name)) for peer in trust.targets}

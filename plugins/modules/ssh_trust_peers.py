@@ -96,7 +96,7 @@ def stage_client_files(host: Host, options: TrustOptions, from_addresses: bool) 
 
 def work(host: Host, params: Params) -> Result:
     """Write the files in /etc/ssh as root, and the authorized keys as their user."""
-    options = parse_options(params)
+    options = parse_options(host, params)
     user, trust, identities = options.user, options.trust, options.identities
     key_options, from_addresses = params["authorized_options"], params["authorized_from_addresses"]
     ssh_lines.check_options(key_options)

@@ -117,7 +117,7 @@ def work(host: Host, params: Params) -> Result:
 
     sshd rejects every key if it cannot read the RevokedKeys file, so the file is written first and removed last.
     """
-    options, path = parse_options(params), params["path"]
+    options, path = parse_options(host, params), params["path"]
     user, trust, identities = options.user, options.trust, options.identities
     settings = sshd_settings(host, user.pw_name)
     file, keys = read_block(host, path), FileChanges(host)

@@ -9,6 +9,7 @@ import os
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+from ..module_utils._cluster.versions import PAUSE_VERSIONS
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._net.external_lb import plan
 from ..module_utils._net.urls import url
@@ -33,7 +34,6 @@ _PLAIN_SETTINGS = (
     "maintenance_packages",
     "maintenance_reboot",
     "metrics_server",
-    "network",
     "preflight_clock_seconds",
     "restore_confirm",
     "restore_from",
@@ -47,6 +47,7 @@ _PLAIN_SETTINGS = (
     "upgrade_force_drain",
     "upgrade_via",
     "version",
+    "vxlan_port",
 )
 """Keys that hold the value of the variable `kube_<key>`."""
 # These have no default here: a new cluster gets the secure setting, and a running one keeps what it has.
@@ -98,7 +99,11 @@ def _as_dict(topology: Topology) -> dict[str, Any]:
         "pod_subnet": str(settings["kube_pod_subnet"]),
         "service_subnet": str(settings["kube_service_subnet"]),
         "network_manifests": [os.path.abspath(os.path.expanduser(path)) for path in settings["kube_network_manifests"]],
-        "network_policy": settings["kube_network"] == "routed" and settings["kube_network_policy"],
+        "network": topology.network,
+        "network_is_default": not settings["kube_network"],
+        "network_policy": topology.network != "none" and settings["kube_network_policy"],
+        "no_proxy": topology.no_proxy,
+        "pause_version": PAUSE_VERSIONS[settings["kube_version"].rpartition(".")[0]],
         "control_plane": list(topology.control_plane),
         "load_balancers": list(topology.load_balancers),
         "etcd": list(topology.etcd),

@@ -5,15 +5,14 @@
 
 from __future__ import annotations
 
-import base64
 import filecmp
 import hashlib
-import json
 import os
 import platform
 import re
 import subprocess
 import tarfile
+from urllib.parse import quote
 
 import pytest
 import yaml
@@ -30,7 +29,7 @@ BINARIES = {
     "containerd": ["containerd", "containerd-shim-runc-v2", "ctr"],
     "cni-plugins": ["bridge", "host-local", "loopback", "portmap"],
 }
-PACKAGES = ["haproxy", "keepalived", "nftables", "python3-apt", "runc"]
+PACKAGES = ["haproxy", "keepalived", "nftables", "runc"]
 
 
 def sha256(path):
@@ -38,32 +37,31 @@ def sha256(path):
         return "sha256:" + hashlib.file_digest(file, "sha256").hexdigest()
 
 
-def publish_releases(www, url):
+def publish_releases(www):
     """Return the variables that select these downloads. The pinned checksums are those of the official builds."""
 
     def pack(project, path, prefix):
-        (www / path).parent.mkdir(exist_ok=True)
+        (www / path).parent.mkdir(parents=True, exist_ok=True)
         with tarfile.open(www / path, "w:gz", compresslevel=0, dereference=True) as archive:
             for name in BINARIES[project]:
                 archive.add(ASSETS[project] / name, prefix + name)
         return sha256(www / path)
 
     kubernetes, etcd, runtime, cni = map(VERSIONS.get, BINARIES)
-    node_archive = f"v{kubernetes}/kubernetes-node-linux-{ARCH}.tar.gz"
+    node_archive = f"release/v{kubernetes}/kubernetes-node-linux-{ARCH}.tar.gz"
+    etcd_archive = f"etcd-io/etcd/releases/download/v{etcd}/etcd-v{etcd}-linux-{ARCH}.tar.gz"
+    runtime_archive = f"containerd/containerd/releases/download/v{runtime}/containerd-{runtime}-linux-{ARCH}.tar.gz"
+    cni_archive = f"containernetworking/plugins/releases/download/v{cni}/cni-plugins-linux-{ARCH}-v{cni}.tgz"
     return {
         "kube_version": kubernetes,
-        "kubeadm_url": url,
         "kubeadm_checksums": {kubernetes: pack("kubernetes", node_archive, "kubernetes/node/bin/")},
         "etcd_version": etcd,
-        "etcd_archive_url": f"{url}/etcd.tar.gz",
-        "etcd_archive_checksum": pack("etcd", "etcd.tar.gz", f"etcd-v{etcd}-linux-{ARCH}/"),
+        "etcd_archive_checksum": pack("etcd", etcd_archive, f"etcd-v{etcd}-linux-{ARCH}/"),
         "container_runtime_version": runtime,
         "container_runtime_cni_version": cni,
-        "container_runtime_url": url,
-        "container_runtime_cni_url": url,
         "container_runtime_checksums": {
-            "containerd": pack("containerd", f"v{runtime}/containerd-{runtime}-linux-{ARCH}.tar.gz", "bin/"),
-            "cni-plugins": pack("cni-plugins", f"v{cni}/cni-plugins-linux-{ARCH}-v{cni}.tgz", "./"),
+            "containerd": pack("containerd", runtime_archive, "bin/"),
+            "cni-plugins": pack("cni-plugins", cni_archive, "./"),
         },
     }
 
@@ -84,34 +82,24 @@ def publish_packages(www, url):
     return {"APT_CONFIG": str(www / "apt.conf")}
 
 
-def configure_skopeo(home, address, ca_cert):
-    """Return the environment in which skopeo pulls from the registry instead of the public ones."""
-    config = home / ".config/containers"
-    (config / "certs.d" / address).mkdir(parents=True)
-    (config / "certs.d" / address / "ca.crt").write_text(ca_cert)
-    tables = [f'[[registry]]\nprefix = "{name}"\nlocation = "{address}"\n' for name in ("registry.k8s.io", "docker.io")]
-    (config / "registries.conf").write_text("".join(tables))
-    login = base64.b64encode(f"{USERNAME}:{PASSWORD}".encode()).decode()
-    (config / "auth.json").write_text(json.dumps({"auths": {address: {"auth": login}}}))
-    return {"HOME": str(home), "REGISTRY_AUTH_FILE": str(config / "auth.json")}
-
-
 @pytest.fixture
 def playbook(registry, tmp_path):
     """Return a function that runs the playbook for a cluster whose host is unreachable."""
     (www := tmp_path / "www").mkdir()
+    mirror = f"https://{USERNAME}:{quote(PASSWORD, safe='')}@{registry.address}"
     with servers.web_server(www) as url:
         variables = {
-            **publish_releases(www, url),
+            **publish_releases(www),
+            "kube_mirrors": {"dl.k8s.io": url, "github.com": url, "_default": mirror},
+            "kube_mirror_ca": registry.ca_cert,
             "kube_ha_address": "192.0.2.100",
             "kube_ha_name": "api.example.com",
             "kube_source_dir": str(tmp_path / "bundle"),
-            "container_runtime_sandbox_image": max(name for name in servers.kubeadm_images() if "/pause:" in name),
             "offline_bundle_extra_images": ["docker.io/web:1"],
         }
         group = {"hosts": {"m1": {"ansible_host": "192.0.2.1"}}, "vars": variables}
         (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"kube_control_plane": group}))
-        env = {**os.environ, **publish_packages(www, url), **configure_skopeo(tmp_path, *registry)}
+        env = {**os.environ, **publish_packages(www, url)}
 
         def run_playbook(*arguments):
             argv = ["ansible-playbook", "--inventory=hosts.yml", "quorum.kube.bundle", *arguments]
@@ -124,7 +112,7 @@ def test_the_playbook_verifies_and_collects_everything_once(playbook, tmp_path):
     bundle = tmp_path / "bundle"
 
     forged = playbook("-e", f"etcd_archive_checksum=sha256:{'0' * 64}")
-    assert re.search("checksum for .* did not match", forged.stdout), forged.stdout + forged.stderr
+    assert re.search("bytes have the checksum", forged.stdout), forged.stdout + forged.stderr
     assert [ASSETS["kubernetes"].name] == os.listdir(bundle)
 
     resumed = playbook()

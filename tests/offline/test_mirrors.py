@@ -8,8 +8,10 @@ from __future__ import annotations
 import base64
 import os
 import subprocess
+from urllib.parse import quote
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.mirrors import HOSTS_DIR, Downloads, parse_mirrors
 from ansible_collections.quorum.kube.plugins.modules import registry_mirrors
 from ansible_collections.quorum.kube.tests.offline.servers import ASSETS, PASSWORD, USERNAME, VERSIONS, containerd
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -20,23 +22,23 @@ UPSTREAM = "127.0.0.1:1"  # nothing listens there
 
 def test_a_pull_needs_the_ca_and_the_login_and_no_restart(registry, tmp_path_factory):
     host, directory = FakeHost(tmp_path_factory.mktemp("host")), tmp_path_factory.mktemp("cri")
-    url = f"https://{registry.address}"
-    mirror = {"registry": UPSTREAM, "url": url, "ca_cert": registry.ca_cert, "username": USERNAME, "password": PASSWORD}
+    url = f"https://{USERNAME}:{quote(PASSWORD, safe='')}@{registry.address}"
 
-    with containerd(directory, host.path(registry_mirrors.DIRECTORY)) as address:
+    with containerd(directory, host.path(HOSTS_DIR)) as address:
 
-        def pulls(*mirrors):
-            result = host.run_module(registry_mirrors, mirrors=list(mirrors), marker="/marker")
+        def pulls(mirrors, ca_cert=registry.ca_cert):
+            downloads = Downloads(parse_mirrors(mirrors), ca_cert).as_option()
+            result = host.run_module(registry_mirrors, downloads=downloads, marker="/marker")
             assert result["changed"], result
             argv = [ASSETS["kubernetes"] / "kubeadm", "config", "images", "pull", f"--cri-socket=unix://{address}"]
             argv += [f"--kubernetes-version=v{VERSIONS['kubernetes']}", f"--image-repository={UPSTREAM}"]
             return subprocess.run(argv, check=False).returncode == 0
 
-        assert not pulls({**mirror, "ca_cert": None})
-        assert not pulls({**mirror, "password": "wrong"})
-        assert pulls({**mirror, "url": "https://127.0.0.1:2"}, mirror)
-        assert not pulls()
-        assert pulls({**mirror, "registry": "_default", "url": f"{url}/v2"})
+        assert not pulls({UPSTREAM: url}, ca_cert="")
+        assert not pulls({UPSTREAM: f"https://{USERNAME}:wrong@{registry.address}"})
+        assert pulls({UPSTREAM: ["https://127.0.0.1:2", url]})
+        assert not pulls({})
+        assert pulls({"_default": f"{url}/v2"})
 
     log = (directory / "log").read_text()
     assert "certificate signed by unknown" in log

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.plugin_utils.host_action import DOWNLOADING
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -110,6 +111,22 @@ def test_the_readme_and_the_execution_environment_name_the_same_python_packages(
     section = (
         (ROOT / "README.md").read_text(encoding="utf-8").partition("## External requirements")[2].partition("\n## ")[0]
     )
-    packages = (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8").split()
+    packages = re.findall(r"(?m)^[a-z]+", (ROOT / "meta/ee-requirements.txt").read_text(encoding="utf-8"))
 
     assert packages == sorted(set(re.findall(r"`([a-z]+)`", section)) - {"ansible", "kube_source"})
+
+
+def test_d2_users_get_the_limit_of_cryptography_with_which_the_tests_see_no_warning():
+    (limit,) = re.findall(r"cryptography<\d+", (ROOT / "tests/requirements/core-2.19.txt").read_text(encoding="utf-8"))
+    paths = ("README.md", "meta/ee-requirements.txt", "pyproject.toml")
+
+    assert [] == [path for path in paths if limit not in (ROOT / path).read_text(encoding="utf-8")]
+
+
+def test_every_module_gets_the_timeout_factor_and_the_proxy_from_an_action():
+    routing = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]["modules"]
+    modules = {path.stem: path.read_text(encoding="utf-8") for path in ROOT.glob("plugins/modules/*.py")}
+    actions = {path.stem for path in ROOT.glob("plugins/action/*.py")}
+
+    assert [] == [name for name in modules if name not in actions and "action_plugin" not in routing.get(name, {})]
+    assert sorted(DOWNLOADING) == sorted(name for name, text in modules.items() if "DOWNLOADS_OPTION" in text)

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 from .._net.endpoint import OK, REFUSED, RESET, TIMEOUT, UNREACHABLE, Attempt, subject_alt_names, verify_hostname
 from .https import HttpClient
+from .timeouts import scaled
 
 _KINDS = {errno.ECONNREFUSED: REFUSED, errno.ECONNRESET: RESET, errno.EPIPE: RESET, errno.ETIMEDOUT: TIMEOUT}
 
@@ -32,7 +33,7 @@ class ProbeRequest(NamedTuple):
         client = HttpClient(address, port, self.context, self.server_name)
         start = time.monotonic()
         try:
-            status, certificate = client.probe(self.path, self.timeout)
+            status, certificate = client.probe(self.path, scaled(self.timeout))
         except (OSError, ValueError) as error:
             return failed_attempt(error, (time.monotonic() - start) * 1000)
         kind, detail = OK, ""

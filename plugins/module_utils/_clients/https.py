@@ -14,6 +14,7 @@ from contextlib import contextmanager
 from typing import Any, NamedTuple, Optional
 
 from .._net.urls import bracketed
+from .timeouts import scaled
 
 
 def tls_context(
@@ -58,7 +59,10 @@ class HttpClient(NamedTuple):
         from http.client import HTTPException, HTTPResponse
 
         try:
-            with self._send(path, json_body, lambda: timeout) as connection, HTTPResponse(connection) as response:
+            with (
+                self._send(path, json_body, lambda: scaled(timeout)) as connection,
+                HTTPResponse(connection) as response,
+            ):
                 response.begin()
                 return response.status, response.read()
         except HTTPException as error:
@@ -111,7 +115,7 @@ class HttpClient(NamedTuple):
 
     def certificate(self, timeout: float) -> bytes:
         """Return the server's certificate in DER."""
-        tcp = socket.create_connection((self.address, self.port), timeout)
+        tcp = socket.create_connection((self.address, self.port), scaled(timeout))
         with tcp, self.context.wrap_socket(tcp, server_hostname=self.server_name or self.address) as connection:
             return connection.getpeercert(binary_form=True) or b""
 

@@ -40,11 +40,12 @@ def kubelet_defaults(overrides: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def kubelet_drop_in(memory_bytes: int, etcd_quota_bytes: int, overrides: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the KubeletConfiguration of a node. `overrides` replaces its fields, and can add serverTLSBootstrap."""
+    """Return the KubeletConfiguration of a node. `overrides` replaces its fields, and can add two more."""
     # The memory manager requires reservations that add up to reservedMemory.
     reserved = {} if "reservedMemory" in overrides else _reservations(memory_bytes, etcd_quota_bytes)
     signed = {"serverTLSBootstrap": True} if overrides.get("serverTLSBootstrap") else {}
-    fields = {**kubelet_defaults(overrides), **reserved, **signed}
+    swap = {"failSwapOn": False} if overrides.get("failSwapOn") is False else {}
+    fields = {**kubelet_defaults(overrides), **reserved, **signed, **swap}
     return {name: overrides.get(name, value) for name, value in fields.items()}
 
 

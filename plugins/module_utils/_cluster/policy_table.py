@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compile NetworkPolicies into the nftables table of one node of the routed pod network.
+"""Compile NetworkPolicies into the nftables table of one node of the built-in pod network.
 
 Each direction has its own base chains, so `accept` in one does not skip the other. The hooks follow the DNAT of
 kube-proxy and precede its masquerading. What the node itself sends passes none of them.
@@ -17,7 +17,7 @@ from typing import NamedTuple, Union
 
 from .._kube.api.selectors import selects
 from .network_policy import EGRESS, INGRESS, BlockPeer, Pod, PodPeer, Policy, Port, Range, Rule, merged
-from .routed import BRIDGE
+from .pod_network import BRIDGE
 
 TABLE = "quorum_kube_policy"
 NO_TABLE = "".join(f"table {family} {TABLE}\ndelete table {family} {TABLE}\n" for family in ("inet", "bridge"))

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from .._kube.api.errors import Problem
 
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "riscv64": "riscv64", "s390x": "s390x"}
+MIN_VERSION = "2.1"  # for the setting bin_dirs
 # Older versions reject version 1.2 of the OCI runtime specification, which containerd 2 uses.
 _MIN_OCI_VERSIONS = {"crun": "1.14.3", "runc": "1.0.0"}
 
@@ -27,11 +28,11 @@ class RuntimeState(NamedTuple):
 
 def runtime_problems(state: RuntimeState, version: str, source: str) -> Iterator[Problem]:
     """Yield why the role container_runtime cannot install this version of containerd from this source."""
-    if _is_older(version, "2.0"):
-        yield Problem("container_runtime_version", version, "2.0 or newer")
-    if source == "packages" and state.packaged_version and _is_older(state.packaged_version, "2.0"):
+    if _is_older(version, MIN_VERSION):
+        yield Problem("container_runtime_version", version, f"{MIN_VERSION} or newer")
+    if source == "packages" and state.packaged_version and _is_older(state.packaged_version, MIN_VERSION):
         found = f"containerd {state.packaged_version} is installed"
-        yield Problem("container_runtime_package", found, "2.0 or newer; upgrade or remove the package")
+        yield Problem("container_runtime_package", found, f"{MIN_VERSION} or newer; upgrade or remove the package")
     if state.architecture not in ARCHITECTURES:
         yield Problem("architecture", state.architecture, " or ".join(ARCHITECTURES))
     minimum = _MIN_OCI_VERSIONS.get(state.oci_runtime, "0")

@@ -13,6 +13,9 @@ from .._kube.api.errors import Problem
 OLDEST = (1, 33)
 NEWEST = (1, 37)
 
+# PauseVersion in cmd/kubeadm/app/constants/constants.go of kubernetes/kubernetes.
+PAUSE_VERSIONS = {"1.33": "3.10", "1.34": "3.10.1", "1.35": "3.10.1", "1.36": "3.10.2", "1.37": "3.10.2"}
+
 FIX = "set kube_version to that version, or run quorum.kube.upgrade"
 
 _VERSION = re.compile(r"v?(\d+)\.(\d+)\.(\d+)(?:[-+].*)?")

@@ -6,14 +6,21 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import shutil
 import tarfile
+import tempfile
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Optional
+from urllib.parse import urlsplit
 
+from .._clients.download import PAUSES
+from .._cluster.mirrors import Downloads, Server
 from .._kube.api.errors import InputError, Problem
 from .host import TEMP_PREFIX, Host
+from .packages import PackageManager
 
 HOST_DIR = "/var/lib/quorum.kube/bundle"
 REPOSITORY = f"{HOST_DIR}/packages"
@@ -33,22 +40,55 @@ def checksum(host: Host, path: str) -> str:
     return digest.hexdigest()
 
 
-def download_image(host: Host, image: str, path: str) -> None:
+def download_image(host: Host, downloads: Downloads, image: str, path: str) -> None:
     """Save an image for this machine's architecture as an OCI archive that carries its full name."""
     directory = os.path.dirname(host.path(path))
     os.makedirs(directory, mode=0o755, exist_ok=True)
-    partial = f"{directory}/{TEMP_PREFIX}image"
-    argv = ["skopeo", "copy", "--quiet", "--retry-times=3", "--remove-signatures"]
-    if error := host.run([*argv, f"docker://{image}", f"oci-archive:{partial}:{image}"]).error:
-        Path(partial).unlink(missing_ok=True)
-        raise InputError([Problem(image, error, "an image that skopeo can copy")])
-    os.chmod(partial, 0o644)
-    os.replace(partial, host.path(path))
+    partial, (registry, dummy, name) = f"{directory}/{TEMP_PREFIX}image", image.partition("/")
+    sources = [_mirror_arguments(host, downloads, mirror, name) for mirror in downloads.registry_mirrors(registry)]
+    for pause in (0, *PAUSES[:2]):
+        host.clock.sleep(pause)
+        errors = []
+        for source in (*sources, [f"docker://{image}"]):
+            argv = [skopeo(host) or "skopeo", "copy", "--quiet", "--remove-signatures", *source]
+            errors.append(host.run([*argv, f"oci-archive:{partial}:{image}"], env=_environment(downloads)).error)
+            if not errors[-1]:
+                os.chmod(partial, 0o644)
+                os.replace(partial, host.path(path))
+                return
+    Path(partial).unlink(missing_ok=True)
+    raise InputError([Problem(image, "; ".join(errors), "an image that skopeo can copy; see kube_mirrors")])
 
 
-def download_packages(host: Host, names: Sequence[str], path: str) -> None:
+def skopeo(host: Host) -> Optional[str]:
+    """Return the path of skopeo on the controller."""
+    return host.which("skopeo", prefer=os.get_exec_path())
+
+
+def _environment(downloads: Downloads) -> dict[str, str]:
+    """On the controller, the user's environment applies: it can have the logins of skopeo."""
+    return {**os.environ, **downloads.environment(), "LC_ALL": "C"}
+
+
+def _mirror_arguments(host: Host, downloads: Downloads, mirror: Server, name: str) -> list[str]:
+    """Return the arguments with which skopeo reads from a mirror. A login goes into a file, which ps does not show."""
+    url, arguments = urlsplit(mirror.url), []
+    directory = tempfile.mkdtemp(dir=host.path(host.tmpdir()))
+    if url.scheme == "http":
+        arguments.append("--src-tls-verify=false")
+    if downloads.ca_cert:
+        Path(directory, "ca.crt").write_text(downloads.ca_cert, encoding="ascii")
+        arguments.append(f"--src-cert-dir={directory}")
+    if mirror.username:
+        logins = {"auths": {url.netloc: {"auth": mirror.credentials.removeprefix("Basic ")}}}
+        Path(directory, "auth.json").write_text(json.dumps(logins), encoding="ascii")
+        arguments.append(f"--src-authfile={directory}/auth.json")
+    return [*arguments, f"docker://{url.netloc}{url.path.replace('/v2', '', 1)}/{name}"]
+
+
+def download_packages(host: Host, downloads: Downloads, names: Sequence[str], path: str) -> None:
     """Save a flat apt repository as a tar archive. It has everything that the packages add to an empty system."""
-    state = Path(host.path(host.tmpdir()), "apt")
+    state, env = Path(host.path(host.tmpdir()), "apt"), _environment(downloads)
     for directory in ("lists/partial", "archives/partial"):
         (state / directory).mkdir(parents=True)
     (state / "status").touch()
@@ -56,9 +96,9 @@ def download_packages(host: Host, names: Sequence[str], path: str) -> None:
     apt = ["apt-get", "--quiet", f"-oDir::State={state}", f"-oDir::State::status={state}/status"]
     apt += [f"-oDir::Cache={state}", "-oAPT::Install-Recommends=true"]
     for arguments in (["update", "--error-on=any"], ["install", "--download-only", "--yes", "--", *names]):
-        if error := host.run([*apt, *arguments]).error:
+        if error := host.run([*apt, *arguments], env=env).error:
             raise InputError([Problem(f"apt-get {arguments[0]}", error, "packages that apt can download")])
-    plan = host.run([*apt, "--simulate", "install", "--", *names], env={"LC_ALL": "C"}, check=True).stdout
+    plan = host.run([*apt, "--simulate", "install", "--", *names], env=env, check=True).stdout
     packages, entries = sorted(state.glob("archives/*.deb")), []
     if len(packages) != plan.count("\nInst "):
         raise InputError(
@@ -90,7 +130,7 @@ def add_apt_source(host: Host, path: str, digest: str) -> bool:
         host.write(APT_SOURCE, source)
         # The other sources may be unreachable, and keep their lists.
         only = [f"-oDir::Etc::SourceList={APT_SOURCE}", "-oDir::Etc::SourceParts=-", "-oAPT::Get::List-Cleanup=false"]
-        host.run(["apt-get", "--quiet", *only, "update", "--error-on=any"], check=True)
+        PackageManager(host, Downloads()).output("update", *only, "--error-on=any")
         host.write(stamp, digest)
     return True
 

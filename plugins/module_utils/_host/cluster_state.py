@@ -17,6 +17,7 @@ from contextlib import contextmanager
 from typing import Any, Optional
 
 from .._clients.https import HttpClient, tls_context
+from .._clients.timeouts import duration, scaled
 from .._cluster.next_step import ApiServer, HostState
 from .._cluster.x509 import public_key_hash
 from .._kube.api.errors import InputError, Problem
@@ -52,7 +53,7 @@ def host_lock(host: Host) -> Iterator[None]:
     try:
         if not host.poll(lambda: _try_lock(descriptor), bool, LOCK_SECONDS, interval=0.2):
             expected = "no other run on this host; find the process with lslocks"
-            raise InputError([Problem(LOCK, f"still locked after {LOCK_SECONDS} s", expected)])
+            raise InputError([Problem(LOCK, f"still locked after {duration(LOCK_SECONDS)}", expected)])
         yield
     finally:
         os.close(descriptor)
@@ -146,7 +147,7 @@ def _request(client: HttpClient, path: str, json_body: Optional[str] = None) -> 
 def connection_error(address: str, port: int) -> str:
     """Return why a TCP connection fails, or "" if it succeeds."""
     try:
-        with socket.create_connection((address, port), timeout=3.0):
+        with socket.create_connection((address, port), timeout=scaled(3)):
             return ""
     except OSError as error:
         return f"{host_port(address, port)}: {error.strerror or error}"

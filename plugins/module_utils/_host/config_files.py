@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from .._kube.api.errors import InputError, Problem
-from .files import file_diff, read_exact, set_permissions
+from .files import file_diff, read_exact, repair_directories, set_permissions
 from .host import Host
 
 FILE_OPTIONS = {
@@ -30,10 +30,11 @@ def write_config_files(host: Host, files: Sequence[Mapping[str, str]]) -> dict[s
     problems = [problem for file in files for problem in _option_problems(file)]
     if problems:
         raise InputError(problems)
-    written, diff = [], []
+    written, diff, repaired = [], [], False
     for file in files:
         path, content, mode = file["path"], file["content"], int(file["mode"], 8)
         before = read_exact(host, path)
+        repaired |= repair_directories(host, path)
         if before != content:
             _replace(host, path, content, file["validate"])
         permissions_changed = host.exists(path) and set_permissions(host, path, mode, os.geteuid(), os.getegid())
@@ -41,7 +42,7 @@ def write_config_files(host: Host, files: Sequence[Mapping[str, str]]) -> dict[s
             written.append(path)
             texts = (before or "", content) if mode & 0o077 else ("", "(only root may read it)\n")
             diff.append(file_diff(path, *texts))
-    return {"changed": bool(written), "written": written, "diff": diff}
+    return {"changed": bool(written) or repaired, "written": written, "diff": diff}
 
 
 def checksums(host: Host, paths: Sequence[str]) -> list[str]:

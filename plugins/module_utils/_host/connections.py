@@ -21,6 +21,7 @@ from urllib.parse import urlsplit
 
 from .._clients.dns import look_up
 from .._clients.https import HttpClient, status_code, tls_context
+from .._clients.timeouts import scaled
 from .._cluster.health import FailedConnection, Node
 from .._etcd.urls import PEER_PORT
 from .._net.haproxy import other_load_balancers
@@ -99,7 +100,7 @@ def pod_probes(host: Host) -> Iterator[Probe]:
     service, domain = kubelet_setting(host, "clusterDNS"), kubelet_setting(host, "clusterDomain")
     if not (service and domain):
         return
-    query = partial(look_up, f"kubernetes.default.svc.{domain}", timeout=_TIMEOUT_SECONDS)
+    query = partial(look_up, f"kubernetes.default.svc.{domain}", timeout=scaled(_TIMEOUT_SECONDS))
     yield Probe("pods", f"DNS at {service}", "", partial(_from_pod, host, partial(query, service)))
     for node, address in _dns_pods(host):
         yield Probe("pods", "CoreDNS", node, partial(_from_pod, host, partial(query, address, large=True)))
@@ -108,7 +109,7 @@ def pod_probes(host: Host) -> Iterator[Probe]:
 def kube_proxy_error(port: int = _KUBE_PROXY_PORT) -> str:
     """Return why a kube-proxy that listens does not apply changes, or "". Its pod has no probe."""
     try:
-        with socket.create_connection(("localhost", port), timeout=5) as connection:
+        with socket.create_connection(("localhost", port), timeout=scaled(5)) as connection:
             connection.sendall(b"GET /livez HTTP/1.0\r\n\r\n")
             return "its rules are outdated" if status_code(connection.recv(4096)) == 503 else ""
     except socket.timeout:
@@ -141,7 +142,7 @@ def _from_pod(host: Host, connect: Callable[[], None]) -> None:
 
 
 def _connect(address: str, port: int) -> None:
-    socket.create_connection((address, port), _TIMEOUT_SECONDS).close()
+    socket.create_connection((address, port), scaled(_TIMEOUT_SECONDS)).close()
 
 
 def _get(address: str, port: int, path: str, tls_files: Sequence[Optional[str]]) -> None:

@@ -14,6 +14,7 @@ from typing import Any, Optional
 
 from .._clients.endpoint import ProbeRequest
 from .._clients.https import tls_context
+from .._clients.timeouts import duration, scaled_flags
 from .._cluster.kubeadm_config import KUBEADM
 from .._cluster.x509 import alternative_names
 from .._kube.api.errors import InputError, Problem
@@ -48,7 +49,9 @@ def api_error(host: Host, address: str, port: int, name: str, timeout: float = 3
 def wait_for(host: Host, place: str, expected: str, error: Callable[[], str]) -> None:
     """Call `error` until it returns "". Raise InputError with its last text after WAIT_SECONDS."""
     if found := host.poll(error, lambda text: not text, WAIT_SECONDS, interval=0.5):
-        raise InputError([Problem(place, found, f"{expected} within {WAIT_SECONDS} s; fix that and repeat the run")])
+        raise InputError(
+            [Problem(place, found, f"{expected} within {duration(WAIT_SECONDS)}; fix that and repeat the run")]
+        )
 
 
 def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeout: float = WAIT_SECONDS) -> str:
@@ -56,7 +59,9 @@ def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeou
     flags = [f"--kubeconfig=/etc/kubernetes/{user}.conf", "--cache-dir=/run/quorum-kube-kubectl"]
     if local := local_api_server(host):
         flags.append(f"--server={url('https', *local)}")
-    return host.run([_binary(host, "kubectl"), *flags, *args], stdin=stdin, timeout=timeout, check=True).stdout
+    return host.run(
+        [_binary(host, "kubectl"), *flags, *scaled_flags(args)], stdin=stdin, timeout=timeout, check=True
+    ).stdout
 
 
 def edit_config_map(host: Host, namespace: str, name: str, key: str, edit: Callable[[str], str]) -> None:

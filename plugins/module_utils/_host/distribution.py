@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Sequence
 
 from .._net import host_facts
 from .host import Host
@@ -23,10 +24,13 @@ def has_selinux(host: Host) -> bool:
     return host.exists("/sys/fs/selinux/enforce")
 
 
-def has_selinux_boolean(host: Host, name: str) -> bool:
-    """Return whether an SELinux boolean is on, now and after the next boot (man 8 setsebool)."""
+def disabled_selinux_boolean(host: Host, names: Sequence[str]) -> str:
+    """Return the first of these booleans that the policy has, unless it is on now and at boot (man 8 setsebool)."""
     stored = "".join(map(host.read, host.glob("/var/lib/selinux/*/active/booleans.local")))
-    return host.read(f"/sys/fs/selinux/booleans/{name}").startswith("1") and f"{name}=1" in stored.split()
+    for name in names:
+        if value := host.read(f"/sys/fs/selinux/booleans/{name}"):
+            return "" if value.startswith("1") and f"{name}=1" in stored.split() else name
+    return ""
 
 
 def runtime_packages(host: Host) -> list[str]:

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from typing import Any, Optional
 
 from .._clients.etcd import EtcdClient, EtcdError
+from .._clients.timeouts import duration, scaled
 from .._etcd.cluster import EtcdCluster, MemberStatus
 from .._etcd.log import failure_cause
 from .._etcd.members import decimal_id, health_error, lag
@@ -100,10 +101,10 @@ class LocalMember:
             missing = [name for name, address in peers.items() if not _peer_listens(address)]
             if size - len(missing) > size // 2:
                 quorum_seen = clock.monotonic()
-            elif clock.monotonic() - quorum_seen > NO_QUORUM_SECONDS:
+            elif clock.monotonic() - quorum_seen > scaled(NO_QUORUM_SECONDS):
                 return missing
-            if clock.monotonic() - started > self._timeout:
-                raise RestartError(f"{error}, {self._timeout:.0f} s after its start")
+            if clock.monotonic() - started > scaled(self._timeout):
+                raise RestartError(f"{error}, {duration(self._timeout)} after its start")
             clock.sleep(0.2)
         return []
 
@@ -131,7 +132,7 @@ class LocalMember:
 
 def _peer_listens(address: str) -> bool:
     try:
-        with socket.create_connection((address, PEER_PORT), timeout=1):
+        with socket.create_connection((address, PEER_PORT), timeout=scaled(1)):
             return True
     except OSError:
         return False

@@ -7,14 +7,22 @@ from __future__ import annotations
 
 import os
 import pwd
+import re
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from pathlib import PurePosixPath
 from stat import S_IMODE, S_ISLNK
 from typing import Optional
 
 from .._hosts.managed_block import printable
 from .host import TEMP_PREFIX, Host
+
+# The directories that only the collection creates, and that users other than root must be able to enter.
+_OPEN_DIRECTORIES = re.compile(
+    r"/etc/etcd(/pki)?|/usr/libexec/keepalived|/usr/local/libexec|/(etc|usr/local/lib|var/lib)/quorum\.kube"
+    r"|/etc/systemd/system/[^/]+\.d"
+)
 
 
 def read_exact(host: Host, path: str) -> Optional[str]:
@@ -42,6 +50,13 @@ def set_permissions(host: Host, path: str, mode: int, uid: int = -1, gid: int = 
         if not is_link:
             os.chmod(host.path(path), mode)
     return changed
+
+
+def repair_directories(host: Host, path: str) -> bool:
+    """Give the collection's directories above a file the mode 0755. Return whether one differed. Respect check mode."""
+    managed = filter(_OPEN_DIRECTORIES.fullmatch, map(str, PurePosixPath(path).parents))
+    repaired = [directory for directory in filter(host.exists, managed) if set_permissions(host, directory, 0o755)]
+    return bool(repaired)
 
 
 class FileChanges:

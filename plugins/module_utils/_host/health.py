@@ -14,6 +14,7 @@ from contextlib import suppress
 from typing import Optional
 
 from .._clients.https import HttpClient, tls_context
+from .._clients.timeouts import scaled_flags
 from .._cluster import api_requests
 from .._cluster.api_health import cluster_health
 from .._cluster.expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, KUBELET_SIGNED, parse_certificate
@@ -144,9 +145,7 @@ def certificates(host: Host, validity_seconds: Optional[float] = None) -> Iterat
 def kubectl(host: Host, kubeconfig: str, *args: str, stdin: str = "") -> CommandResult:
     """Run kubectl for at most 20 seconds."""
     options = [f"--kubeconfig={kubeconfig}", "--cache-dir=/run/quorum-kube-kubectl", "--request-timeout=10s"]
-    return host.run(
-        [host.which("kubectl", prefer=["/usr/local/bin"]) or "kubectl", *options, *args], stdin=stdin, timeout=20
-    )
+    return host.run(["kubectl", *scaled_flags([*options, *args])], stdin=stdin, timeout=20)
 
 
 def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:

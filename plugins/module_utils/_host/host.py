@@ -16,12 +16,15 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import IO, Any, NamedTuple, Optional, Protocol, TypeVar
 
+from .._clients.timeouts import duration, scaled
+
 Value = TypeVar("Value")
 
 # The exit codes of timeout(1) and sh(1).
 TIMED_OUT = 124
 NOT_FOUND = 127
 TEMP_PREFIX = ".quorum-kube-"
+SEARCH_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
 
 
 class Clock(Protocol):
@@ -52,6 +55,9 @@ class CommandResult(NamedTuple):
 
 class Host:
     """The effects of a module. No method looks at `check_mode`: the caller decides what to skip.
+
+    Commands get nothing of the login's environment: kubeadm would copy a proxy, with its password, into the manifests.
+    Each `timeout` is in seconds, and is multiplied by `kube_timeout_factor`.
 
     Args:
         warn: Adds a warning to the result of the task.
@@ -128,8 +134,8 @@ class Host:
             os.unlink(self.path(path))
 
     def which(self, binary: str, prefer: Sequence[str] = ()) -> Optional[str]:
-        """Return the path of an executable. Search a bare name in `prefer`, PATH and the sbin directories."""
-        directories = filter(None, [*prefer, *os.get_exec_path(), "/sbin", "/usr/sbin", "/usr/local/sbin"])
+        """Return the path of an executable. Search a bare name in `prefer` and SEARCH_PATH."""
+        directories = filter(None, [*prefer, *SEARCH_PATH])
         for path in [binary] if "/" in binary else (os.path.join(directory, binary) for directory in directories):
             if os.path.isfile(self.path(path)) and os.access(self.path(path), os.X_OK):
                 return path
@@ -143,6 +149,7 @@ class Host:
         timeout: Optional[float] = None,
         env: Optional[Mapping[str, str]] = None,
         user: Optional[pwd.struct_passwd] = None,
+        cwd: str = "",
         check: bool = False,
     ) -> CommandResult:
         """Run a command without a shell; `env` adds to its environment.
@@ -150,23 +157,25 @@ class Host:
         The exit code is NOT_FOUND if it cannot start, and TIMED_OUT if it is killed after `timeout` seconds.
         With `check`, every failure raises OSError.
         """
-        options: dict[str, Any] = _login_options(user) if user else {"env": os.environ}
-        options["env"] = {**options["env"], **(env or {})}
         try:
             # Ansible's run_command has no timeout and cannot switch the user.
             process = subprocess.run(  # noqa: S603  # pylint: disable=ansible-bad-function
                 self._resolve(argv),
                 input=stdin,
-                timeout=timeout,
+                timeout=timeout and scaled(timeout),
+                cwd=self.path(cwd) if cwd else "/" if user else None,
+                env={**_environment(user), **(env or {})},
                 capture_output=True,
                 check=False,
                 encoding="utf-8",
                 errors="replace",
-                **options,
+                **(_login_options(user) if user else {}),
             )
             result = CommandResult(process.returncode, process.stdout, process.stderr)
-        except subprocess.TimeoutExpired:
-            result = CommandResult(TIMED_OUT, "", f"{argv[0]}: timed out after {timeout} s")
+        except subprocess.TimeoutExpired as error:
+            last = (error.stderr or error.stdout or b"").decode(errors="replace").strip().splitlines()[-1:]
+            message = f"{argv[0]}: timed out after {duration(timeout or 0)}"
+            result = CommandResult(TIMED_OUT, "", "; its last line: ".join([message, *last]))
         except OSError as error:
             result = CommandResult(NOT_FOUND, "", f"{argv[0]}: {error.strerror}")
         if check and result.rc:
@@ -178,10 +187,11 @@ class Host:
 
         stderr is merged into stdout. Raise OSError if the command cannot start.
         """
-        deadline = time.monotonic() + timeout
+        deadline = time.monotonic() + scaled(timeout)
         lines: list[str] = []
         with subprocess.Popen(  # noqa: S603  # pylint: disable=ansible-bad-function
             self._resolve(argv),
+            env=_environment(None),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -201,7 +211,7 @@ class Host:
 
     def poll(self, read: Callable[[], Value], until: Callable[[Value], bool], timeout: float, interval: float) -> Value:
         """Call `read` until its value satisfies `until` or `timeout` seconds have passed. Return the last value."""
-        deadline = self.clock.monotonic() + timeout
+        deadline = self.clock.monotonic() + scaled(timeout)
         while not until(value := read()) and self.clock.monotonic() < deadline:
             self.clock.sleep(interval)
         return value
@@ -221,12 +231,14 @@ def copy_flushed(source: IO[bytes], dest: IO[bytes]) -> None:
         os.fsync(dest.fileno())
 
 
+def _environment(user: Optional[pwd.struct_passwd]) -> dict[str, str]:
+    variables = {"PATH": ":".join(SEARCH_PATH), "LC_ALL": "C"}
+    with suppress(KeyError):  # The user of a container may have no name.
+        user = user or pwd.getpwuid(os.geteuid())
+        variables.update(HOME=user.pw_dir, USER=user.pw_name)
+    return variables
+
+
 def _login_options(user: pwd.struct_passwd) -> dict[str, Any]:
-    """Return the Popen options for another user, who must not inherit variables such as SSH_AUTH_SOCK."""
-    return {
-        "user": user.pw_uid,
-        "group": user.pw_gid,
-        "extra_groups": os.getgrouplist(user.pw_name, user.pw_gid),
-        "cwd": "/",
-        "env": {"HOME": user.pw_dir, "USER": user.pw_name, "PATH": os.environ.get("PATH", os.defpath)},
-    }
+    groups = os.getgrouplist(user.pw_name, user.pw_gid)
+    return {"user": user.pw_uid, "group": user.pw_gid, "extra_groups": groups}

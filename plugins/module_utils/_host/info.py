@@ -67,6 +67,7 @@ def system(host: Host) -> dict[str, Any]:
         "processors": len(os.sched_getaffinity(0)),
         "swap": swap.is_on(host),
         "swap_at_boot": swap.at_boot(host),
+        "swap_excess_bytes": swap.excess_bytes(host),
         "nftables_flush": _nftables_flush(host),
         "nftables_lacks_fib": _nftables_lacks_fib(host),
         "firewalld": _firewalld(host),
@@ -83,7 +84,7 @@ def _nftables_flush(host: Host) -> bool:
 
 def _nftables_lacks_fib(host: Host) -> bool:
     """Test an expression that kube-proxy uses (pkg/proxy/nftables/proxier.go). `--check` loads no rule."""
-    error = host.run(["nft", "--check", _FIB_RULE], env={"LC_ALL": "C"}, timeout=10).error
+    error = host.run(["nft", "--check", _FIB_RULE], timeout=10).error
     return bool(re.search("Could not process rule: (No such file|Operation not supported)", error))
 
 

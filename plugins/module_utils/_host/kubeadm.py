@@ -10,6 +10,7 @@ import os
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from .._clients.timeouts import scaled
 from .._cluster.diagnosis import STATIC_PODS, Evidence, KubeadmFailure, diagnose, preflight_errors, unrecoverable
 from .._cluster.kubeadm_config import Config, external_etcd
 from .._kube.api.errors import InputError, Problem
@@ -40,7 +41,7 @@ class Kubeadm(NamedTuple):
         """Run kubeadm until it exits, can no longer succeed, or exceeds `timeout` seconds."""
         host, start = self.host, self.host.clock.time()
         path = os.path.join(host.tmpdir(), "kubeadm.yaml")
-        host.write(path, "\n---\n".join(json.dumps(document) for document in config), 0o600)
+        host.write(path, "\n---\n".join(json.dumps(_scale_timeouts(document)) for document in config), 0o600)
         flags = [f"--ignore-preflight-errors={','.join(ignored_checks)}"] if ignored_checks else []
         failure: Optional[KubeadmFailure] = None
 
@@ -81,6 +82,11 @@ class Kubeadm(NamedTuple):
             endpoint_error=connection_error(self.endpoint, self.endpoint_port),
         )
         return diagnose(evidence)
+
+
+def _scale_timeouts(document: Mapping[str, Any]) -> Mapping[str, Any]:
+    timeouts = {name: f"{scaled(float(text[:-1])):.0f}s" for name, text in document.get("timeouts", {}).items()}
+    return {**document, "timeouts": timeouts} if timeouts else document
 
 
 def _etcd_problems(host: Host, etcd: Mapping[str, Any]) -> list[Problem]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from typing import Any, NamedTuple
 
+from .._clients.timeouts import duration
 from .._cluster.drain import CORDON_ANNOTATION, Blocker, Object, blockers, has_managed_cordon, is_ready, pods_to_evict
 from .._kube.api.errors import InputError, Problem
 from .control_plane import WAIT_SECONDS, kubectl, wait_for
@@ -75,7 +76,7 @@ class Node(NamedTuple):
             if error:
                 problems = [blocker.problem(self.name) for blocker in self.blockers(self.pods())]
                 self._uncordon()
-                raise InputError(problems or [Problem(self.name, error, f"a complete drain within {timeout} s")])
+                raise InputError(problems or [Problem(self.name, error, f"a drain within {duration(timeout)}")])
         return schedulable or bool(pods), ["{namespace}/{name}".format(**pod["metadata"]) for pod in pods]
 
     def make_schedulable(self, timeout: int) -> bool:
@@ -88,7 +89,7 @@ class Node(NamedTuple):
                 return str(failure.strerror)
 
         if not self.host.check_mode and (found := self.host.poll(error, lambda text: not text, timeout, interval=1)):
-            expected = f"a Ready node within {timeout} s; see journalctl -u kubelet there, and repeat the run"
+            expected = f"a Ready node within {duration(timeout)}; see journalctl -u kubelet there, and repeat the run"
             raise InputError([Problem(self.name, found, expected)])
         return self._uncordon()
 

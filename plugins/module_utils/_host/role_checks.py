@@ -26,6 +26,7 @@ from .._net.endpoint import parse_backends
 from . import etcd_state, ssh_trust
 from .cluster_state import listening_addresses, peek_host_state, ready_api_servers
 from .host import Host
+from .pod_network import current_network, vxlan_port
 from .runtime import read_runtime_state, read_version
 
 Values = Mapping[str, Any]
@@ -36,13 +37,17 @@ def _hosts(host: Host, values: Values) -> Values:
 
 
 def _ssh_trust(host: Host, values: Values) -> Values:
-    user = ssh_trust.parse_options({**values, "cluster": "", "state": "absent"}).user
+    user = ssh_trust.parse_options(host, {**values, "cluster": "", "state": "absent"}).user
     settings = ssh_trust.sshd_settings(host, user.pw_name)
     collector = ProblemCollector()
     collector.collect(lambda: ssh_trust.check_key_size(values["key_type"], values["key_bits"]), None)
     collector.collect(lambda: check_options(values["authorized_options"]), None)
     as_target = [*login_problems(settings, user.pw_name), *key_file_problems(settings, user.pw_name, user.pw_dir)]
-    return {"problems": collector.problems, "login_problems": [list(problem) for problem in as_target]}
+    return {
+        "user": user.pw_name,
+        "problems": collector.problems,
+        "login_problems": [list(problem) for problem in as_target],
+    }
 
 
 def _etcd(host: Host, values: Values) -> Values:
@@ -105,7 +110,8 @@ def _kubeadm(host: Host, values: Values) -> Values:
         problems += [problem._replace(expected=f"{problem.expected}; {FIX}") for problem in skew[:1]]
     initializes = (step.next_step, step.state) == ("init", "clean")
     listening = listening_addresses(list(control_plane.values())[1:], values["api_port"]) if initializes else []
-    return {"problems": problems, "state": step.state, "initializes": initializes, "listening": listening}
+    network = {"pod_network": current_network(host), "vxlan_port": vxlan_port(host)}
+    return {"problems": problems, "state": step.state, "initializes": initializes, "listening": listening, **network}
 
 
 _CHECKS = {

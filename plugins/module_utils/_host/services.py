@@ -7,11 +7,15 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 
-from .._net.unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit
+from .._net.unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit, required_verbs
 from .config_files import checksums
 from .host import Host
+
+TRANSITIONS = ("activating", "reloading", "deactivating")
+NOTIFY_SECONDS = 0.3  # a service may take this long to notify systemd that its reload has begun
 
 
 class Service:
@@ -61,6 +65,38 @@ class Service:
         """Return the managed files that have changed or disappeared since a run made the service load them."""
         records = (line.partition(" ")[::2] for line in self._host.read(self._record).splitlines()[1:])
         return [path for checksum, path in records if [checksum] != checksums(self._host, [path])]
+
+
+def _apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int) -> dict[str, Any]:
+    """Run the verbs and wait for the unit. The result is a failure unless the unit is healthy."""
+    if "start" in verbs:
+        service.systemctl(["reset-failed"])
+    error = service.systemctl(verbs)
+    host.clock.sleep(NOTIFY_SECONDS)
+    unit = host.poll(service.show, lambda unit: unit.active not in TRANSITIONS, timeout, interval=0.1)
+    result = {"steps": verbs, "state": str(unit), "pid": unit.pid}
+    if error or not unit.healthy:
+        message = f"{service.name} is {unit} (expected active). {error}".strip()
+        return {**result, "failed": True, "msg": message, "log": service.journal(15)}
+    return result
+
+
+def converge(host: Host, params: Mapping[str, Any]) -> dict[str, Any]:
+    """Make the service run with the files on disk. `params` are the options of the module service_config."""
+    service = Service(host, params["name"])
+    unit = service.show()
+    on_disk = fingerprint_files(host, params["files"])
+    drop_ins = [path for path in params["drop_ins"] if host.exists(path)]
+    verbs = required_verbs(unit, on_disk, service.loaded_fingerprint(), params["apply"], drop_ins)
+    if host.check_mode or not verbs:
+        return {"steps": verbs, "state": str(unit), "pid": unit.pid}
+    if on_disk:
+        service.save_fingerprint("")  # if this run is interrupted, the next one reloads again
+    result = _apply_verbs(host, service, verbs, params["timeout"])
+    if on_disk and not result.get("failed"):
+        loaded = (*params["files"], *drop_ins)
+        service.save_fingerprint(on_disk, [file["path"] for file in params["config"] if file["path"] in loaded])
+    return result
 
 
 def keepalived_stands_by(host: Host) -> bool:

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, Optional
 
 from .._hosts.managed_block import SplitFile, remove_block
 from .._hosts.ssh_lines import Identity, parse_identities
-from .._hosts.sshd import Settings, parse_settings
+from .._hosts.sshd import Settings, login_problems, parse_settings
 from .._hosts.trust import DEFAULT_MESH, MESHES, Trust, parse_trust
 from .._kube.api.errors import InputError, Problem
 from .files import read_exact
@@ -38,7 +38,8 @@ OPTIONS: dict[str, Any] = {
     "mesh": {"type": "str", "choices": list(MESHES), "default": DEFAULT_MESH},
     "pairs": {"type": "list", "elements": "dict", "options": PAIR_OPTIONS, "default": []},
     "authorized_from_addresses": {"type": "bool", "default": True},
-    "user": {"type": "str", "default": "root"},
+    "user": {"type": "str", "default": ""},
+    "login_user": {"type": "str", "default": "root"},
     "key_file": {"type": "str", "default": "", "no_log": False},
 }
 IDENTITY_OPTIONS = {
@@ -63,11 +64,12 @@ class TrustOptions(NamedTuple):
         return os.path.join(self.user.pw_dir, self.key_file)
 
 
-def parse_options(params: Mapping[str, Any]) -> TrustOptions:
+def parse_options(host: Host, params: Mapping[str, Any]) -> TrustOptions:
     """Return the shared options. Raise InputError if they are invalid or the module does not run as root."""
     if os.geteuid() != 0:
         raise InputError([Problem("remote user", f"UID {os.geteuid()}", "root; set become: true")])
-    name, key_file = params["user"], params["key_file"] or f".ssh/quorum_{params['cluster']}"
+    name = params["user"] or _default_user(host, params["login_user"])
+    key_file = params["key_file"] or f".ssh/quorum_{params['cluster']}"
     try:
         user = pwd.getpwnam(name)
     except KeyError:
@@ -78,6 +80,11 @@ def parse_options(params: Mapping[str, Any]) -> TrustOptions:
     if os.path.isabs(key_file) or ".." in key_file.split("/"):
         raise InputError([Problem("key_file", repr(key_file), "a relative path in the user's home directory")])
     return TrustOptions(user, key_file, trust, parse_identities(params.get("identities", ())))
+
+
+def _default_user(host: Host, login_user: str) -> str:
+    """Prefer root, which is the same for all operators."""
+    return login_user if login_user != "root" and login_problems(sshd_settings(host, "root"), "root") else "root"
 
 
 def read_block(host: Host, path: str) -> SplitFile:

@@ -12,7 +12,7 @@ from typing import Any, Optional
 
 _FAMILIES = {
     **dict.fromkeys(("debian", "ubuntu"), "debian"),
-    **dict.fromkeys(("rhel", "fedora", "centos", "openeuler"), "redhat"),  # openEuler has no ID_LIKE
+    **dict.fromkeys(("rhel", "fedora", "centos", "kylin", "openeuler"), "redhat"),  # the last two lack ID_LIKE
 }
 
 
@@ -24,7 +24,7 @@ def os_release(text: str) -> dict[str, str]:
         if equals and not key.startswith("#"):
             values[key] = " ".join(shlex.split(value))
     distribution = values.get("ID", "linux").lower()
-    related_ids = [distribution, *values.get("ID_LIKE", "").lower().split()]
+    related_ids = [*values.get("ID_LIKE", "").lower().split(), distribution]
     return {
         "id": distribution,
         "version": values.get("VERSION_ID", ""),

@@ -52,7 +52,8 @@ def build_parser() -> ArgumentParser:
     add("--kubernetes-version", metavar="VERSION", help="such as 1.36 (default: the cluster's, or the newest)")
     add("--feature-gates", action="extend", type=_switches, metavar="NAME=BOOL,...", help="the cluster's feature gates")
     add("--scheduler-config", metavar="FILE", help="the cluster's KubeSchedulerConfiguration")
-    add("--pod-network", choices=("none", "routed", "routed-without-policy"), help="the cluster's kube_network")
+    networks = ("none", "routed", "routed-without-policy", "vxlan", "vxlan-without-policy")
+    add("--pod-network", choices=networks, help="the cluster's kube_network")
 
     add = parser.add_argument_group("checks").add_argument
     add("--policy", metavar="FILE", help="check your own rules, too")

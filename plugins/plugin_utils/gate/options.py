@@ -19,6 +19,7 @@ from ...module_utils._kube.results.schedule import ScheduleOptions
 DETAILS = ["eviction", "findings", "objects", "pods", "results", "rollouts", "survival"]
 """The return values that grow with the input."""
 
+POD_NETWORKS = ["none", "routed", "routed-without-policy", "vxlan", "vxlan-without-policy"]
 _K8S_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "apply": {"type": "bool", "default": False},
     "append_hash": {"type": "bool", "default": False},
@@ -44,7 +45,7 @@ GATE_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "mode": {"type": "str", "choices": ["each", "sequence"], "default": "sequence"},
     "node_memory": {"type": "str"},
     "node_swap": {"type": "str"},
-    "pod_network": {"type": "str", "choices": ["none", "routed", "routed-without-policy"]},
+    "pod_network": {"type": "str", "choices": POD_NETWORKS},
     "policy": {"type": "raw"},
     "policy_test": {"type": "bool", "default": False},
     "report": {"type": "list", "elements": "raw", "default": []},

@@ -17,6 +17,7 @@ from .variables import VARIABLES, parse_variable
 
 API_PORT = 6443
 COLOCATED_HAPROXY_PORT = 8443
+LOCAL_NAMES = ("localhost", "127.0.0.0/8", "::1", ".svc", ".cluster.local")
 
 
 class ClusterHost(NamedTuple):
@@ -61,6 +62,20 @@ class Topology(NamedTuple):
     def kubeadm_nodes(self) -> tuple[str, ...]:
         """The hosts that the collection joins to the cluster."""
         return tuple(dict.fromkeys(self.control_plane + self.nodes)) if self.uses_kubeadm else ()
+
+    @property
+    def network(self) -> str:
+        """The pod network. The default is `vxlan`, unless manifests or another tool provide one."""
+        is_provided = self.settings["kube_network_manifests"] or not self.uses_kubeadm
+        return str(self.settings["kube_network"] or ("none" if is_provided else "vxlan"))
+
+    @property
+    def no_proxy(self) -> list[str]:
+        """What a host reaches without the proxy: itself, the cluster, and `kube_no_proxy`."""
+        names = ("kube_pod_subnet", "kube_service_subnet", "kube_ha_address", "kube_ha_name")
+        hosts = (entry for host in self.hosts for entry in (host.name, self.fqdn(host.name), *host.addresses))
+        cluster = (*(self.settings[name] for name in names), *hosts, *(self.settings["kube_no_proxy"] or ()))
+        return [*LOCAL_NAMES, *sorted(set(map(str, filter(None, cluster))))]
 
     @property
     def vip(self) -> str:

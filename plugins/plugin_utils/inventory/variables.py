@@ -7,10 +7,14 @@ from __future__ import annotations
 
 import ipaddress
 import re
+import ssl
 from collections.abc import Callable, Mapping
+from pathlib import Path
 from typing import Any, NamedTuple
 
+from ...module_utils._cluster.mirrors import parse_mirrors, parse_proxy
 from ...module_utils._cluster.versions import NEWEST, OLDEST, parse_version, supported
+from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.quantity import QuantityError, parse_quantity
 from .addresses import parse_address, unroutable_reason
 from .findings import PreflightFinding, invalid_value
@@ -173,6 +177,38 @@ def _is_quantity(value: Any) -> bool:
         return False
 
 
+def _factor(value: Any) -> float:
+    if not re.fullmatch(r"\d+(\.\d+)?", str(value)) or not 1 <= float(value) <= 100:
+        raise InvalidValueError(repr(value), "a number from 1 to 100")
+    return float(value)
+
+
+def _ca_cert(value: Any) -> str:
+    """Return PEM certificates, which the value contains or names the file of."""
+    text, expected = _string(value), "certificates in PEM, or the path of such a file on the controller"
+    if text and "-----BEGIN" not in text:
+        try:
+            text = Path(text).expanduser().read_text(encoding="utf-8", errors="replace")
+        except OSError as error:
+            raise InvalidValueError(f"{value}: {error.strerror}", expected) from None
+    if "PRIVATE KEY" in text:
+        raise InvalidValueError("a private key", expected)
+    text = "\n".join(re.findall(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----", text))
+    try:
+        if value:
+            ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=text)
+    except (ssl.SSLError, TypeError, ValueError):
+        raise InvalidValueError("no valid certificate", expected) from None
+    return text
+
+
+def _no_proxy(value: Any) -> list[str]:
+    entries = list(filter(None, _string_list(value)))
+    if invalid := [entry for entry in entries if not re.fullmatch(r"\*|(\*?\.)?[\w.-]+|[\da-fA-F.:]+(/\d+)?", entry)]:
+        raise InvalidValueError(", ".join(invalid), "names, domains, addresses or subnets, without a scheme or a port")
+    return entries
+
+
 def _raw(value: Any) -> Any:
     return value
 
@@ -236,13 +272,17 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_ha_name": Variable(_name, required=True),
     "kube_ha_port": Variable(_integer(1, 65535)),
     "kube_ha_vrid": Variable(_integer(1, 255)),
+    "kube_http_proxy": Variable(parse_proxy, parse_proxy(""), per_host=True),
     "kube_load_balancer_serial": Variable(_serial),
     "kube_maintenance_packages": Variable(_boolean, True),
     "kube_maintenance_reboot": Variable(_one_of("if_required", "always", "never"), "if_required"),
     "kube_metrics_server": Variable(_boolean, True),
-    "kube_network": Variable(_one_of("none", "routed"), "none"),
+    "kube_mirror_ca": Variable(_ca_cert, "", per_host=True),
+    "kube_mirrors": Variable(parse_mirrors, [], per_host=True),
+    "kube_network": Variable(_one_of("vxlan", "routed", "none"), ""),
     "kube_network_manifests": Variable(_string_list, []),
     "kube_network_policy": Variable(_boolean, True),
+    "kube_no_proxy": Variable(_no_proxy, []),
     "kube_node_allocatable": Variable(_resource_list, per_host=True),
     "kube_node_annotations": Variable(_string_map, {}, per_host=True),
     "kube_node_capacity": Variable(_resource_list, per_host=True),
@@ -271,12 +311,26 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_source_remote": Variable(_boolean, False),
     "kube_status_fail_on": Variable(_one_of("never", "problem", "warning"), "never"),
     "kube_status_json": Variable(_string, ""),
+    "kube_swap": Variable(_one_of("disable", "allow"), "", per_host=True),
+    "kube_timeout_factor": Variable(_factor, 1.0, per_host=True),
     "kube_upgrade_batch": Variable(_batch, "1"),
     "kube_upgrade_drain_timeout_seconds": Variable(_integer(1, 86400), 600),
     "kube_upgrade_force_drain": Variable(_boolean, False),
     "kube_upgrade_via": Variable(lambda value: list(map(_version, _string_list(value))), []),
     "kube_version": Variable(_version, "1.37.2"),
+    "kube_vxlan_port": Variable(_integer(1, 65535), 4789),
 }
+REPLACED = dict.fromkeys(
+    (
+        "container_runtime_cni_url",
+        "container_runtime_registry_mirrors",
+        "container_runtime_url",
+        "etcd_archive_url",
+        "kubeadm_url",
+    ),
+    "kube_mirrors",
+)
+"""Former variables, and the one that replaces each."""
 
 
 def parse_variable(host: str, variables: Mapping[str, Any], name: str, findings: list[PreflightFinding]) -> Any:
@@ -289,4 +343,6 @@ def parse_variable(host: str, variables: Mapping[str, Any], name: str, findings:
         return VARIABLES[name].parse(variables[name])
     except InvalidValueError as error:
         findings.append(invalid_value(host, name, *error.args))
-        return None
+    except InputError as error:
+        findings += (invalid_value(host, name, problem.found, problem.expected) for problem in error.problems)
+    return None

@@ -11,7 +11,21 @@ from ..inventory.findings import ERROR, WARNING, PreflightFinding
 from ..inventory.hostvars import Inventory
 from ..inventory.topology import Topology, parse_topology
 from . import endpoint_change
-from .checks import addresses, cluster, connection, endpoint, etcd, groups, names, ports, roles, system, variables, vip
+from .checks import (
+    addresses,
+    cluster,
+    connection,
+    endpoint,
+    etcd,
+    groups,
+    names,
+    pod_network,
+    ports,
+    roles,
+    system,
+    variables,
+    vip,
+)
 from .context import IGNORABLE_CHECKS, HostInfo, PreflightContext
 
 INVENTORY_CHECKS = (
@@ -35,6 +49,8 @@ INVENTORY_CHECKS = (
     cluster.node_declarations,
     names.duplicate_node_names,
     variables.unknown_variables,
+    variables.replaced_variables,
+    variables.checksums,
     groups.misspelled_groups,
     variables.unknown_checks,
     variables.misspelled_role_variables,
@@ -59,6 +75,10 @@ HOST_CHECKS = (
     ports.disconnected,
     ports.blocked,
     ports.firewalld,
+    pod_network.other_network,
+    pod_network.several_subnets,
+    pod_network.blocked,
+    roles.sources,
     roles.hosts_files,
     roles.ssh_logins,
     roles.rejections,
@@ -66,6 +86,7 @@ HOST_CHECKS = (
     roles.pipelining,
     cluster.certificates,
     system.distribution,
+    system.cloud_init,
     system.memory,
     system.processors,
     system.clock_skew,

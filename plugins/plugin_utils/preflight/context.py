@@ -19,6 +19,7 @@ IGNORABLE_CHECKS = (
     "certificates",
     "cgroup",
     "clock",
+    "download",
     "even-members",
     "firewalld",
     "local-names",
@@ -42,6 +43,8 @@ IGNORABLE_CHECKS = (
     "vrrp-heard",
 )
 """The values of `kube_preflight_ignore`. An error from any other check prevents a working cluster."""
+HARMLESS_CHECKS = ("even-members", "local-names", "network-policy", "spelling", "vrrp-heard")
+"""The checks whose errors no later task repeats. The others can be ignored only in case they are wrong."""
 
 
 class PreflightContext(NamedTuple):

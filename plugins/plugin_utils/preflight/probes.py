@@ -13,8 +13,9 @@ from ...module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._net.external_lb import plan
 from ..inventory.hostvars import Inventory
-from ..inventory.topology import API_PORT, Topology, parse_topology
+from ..inventory.topology import API_PORT, ClusterHost, Topology, parse_topology
 from .role_settings import role_settings
+from .sources import host_sources
 
 KUBELET_PORT = 10250
 MAX_NEIGHBORS = 64
@@ -57,10 +58,30 @@ def host_options(inventory: Inventory) -> dict[str, dict[str, Any]]:
     if topology.vip:
         for name in topology.load_balancers:
             options[name].update(_vip_options(topology))
-    for name, entry in options.items():
-        if endpoint := api_endpoint(topology, name):
+    for host in topology.hosts:
+        entry = options[host.name]
+        entry["sources"] = host_sources(topology, host, local_proxy_port(topology, host.name) is not None)
+        entry["downloads"] = _downloads(topology, host)
+        if endpoint := api_endpoint(topology, host.name):
             entry["api_endpoint"] = endpoint
+        if probe := pod_network_probe(topology, host):
+            entry["pod_network"] = probe
     return options
+
+
+def _downloads(topology: Topology, host: ClusterHost) -> dict[str, Any]:
+    """The action of host_info adds the mirrors and the proxy, whose passwords must not become a fact."""
+    proxy = host.settings["kube_http_proxy"]
+    return {"no_proxy": topology.no_proxy} if proxy and proxy.url else {}
+
+
+def pod_network_probe(topology: Topology, host: ClusterHost) -> dict[str, Any] | None:
+    """Return the options of the module pod_network_probe, or None unless the host gets a built-in pod network."""
+    port, pod_subnet = topology.settings["kube_vxlan_port"], topology.settings["kube_pod_subnet"]
+    if topology.network == "none" or host.name not in topology.kubeadm_nodes or not (port and pod_subnet):
+        return None
+    options = {"network": topology.network, "port": port, "pod_subnet": str(pod_subnet)}
+    return {**options, "address": str(host.addresses[0])} if host.addresses else None
 
 
 def api_endpoint(topology: Topology, host: str) -> dict[str, Any] | None:

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 
 from ..inventory.findings import ERROR, PreflightFinding
-from .context import IGNORABLE_CHECKS
+from .context import HARMLESS_CHECKS
 
 HEADINGS = ("", "host", "variable", "found", "expected", "fix")
 MAX_WIDTHS = (7, 24, 28, 40, 36, 44)
@@ -42,13 +42,16 @@ def _count(count: int, noun: str) -> str:
 
 def _ignore_hint(findings: Sequence[PreflightFinding]) -> Iterator[str]:
     failed = [finding.check for finding in findings if finding.severity == ERROR]
-    if ignorable := sorted(set(failed).intersection(IGNORABLE_CHECKS)):
-        fatal = sum(check not in IGNORABLE_CHECKS for check in failed)
+    if ignorable := sorted(set(failed).intersection(HARMLESS_CHECKS)):
+        fatal = sum(check not in HARMLESS_CHECKS for check in failed)
         purpose = f"{_count(fatal, 'error')} must be fixed; to ignore the rest" if fatal else "To continue anyway"
         yield f"{purpose}, set kube_preflight_ignore: [{', '.join(ignorable)}]"
 
 
 def _wrap(row: Sequence[str], widths: Sequence[int]) -> Iterator[str]:
-    cells = [textwrap.wrap(cell, width, break_on_hyphens=False) for cell, width in zip(row, widths)]
+    cells = [
+        textwrap.wrap(cell, width, break_on_hyphens=False, break_long_words="://" not in cell)
+        for cell, width in zip(row, widths)
+    ]
     for line in zip_longest(*cells, fillvalue=""):
         yield "  ".join(text.ljust(width) for text, width in zip(line, widths)).rstrip()

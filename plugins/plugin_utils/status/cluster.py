@@ -42,7 +42,7 @@ CHECKS = (
     kubernetes.nodes,
     kubernetes.system_pods,
     kubernetes.new_pods,
-    kubernetes.routed_network,
+    kubernetes.pod_network,
     resilience.network_policy,
     resilience.services,
     resilience.connections,
@@ -133,9 +133,9 @@ def _header(context: StatusContext) -> Iterator[str]:
         yield f"VIP held by {' and '.join(active) or 'no checked host'}"
     yield from etcd.summary(context)
     yield from etcd.cluster_backup_summary(context)
-    if context.kubeadm_nodes and topology["network"] == "routed":
+    if context.kubeadm_nodes and topology["network"] != "none":
         verb = "enforces" if topology["network_policy"] else "does not enforce"
-        yield f"pod network: routed, which {verb} NetworkPolicy"
+        yield f"pod network: {topology['network']}, which {verb} NetworkPolicy"
     for first, name in _certificates(context)[:1]:
         yield f"the first certificate {describe(first)}: {first.path} on {name}"
 

@@ -11,17 +11,11 @@ container_runtime_source_dir: ""
 # Whether the source directory is on the host instead of the Ansible controller.
 container_runtime_source_remote: false
 
-# Version of containerd, 2.0 or newer. It does not select the version of a package.
+# Version of containerd, 2.1 or newer. It does not select the version of a package.
 container_runtime_version: 2.4.2
 
 # Version of the CNI plugins, unless they come from a package.
 container_runtime_cni_version: 1.10.0
-
-# Base URL of the containerd release archives.
-container_runtime_url: "https://github.com/containerd/containerd/releases/download"
-
-# Base URL of the release archives of the CNI plugins.
-container_runtime_cni_url: "https://github.com/containernetworking/plugins/releases/download"
 
 # Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
 container_runtime_checksums: {}
@@ -41,8 +35,11 @@ container_runtime_cni_plugins: [bridge, host-local, loopback, portmap]
 # Directory of the CNI plugins.
 container_runtime_cni_bin_dir: /opt/cni/bin
 
-# Pod sandbox (pause) image. kubeadm warns if it differs from the image that it expects.
-container_runtime_sandbox_image: "registry.k8s.io/pause:3.10.2"
+# Pod sandbox (pause) image. If empty, a node keeps the one that it has.
+container_runtime_sandbox_image: ""
+
+# Sandbox image of a new node. The playbook sets the one that kubeadm expects.
+container_runtime_default_sandbox_image: "registry.k8s.io/pause:3.10.2"
 
 # Whether containerd uses the systemd cgroup driver. It must match the kubelet's cgroupDriver.
 container_runtime_systemd_cgroup: true
@@ -50,12 +47,14 @@ container_runtime_systemd_cgroup: true
 # Settings to merge into containerd's config.toml (version 3).
 container_runtime_settings: {}
 
-# Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY. Only root can read them.
+# Environment variables of containerd. Only root can read them.
 container_runtime_environment: {}
 
-# Registry mirrors, in the order in which containerd tries them. The role removes those that you delete from the list.
-# Keys: registry, url, ca_cert, username, password.
-container_runtime_registry_mirrors: []
+# Proxy through which containerd pulls images. The playbook sets it to kube_http_proxy.
+container_runtime_http_proxy: ""
+
+# Names, addresses and subnets that containerd reaches without the proxy. The playbook sets them.
+container_runtime_no_proxy: []
 
 # Whether to only set container_runtime_pending on a running node that needs a change. The playbook uses this to update
 # such nodes in batches.

@@ -18,21 +18,13 @@ argument_specs:
         type: bool
         default: false
       container_runtime_version:
-        description: Version of containerd, 2.0 or newer. It does not select the version of a package.
+        description: Version of containerd, 2.1 or newer. It does not select the version of a package.
         type: str
         default: 2.4.2
       container_runtime_cni_version:
         description: Version of the CNI plugins, unless they come from a package.
         type: str
         default: 1.10.0
-      container_runtime_url:
-        description: Base URL of the containerd release archives.
-        type: str
-        default: https://github.com/containerd/containerd/releases/download
-      container_runtime_cni_url:
-        description: Base URL of the release archives of the CNI plugins.
-        type: str
-        default: https://github.com/containernetworking/plugins/releases/download
       container_runtime_checksums:
         description: Checksums (sha256:HEX) that replace the pinned or published ones. Keys are containerd, cni-plugins.
         type: dict
@@ -62,7 +54,11 @@ argument_specs:
         type: path
         default: /opt/cni/bin
       container_runtime_sandbox_image:
-        description: Pod sandbox (pause) image. kubeadm warns if it differs from the image that it expects.
+        description: Pod sandbox (pause) image. If empty, a node keeps the one that it has.
+        type: str
+        default: ""
+      container_runtime_default_sandbox_image:
+        description: Sandbox image of a new node. The playbook sets the one that kubeadm expects.
         type: str
         default: registry.k8s.io/pause:3.10.2
       container_runtime_systemd_cgroup:
@@ -74,23 +70,20 @@ argument_specs:
         type: dict
         default: {}
       container_runtime_environment:
-        description: Environment variables of containerd, such as HTTPS_PROXY and NO_PROXY. Only root can read them.
+        description: Environment variables of containerd. Only root can read them.
         type: dict
         default: {}
         no_log: true
-      container_runtime_registry_mirrors:
-        description: Registry mirrors, in the order in which containerd tries them. The role removes those that you
-          delete from the list.
+      container_runtime_http_proxy:
+        description: Proxy through which containerd pulls images. The playbook sets it to C(kube_http_proxy).
+        type: str
+        default: ""
+        no_log: true
+      container_runtime_no_proxy:
+        description: Names, addresses and subnets that containerd reaches without the proxy. The playbook sets them.
         type: list
         default: []
-        elements: dict
-        no_log: true
-        options:
-          registry: {type: str, required: true, description: Registry as in image names. V(_default) means all others.}
-          url: {type: str, required: true, description: URL of the mirror. A path must include C(/v2).}
-          ca_cert: {type: str, description: PEM certificates of the mirror's CA.}
-          username: {type: str, description: User name of the login.}
-          password: {type: str, description: Password of the login. Only root can read it on the host.}
+        elements: str
       container_runtime_defer_changes:
         description: Whether to only set C(container_runtime_pending) on a running node that needs a change. The
           playbook uses this to update such nodes in batches.

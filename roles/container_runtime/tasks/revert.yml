@@ -26,18 +26,11 @@
     state: absent
   when: __container_runtime_host.package | length > 0
 
-- name: Get the packages that the role installed
-  quorum.kube.package_record:
-    path: "{{ __container_runtime_package_record }}"
+- name: Remove the packages that the role installed
+  quorum.kube.packages:
+    record: "{{ __container_runtime_package_record }}"
     state: absent
   register: __container_runtime_recorded
-
-- name: Remove the packages that the role installed
-  ansible.builtin.package:
-    name: "{{ __container_runtime_recorded.packages }}"
-    state: absent
-    purge: "{{ true if __container_runtime_recorded.apt else omit }}"
-  when: __container_runtime_recorded.packages | length > 0
 
 - name: Restore the unmanaged containerd configuration
   ansible.builtin.command:
@@ -48,6 +41,7 @@
 - name: Remove the registry mirrors
   quorum.kube.registry_mirrors:
     marker: "{{ __container_runtime_mirror_marker }}"
+    downloads: {mirrors: []}
 
 - name: Remove the kernel settings for the next boot
   quorum.kube.kernel_settings:

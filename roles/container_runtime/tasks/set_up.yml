@@ -43,11 +43,8 @@
 
 - name: Configure the registry mirrors
   quorum.kube.registry_mirrors:
-    mirrors: "{{ container_runtime_registry_mirrors }}"
     marker: "{{ __container_runtime_mirror_marker }}"
-  when: >-
-    container_runtime_registry_mirrors | length > 0
-    or __container_runtime_mirror_marker in __container_runtime_host.paths
+  when: kube_mirrors is defined or __container_runtime_mirror_marker in __container_runtime_host.paths
   tags: [container_runtime, container_runtime_configure]
 
 - name: Import the missing images
@@ -59,7 +56,7 @@
 
 - name: Verify that the node still starts pods
   quorum.kube.container_runtime_test:
-    image: "{{ container_runtime_sandbox_image }}"
+    image: "{{ __container_runtime_sandbox_image }}"
     ctr: "{{ __container_runtime_bin_dir }}/ctr"
     marker: "{{ __container_runtime_unverified }}"
     timeout: "{{ container_runtime_verify_seconds }}"

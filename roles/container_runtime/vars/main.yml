@@ -40,48 +40,46 @@ __container_runtime_incomplete: >-
   {{ (__container_runtime_missing_releases + __container_runtime_missing_packages
       + __container_runtime_host.system_packages) | length > 0 }}
 
-__container_runtime_source_on_host: >-
-  {{ container_runtime_source == 'local' and container_runtime_source_remote | bool }}
+__container_runtime_is_staged: "{{ container_runtime_source == 'local' and not container_runtime_source_remote | bool }}"
 __container_runtime_release_dir: >-
-  {{ container_runtime_source_dir if __container_runtime_source_on_host else __container_runtime_staging_dir }}
-
-# A release is a local directory, or the archive that its project publishes.
-__container_runtime_arch: "{{ __container_runtime_host.architecture }}"
-__container_runtime_local_dirs:
-  containerd: containerd-v{{ container_runtime_version }}
-  cni-plugins: cni-plugins-v{{ container_runtime_cni_version }}
+  {{ __container_runtime_staging_dir if __container_runtime_is_staged
+     else container_runtime_source_dir if container_runtime_source == 'local' else '' }}
 __container_runtime_archives:
-  containerd: containerd-{{ container_runtime_version }}-linux-{{ __container_runtime_arch }}.tar.gz
-  cni-plugins: cni-plugins-linux-{{ __container_runtime_arch }}-v{{ container_runtime_cni_version }}.tgz
-__container_runtime_downloads:
-  containerd: {url: "{{ container_runtime_url }}/v{{ container_runtime_version }}", checksum_suffix: sha256sum}
-  cni-plugins: {url: "{{ container_runtime_cni_url }}/v{{ container_runtime_cni_version }}", checksum_suffix: sha256}
-# A published checksum only reveals a damaged download. A pinned one also reveals a forged download.
-__container_runtime_pinned_checksums:
-  containerd-2.4.2-linux-amd64.tar.gz: sha256:35880c1dd4627e8ce56526bfabb39c144e83458ffdb197ce6f05d17d94d7d91e
-  containerd-2.4.2-linux-arm64.tar.gz: sha256:fdfab81a86192ddb8165d72f116ec985485c9e12505e323c4f4579c48020f276
-  cni-plugins-linux-amd64-v1.10.0.tgz: sha256:ce8603d6a1bd448efba5bd6dc44f38dce349f821aa57e1bb354b52628ebf1853
-  cni-plugins-linux-arm64-v1.10.0.tgz: sha256:4f25d7f136be368746185fba6557d799cf3e1890f7556d450744ea20d300d68c
-__container_runtime_release_names: >-
-  {{ __container_runtime_local_dirs if container_runtime_source == 'local' else __container_runtime_archives }}
+  containerd: &containerd
+    project: containerd
+    version: "{{ container_runtime_version }}"
+    checksum: "{{ container_runtime_checksums.containerd | default('') }}"
+  cni-plugins: &cni_plugins
+    project: cni-plugins
+    version: "{{ container_runtime_cni_version }}"
+    checksum: "{{ container_runtime_checksums['cni-plugins'] | default('') }}"
 __container_runtime_releases:
   containerd:
-    source: "{{ __container_runtime_release_dir }}/{{ __container_runtime_release_names.containerd }}"
-    binaries: >-
-      {{ __container_runtime_binaries
-         | map('regex_replace', '^', '' if container_runtime_source == 'local' else 'bin/') }}
+    <<: *containerd
+    binaries: "{{ __container_runtime_binaries }}"
     dest: "{{ __container_runtime_bin_dir }}"
   cni-plugins:
-    source: "{{ __container_runtime_release_dir }}/{{ __container_runtime_release_names['cni-plugins'] }}"
+    <<: *cni_plugins
     binaries: "{{ container_runtime_cni_plugins }}"
     dest: "{{ container_runtime_cni_bin_dir }}"
+
+# A node keeps its sandbox image, so that an upgrade of Kubernetes needs no restart of containerd.
+__container_runtime_sandbox_image: >-
+  {{ container_runtime_sandbox_image or __container_runtime_host.sandbox_image
+     or container_runtime_default_sandbox_image }}
+__container_runtime_proxy:
+  HTTP_PROXY: "{{ container_runtime_http_proxy }}"
+  HTTPS_PROXY: "{{ container_runtime_http_proxy }}"
+  NO_PROXY: "{{ container_runtime_no_proxy | join(',') }}"
+__container_runtime_environment: >-
+  {{ (__container_runtime_proxy if container_runtime_http_proxy else {}) | combine(container_runtime_environment) }}
 
 __container_runtime_base_config:
   version: 3
   plugins:
     io.containerd.cri.v1.images:
       pinned_images:
-        sandbox: "{{ container_runtime_sandbox_image }}"
+        sandbox: "{{ __container_runtime_sandbox_image }}"
       registry:
         config_path: /etc/containerd/certs.d
     io.containerd.cri.v1.runtime:

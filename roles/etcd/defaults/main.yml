@@ -28,9 +28,6 @@ etcd_source_dir: ""
 # Whether etcd_source_dir is on the hosts instead of the controller.
 etcd_source_remote: false
 
-# URL of the archive for etcd_source=urls. If empty, the official download for the host.
-etcd_archive_url: ""
-
 # Checksum of the archive, as sha256:DIGEST or sha256:URL. If empty, the checksum that the role pins, or else the file
 # SHA256SUMS next to the archive.
 etcd_archive_checksum: ""
@@ -164,6 +161,3 @@ etcd_defrag_min_bytes: 16777216
 
 # Whether the entry point upgrade may go to the previous minor version.
 etcd_downgrade_allowed: false
-
-# Architecture of the download, as uname -m prints it.
-etcd_architecture: x86_64

@@ -61,10 +61,6 @@ argument_specs:
         description: Whether O(etcd_source_dir) is on the hosts instead of the controller.
         type: bool
         default: false
-      etcd_archive_url:
-        description: URL of the archive for O(etcd_source=urls). If empty, the official download for the host.
-        type: str
-        default: ""
       etcd_archive_checksum:
         description: >-
           Checksum of the archive, as C(sha256:DIGEST) or C(sha256:URL). If empty, the checksum that the role pins, or
@@ -311,8 +307,3 @@ argument_specs:
   download:
     short_description: Download the binaries for the source local
     description: Runs on the controller, and saves them in C(etcd_source_dir).
-    options:
-      etcd_architecture:
-        description: Architecture of the download, as C(uname -m) prints it.
-        type: str
-        default: x86_64

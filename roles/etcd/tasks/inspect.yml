@@ -13,8 +13,6 @@
     source:
       kind: "{{ etcd_source }}"
       directory: "{{ etcd_source_dir }}"
-      remote: "{{ etcd_source_remote | bool }}"
-      url: "{{ etcd_archive_url }}"
       packages: "{{ etcd_packages }}"
     settings:
       heartbeat_ms: "{{ etcd_heartbeat_ms }}"

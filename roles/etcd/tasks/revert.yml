@@ -17,19 +17,10 @@
     state: absent
   when: __etcd_host.held | length > 0
 
-- name: Get the packages that the role installed
-  quorum.kube.package_record:
-    path: /var/lib/quorum.kube/etcd.installed
+- name: Remove the packages that the role installed
+  quorum.kube.packages:
+    record: /var/lib/quorum.kube/etcd.installed
     state: absent
-  register: __etcd_result
-
-- name: Remove the packages
-  ansible.builtin.package:
-    name: "{{ __etcd_result.packages }}"
-    state: absent
-    allow_change_held_packages: "{{ true if __etcd_result.apt else omit }}"  # check mode leaves the hold
-    purge: "{{ true if __etcd_result.apt else omit }}"
-  when: __etcd_result.packages | length > 0
 
 - name: Remove the binaries
   quorum.kube.remove_files:

@@ -33,6 +33,7 @@
     - name: Enable or cancel the downgrade
       ansible.builtin.uri:
         url: https://127.0.0.1:2379/v3/maintenance/downgrade
+        use_proxy: false
         method: POST
         body: "{{ item }}"
         body_format: json

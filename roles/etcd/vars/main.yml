@@ -1,5 +1,13 @@
 ---
 __etcd_bin_dir: "{{ '/usr/bin' if etcd_source == 'packages' else etcd_bin_dir }}"
+__etcd_release:
+  project: etcd
+  version: "{{ etcd_version }}"
+  checksum: "{{ etcd_archive_checksum }}"
+  binaries: [etcd, etcdctl, etcdutl]
+__etcd_staging_dir: /var/lib/quorum.kube/etcd-release
+__etcd_is_staged: "{{ etcd_source == 'local' and not etcd_source_remote | bool }}"
+__etcd_source_dir: "{{ __etcd_staging_dir if __etcd_is_staged else etcd_source_dir if etcd_source == 'local' else '' }}"
 __etcd_data_dirs: "{{ [etcd_data_dir, etcd_wal_dir] | select }}"
 # etcd creates the WAL directory under another name and renames it, so it needs write access to the parent.
 __etcd_wal_dir: "{{ etcd_wal_dir ~ '/wal' if etcd_wal_dir else '' }}"

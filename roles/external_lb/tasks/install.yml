@@ -6,9 +6,8 @@
         content: "installed by quorum.kube\n"
 
 - name: Install the nftables package
-  ansible.builtin.package:
-    name: "{{ external_lb_nftables_package }}"
-    state: present
+  quorum.kube.packages:
+    names: ["{{ external_lb_nftables_package }}"]
 
 - name: Get the firewall chains, which only nft can list
   ansible.builtin.import_tasks: inspect.yml

@@ -33,8 +33,8 @@
     daemon_reload: true
 
 - name: Remove the nftables package that the role installed
-  ansible.builtin.package:
-    name: "{{ external_lb_nftables_package }}"
+  quorum.kube.packages:
+    names: ["{{ external_lb_nftables_package }}"]
     state: absent
   when: __external_lb_host.remove_nft
 

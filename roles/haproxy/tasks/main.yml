@@ -39,35 +39,28 @@
   when: __haproxy_host.back_up_to is not none
   tags: [haproxy, haproxy_install, haproxy_configure]
 
-- name: Save the list of packages that haproxy adds
-  quorum.kube.package_record:
-    path: "{{ __haproxy_host.package_record }}"
-    packages: ["{{ haproxy_package }}"]
-  when: not __haproxy_host.installed
-  tags: [haproxy, haproxy_install]
-
 - name: Install haproxy
-  ansible.builtin.package:
-    name: "{{ haproxy_package }}"
-    state: present
+  quorum.kube.packages:
+    names: ["{{ haproxy_package }}"]
+    record: "{{ __haproxy_host.package_record }}"
   when: not __haproxy_host.installed
   tags: [haproxy, haproxy_install]
 
 - name: Enable binding to nonlocal addresses
-  ansible.posix.sysctl:
-    name: net.{{ item }}.ip_nonlocal_bind
-    value: "1"
-    sysctl_file: "{{ __haproxy_host.sysctl_file }}"
-  loop: "{{ __haproxy_host.ip_families }}"
+  quorum.kube.kernel_settings:
+    name: "{{ __haproxy_host.sysctl_name }}"
+    sysctls: "{{ __haproxy_host.sysctls }}"
+  register: __haproxy_kernel
+  failed_when: __haproxy_kernel is failed or __haproxy_kernel.unavailable | length > 0
   when: haproxy_bind_nonlocal | bool
   tags: [haproxy, haproxy_permit]
 
 # ansible.posix.seboolean would need python3-libsemanage, which minimal installations lack.
 - name: Enable all ports for haproxy in SELinux
   ansible.builtin.command:
-    argv: [setsebool, -P, haproxy_connect_any=on]
+    argv: [setsebool, -P, "{{ __haproxy_host.selinux_boolean }}=on"]
   changed_when: true
-  when: haproxy_selinux_managed | bool and __haproxy_host.selinux_denies
+  when: haproxy_selinux_managed | bool and __haproxy_host.selinux_boolean | length > 0
   tags: [haproxy, haproxy_permit]
 
 - name: Configure and run haproxy

@@ -1,9 +1,8 @@
 ---
 - name: Remove the packages that the role installed
-  ansible.builtin.package:
-    name: "{{ __haproxy_host.packages }}"
+  quorum.kube.packages:
+    names: "{{ __haproxy_host.packages }}"
     state: absent
-    purge: "{{ __haproxy_host.apt or omit }}"
   when: __haproxy_host.packages | length > 0
 
 - name: Restore the previous configuration

@@ -27,17 +27,10 @@
   when: __keepalived_host.back_up_to is not none
   tags: [keepalived, keepalived_install, keepalived_configure]
 
-- name: Save the list of packages that keepalived adds
-  quorum.kube.package_record:
-    path: "{{ __keepalived_host.package_record }}"
-    packages: ["{{ keepalived_package }}"]
-  when: not __keepalived_host.installed
-  tags: [keepalived, keepalived_install]
-
 - name: Install keepalived
-  ansible.builtin.package:
-    name: "{{ keepalived_package }}"
-    state: present
+  quorum.kube.packages:
+    names: ["{{ keepalived_package }}"]
+    record: "{{ __keepalived_host.package_record }}"
   when: not __keepalived_host.installed
   tags: [keepalived, keepalived_install]
 

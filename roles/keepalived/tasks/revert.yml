@@ -6,10 +6,9 @@
   when: __keepalived_host.installed
 
 - name: Remove the packages that the role installed
-  ansible.builtin.package:
-    name: "{{ __keepalived_host.packages }}"
+  quorum.kube.packages:
+    names: "{{ __keepalived_host.packages }}"
     state: absent
-    purge: "{{ __keepalived_host.apt or omit }}"
   when: __keepalived_host.packages | length > 0
 
 - name: Restore the previous configuration

@@ -13,9 +13,6 @@ kubeadm_source_dir: ""
 # Whether kubeadm_source_dir is on the host instead of the Ansible controller.
 kubeadm_source_remote: false
 
-# Base URL of the downloads for the source urls.
-kubeadm_url: "https://dl.k8s.io"
-
 # Checksum of the release archive, by Kubernetes version. The default is the pinned or published checksum.
 kubeadm_checksums: {}
 
@@ -87,6 +84,9 @@ kubeadm_security: {}
 # kubeadm preflight checks whose errors become warnings.
 kubeadm_ignore_preflight_errors: []
 
+# What to do about swap. If empty, disable, unless the kubelet has failSwapOn set to false. Choices: , allow, disable.
+kubeadm_swap: ""
+
 # Socket of the container runtime.
 kubeadm_cri_socket: "unix:///run/containerd/containerd.sock"
 
@@ -121,7 +121,7 @@ kubeadm_expected_nodes: []
 # All nodes of the inventory, each with its node_name, its address and other addresses.
 kubeadm_inventory_nodes: []
 
-# Whether the routed pod network enforces NetworkPolicy. The playbook enables it with that network.
+# Whether the built-in pod network enforces NetworkPolicy. The playbook enables it with that network.
 kubeadm_network_policy: false
 
 # Hosts outside --limit, each with its inventory name and its node_name.
@@ -136,20 +136,23 @@ kubeadm_api_url: ""
 # Whether metrics-server runs.
 kubeadm_metrics_server: true
 
-# Built-in pod network. Use none if manifests provide the network. Choices: none, routed.
+# Built-in pod network. Use none if manifests provide the network. Choices: none, routed, vxlan.
 kubeadm_network: none
+
+# Whether the inventory names no pod network. The role then fails rather than replace another one.
+kubeadm_network_is_default: false
+
+# UDP port of the pod network vxlan.
+kubeadm_vxlan_port: 4789
 
 # Manifest files on the controller that install a pod network.
 kubeadm_network_manifests: []
 
-# Nodes of the cluster, as a NodeList.
-kubeadm_nodes: {}
+# Nodes of the cluster, as in kubeadm_node_list.nodes.
+kubeadm_nodes: []
 
 # Whether excluded hosts get routes to new nodes. If false, the role shows the command to run.
 kubeadm_update_excluded_hosts: true
 
 # Kubernetes versions to stage. The playbook upgrade lists those of its path.
 kubeadm_staged_versions: []
-
-# Architecture of the downloads, as uname -m prints it.
-kubeadm_architecture: x86_64

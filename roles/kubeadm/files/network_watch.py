@@ -27,6 +27,7 @@ KUBECONFIG = Path("/etc/kubernetes/kubelet.conf")
 CONFLIST = Path("/etc/cni/net.d/10-quorum-kube.conflist")
 ROUTES = Path("/etc/quorum.kube/pods.routes")
 RULES = Path("/etc/quorum.kube/pods.nft")
+TUNNEL = Path("/etc/quorum.kube/pods.tunnel")
 POLICY_RULES = Path("/run/quorum-kube-network-policy/rules.nft")
 POD_LOGS = Path("/var/log/pods")
 CNI_CACHE = Path("/var/lib/cni/results")
@@ -49,12 +50,12 @@ class Loss(NamedTuple):
     undo: tuple[str, ...] = ()
 
 
-def output(*argv: str) -> str:
-    return subprocess.run(argv, capture_output=True, text=True, check=False).stdout
+def output(*argv: str, stdin: str = "") -> str:
+    return subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False).stdout
 
 
-def routed_network_losses() -> Iterator[Loss]:
-    """Compare the kernel with the files of the routed pod network."""
+def pod_network_losses() -> Iterator[Loss]:
+    """Compare the kernel with the files of the built-in pod network."""
     reload = ("systemctl", "reload-or-restart", "quorum-kube-routes")
     family = "-6" if "ip6 saddr" in RULES.read_text(encoding="utf-8") else "-4"
     if "masquerade" not in output("nft", "list", "chain", "inet", "quorum_kube_pods", "postrouting"):
@@ -63,10 +64,26 @@ def routed_network_losses() -> Iterator[Loss]:
     present = set(route.findall(output("ip", family, "route", "show", "proto", "117")))
     if missing := set(route.findall(ROUTES.read_text(encoding="utf-8"))) - present:
         yield Loss(f"{len(missing)} of the routes to the pods of other nodes", reload)
+    if count := missing_tunnel_entries():
+        yield Loss(f"{count} of the addresses of the VXLAN tunnel", reload)
     for name in SYSCTLS[family]:
         path, setting = Path("/proc/sys", name), f"{name.replace('/', '.')}=1"
         if path.exists() and path.read_bytes().strip() == b"0":
             yield Loss(setting, ("sysctl", "--write", setting))
+
+
+def missing_tunnel_entries() -> int:
+    """Count what the device lacks of its address, and of the neighbor and forwarding entries of the other nodes."""
+    script = TUNNEL.read_text(encoding="utf-8") if TUNNEL.exists() else ""
+    if not (local := re.search(r"address replace (\S+) dev (\S+)", script)):
+        return 0
+    gateway, device = local.groups()
+    state = output("ip", "-batch", "-", stdin=f"address show dev {device} up\nneighbor show dev {device}\n")
+    state += output("bridge", "fdb", "show", "dev", device)
+    wanted = [f" {gateway}/"]
+    for mac, address in re.findall(r"fdb replace (\S+) dev \S+ dst (\S+)", script):
+        wanted += [f"lladdr {mac} PERMANENT", f"{mac} dst {address} "]
+    return sum(entry not in state for entry in wanted)
 
 
 def policy_losses() -> Iterator[Loss]:
@@ -155,8 +172,8 @@ def losses() -> list[Loss]:
     """Return all that is missing. A host that is being reset, or has not joined, needs nothing."""
     if not KUBECONFIG.exists():
         return []
-    routed = [*routed_network_losses(), *bridge_losses()] if CONFLIST.exists() and RULES.exists() else []
-    return [*policy_losses(), *routed, *kube_proxy_losses(), *host_port_losses()]
+    network = [*pod_network_losses(), *bridge_losses()] if CONFLIST.exists() and RULES.exists() else []
+    return [*policy_losses(), *network, *kube_proxy_losses(), *host_port_losses()]
 
 
 def execute(argv: tuple[str, ...], stdin: str) -> None:

@@ -24,10 +24,6 @@ argument_specs:
         description: Whether O(kubeadm_source_dir) is on the host instead of the Ansible controller.
         type: bool
         default: false
-      kubeadm_url:
-        description: Base URL of the downloads for the source V(urls).
-        type: str
-        default: https://dl.k8s.io
       kubeadm_checksums:
         description: Checksum of the release archive, by Kubernetes version. The default is the pinned or published checksum.
         type: dict
@@ -131,6 +127,11 @@ argument_specs:
         type: list
         elements: str
         default: []
+      kubeadm_swap:
+        description: What to do about swap. If empty, V(disable), unless the kubelet has C(failSwapOn) set to false.
+        type: str
+        default: ""
+        choices: ["", allow, disable]
       kubeadm_cri_socket:
         description: Socket of the container runtime.
         type: str
@@ -185,7 +186,7 @@ argument_specs:
         elements: dict
         default: []
       kubeadm_network_policy: &network_policy
-        description: Whether the routed pod network enforces NetworkPolicy. The playbook enables it with that network.
+        description: Whether the built-in pod network enforces NetworkPolicy. The playbook enables it with that network.
         type: bool
         default: false
       kubeadm_excluded_hosts: &excluded_hosts
@@ -233,14 +234,23 @@ argument_specs:
         default: true
   network:
     short_description: Set up the pod network
-    description: Configures the routed pod network or applies manifests, then waits until the nodes are ready.
+    description: Configures the built-in pod network or applies manifests, then waits until the nodes are ready.
     author: [The quorum.kube authors]
     options:
       kubeadm_network:
         description: Built-in pod network. Use V(none) if manifests provide the network.
         type: str
         default: none
-        choices: [none, routed]
+        choices: [none, routed, vxlan]
+      kubeadm_network_is_default:
+        description: Whether the inventory names no pod network. The role then fails rather than replace another one.
+        type: bool
+        default: false
+      kubeadm_vxlan_port:
+        description: UDP port of the pod network V(vxlan).
+        type: int
+        default: 4789
+      kubeadm_inventory_nodes: *inventory_nodes
       kubeadm_network_policy: *network_policy
       kubeadm_network_manifests:
         description: Manifest files on the controller that install a pod network.
@@ -251,9 +261,10 @@ argument_specs:
       kubeadm_control_plane_host: *control_plane_host
       kubeadm_expected_nodes: *expected_nodes
       kubeadm_nodes:
-        description: Nodes of the cluster, as a NodeList.
-        type: dict
-        default: {}
+        description: Nodes of the cluster, as in C(kubeadm_node_list.nodes).
+        type: list
+        elements: dict
+        default: []
       kubeadm_node_name: *node_name
       kubeadm_pod_subnet: *pod_subnet
       kubeadm_service_subnet: *service_subnet
@@ -276,11 +287,6 @@ argument_specs:
     short_description: Download the binaries for the source local
     description: Runs on the controller, and saves those of C(kubeadm_staged_versions) in C(kubeadm_source_dir).
     author: [The quorum.kube authors]
-    options:
-      kubeadm_architecture:
-        description: Architecture of the downloads, as C(uname -m) prints it.
-        type: str
-        default: x86_64
   uninstall:
     short_description: Reset the node and uninstall Kubernetes
     description: Runs C(kubeadm reset) on a managed node, and removes the managed binaries, units, routes and rules.

@@ -17,7 +17,7 @@
 - name: Set up the pod network
   ansible.builtin.import_tasks: network.yml
   vars:
-    kubeadm_nodes: "{{ kubeadm_node_list.stdout | default('{}', true) | from_json }}"
+    kubeadm_nodes: "{{ kubeadm_node_list.nodes | default([]) }}"
 
 - name: Set up metrics-server
   quorum.kube.metrics_server:

@@ -10,6 +10,12 @@
     packages: "{{ __kubeadm_binaries }}"
   when: kubeadm_source == 'packages'
 
+# The configuration that a node gets from its cluster can forbid swap.
+- name: Configure the kubelet of a new node to accept swap
+  quorum.kube.config_files:
+    files: "{{ __kubeadm_kubelet_files }}"
+  when: __kubeadm_allows_swap and kubeadm_state.state != 'joined'
+
 - name: Enable the kubelet
   ansible.builtin.systemd_service:
     name: kubelet
@@ -18,11 +24,15 @@
   when: kubeadm_state.next_step in ['init', 'join', 'wait'] and not ansible_check_mode
 
 # Uninstall leaves this package, because other software can depend on it by then.
-- name: Install nftables for the routed pod network
-  ansible.builtin.package:
-    name: nftables
-    state: present
-  when: kubeadm_network == 'routed' and not kubeadm_state.nftables
+- name: Install nftables for the pod network
+  quorum.kube.packages:
+    names: [nftables]
+  when: kubeadm_network != 'none' and not kubeadm_state.nftables
+
+- name: Stop swap, now and at boot
+  quorum.kube.swap:
+    state: disabled
+  when: not __kubeadm_allows_swap and 'disabled' in kubeadm_state.swap_changes
 
 # This precedes the joins, because a new control plane node gets its etcd endpoints from kubeadm-config.
 - name: Update the etcd endpoints of one API server at a time

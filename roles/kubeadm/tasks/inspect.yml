@@ -8,6 +8,6 @@
     endpoint_port: "{{ kubeadm_endpoint_port }}"
     bin_dir: "{{ __kubeadm_bin_dir }}"
     version: "{{ kubeadm_version }}"
-    kubelet_configuration: "{{ kubeadm_kubelet_configuration }}"
+    kubelet_configuration: "{{ __kubeadm_kubelet_configuration }}"
     wait: "{{ __kubeadm_wait_seconds | default(0) }}"
   register: kubeadm_state

@@ -16,6 +16,14 @@
   ansible.builtin.import_tasks: configure.yml
   tags: [kubeadm, kubeadm_configure]
 
+- name: Download the images
+  ansible.builtin.include_tasks:
+    file: pull.yml
+    apply:
+      tags: [kubeadm, kubeadm_join]
+  when: kubeadm_state.next_step in ['init', 'join', 'wait'] and not ansible_check_mode
+  tags: [kubeadm, kubeadm_join]
+
 - name: Create the cluster
   ansible.builtin.include_tasks:
     file: init.yml

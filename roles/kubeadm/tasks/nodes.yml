@@ -1,18 +1,15 @@
 ---
 - name: Get the nodes
-  ansible.builtin.command:
-    argv: "{{ __kubeadm_kubectl + ['get', 'nodes', '--output=json'] }}"
+  quorum.kube.nodes_info:
+    nodes: "{{ kubeadm_inventory_nodes }}"
+    pod_subnet: "{{ kubeadm_pod_subnet }}"
+    expected: "{{ kubeadm_expected_nodes }}"
+    default_network: >-
+      {{ kubeadm_network if kubeadm_network != 'none' and kubeadm_network_is_default | bool else omit }}
+    warn: "{{ kubeadm_network != 'none' }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true
-  check_mode: false
-  changed_when: false
   register: kubeadm_node_list
-  until: >-
-    ansible_check_mode
-    or kubeadm_expected_nodes | difference((kubeadm_node_list.stdout | default('{}', true) | from_json).get('items', [])
-    | selectattr('spec.podCIDR', 'defined') | map(attribute='metadata.name')) | length == 0
-  retries: 30
-  delay: 1
   tags: [kubeadm, kubeadm_network]
 
 - name: Configure CoreDNS, kube-proxy and kubeadm-config

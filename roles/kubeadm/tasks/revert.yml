@@ -28,24 +28,21 @@
        + ([__kubeadm_routes_service] if __kubeadm_routes_unit in __kubeadm_existing.stdout_lines else [])
        + (['kubelet'] if __kubeadm_drop_in in __kubeadm_existing.stdout_lines else []) }}
 
+- name: Restore swap
+  quorum.kube.swap:
+    state: restored
+  when: __kubeadm_swap_record in __kubeadm_existing.stdout_lines
+
 - name: Remove the hold on the packages
   quorum.kube.package_hold:
     packages: "{{ __kubeadm_binaries }}"
     state: absent
   when: __kubeadm_package_record in __kubeadm_existing.stdout_lines
 
-- name: Get the packages that the role installed
-  quorum.kube.package_record:
-    path: "{{ __kubeadm_package_record }}"
+- name: Remove the packages that the role installed
+  quorum.kube.packages:
+    record: "{{ __kubeadm_package_record }}"
     state: absent
-  register: __kubeadm_recorded
-
-- name: Remove the packages
-  ansible.builtin.package:
-    name: "{{ __kubeadm_recorded.packages }}"
-    state: absent
-    purge: "{{ true if __kubeadm_recorded.apt else omit }}"
-  when: __kubeadm_recorded.packages | length > 0
 
 - name: Remove the managed files and empty directories
   quorum.kube.remove_files:

@@ -48,6 +48,12 @@
   run_once: true
   register: __kubeadm_update
 
+# After the kubelet has been configured to accept it.
+- name: Restore the swap that an earlier run has stopped
+  quorum.kube.swap:
+    state: restored
+  when: __kubeadm_allows_swap and 'restored' in kubeadm_state.swap_changes
+
 - name: Start the service that restores routes and rules
   quorum.kube.service_config:
     name: "{{ __kubeadm_watch_service }}"

@@ -1,23 +1,19 @@
 ---
-- name: Get the architecture of the host
-  ansible.builtin.import_tasks: inspect.yml
-  when: kubeadm_source == 'urls'
+- name: Copy the binaries from the controller
+  ansible.builtin.copy:
+    src: "{{ kubeadm_source_dir }}/kubernetes-v{{ item.0 }}/{{ item.1 }}"
+    dest: "{{ __kubeadm_staging_dir }}/kubernetes-v{{ item.0 }}/"
+    mode: "0755"
+    directory_mode: "0755"
+  loop: "{{ kubeadm_staged_versions | product(__kubeadm_binaries) if __kubeadm_is_staged else [] }}"
 
 - name: Stage the binaries of each version
-  ansible.builtin.include_tasks: fetch.yml
-  loop: "{{ kubeadm_staged_versions }}"
-  loop_control:
-    loop_var: __kubeadm_staged
-  vars:
-    __kubeadm_release: "{{ __kubeadm_staged }}"
-    __kubeadm_missing_binaries: "{{ __kubeadm_binaries }}"
-  when: not __kubeadm_source_on_host
-
-- name: Stage the binaries that are on the host
   quorum.kube.release_binaries:
     releases:
-      - source: "{{ kubeadm_source_dir }}/kubernetes-v{{ item }}"
+      - project: kubernetes
+        version: "{{ item }}"
+        checksum: "{{ kubeadm_checksums[item] | default('') }}"
+        source_dir: "{{ __kubeadm_local_dir }}"
         binaries: "{{ __kubeadm_binaries }}"
         dest: "{{ __kubeadm_staging_dir }}/kubernetes-v{{ item }}"
-  loop: "{{ kubeadm_staged_versions }}"
-  when: __kubeadm_source_on_host
+  loop: "{{ [] if __kubeadm_is_staged else kubeadm_staged_versions }}"

@@ -17,8 +17,8 @@ ssh_trust_mesh: from_control_plane
 # Allowed logins with ssh_trust_mesh=pairs. Keys: source, target.
 ssh_trust_pairs: []
 
-# User on both ends of a login.
-ssh_trust_user: root
+# User on both ends of a login. If empty, root, or ansible_user where sshd rejects root.
+ssh_trust_user: ""
 
 # Path of the private key, relative to the home directory. Empty means .ssh/quorum_<cluster>.
 ssh_trust_key_file: ""

@@ -60,9 +60,9 @@ argument_specs:
             type: str
             required: true
       ssh_trust_user:
-        description: User on both ends of a login.
+        description: User on both ends of a login. If empty, root, or C(ansible_user) where sshd rejects root.
         type: str
-        default: root
+        default: ""
       ssh_trust_key_file:
         description: Path of the private key, relative to the home directory. Empty means C(.ssh/quorum_<cluster>).
         type: str

@@ -9,6 +9,7 @@
       pairs: "{{ ssh_trust_pairs }}"
       authorized_from_addresses: "{{ ssh_trust_authorized_from_addresses }}"
       user: "{{ ssh_trust_user }}"
+      login_user: "{{ ansible_user | default(omit) }}"
       key_file: "{{ ssh_trust_key_file }}"
   tags: ssh_trust
   block:

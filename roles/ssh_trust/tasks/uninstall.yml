@@ -4,6 +4,7 @@
     group/quorum.kube.ssh_trust:
       cluster: "{{ ssh_trust_cluster_name }}"
       user: "{{ ssh_trust_user }}"
+      login_user: "{{ ansible_user | default(omit) }}"
       key_file: "{{ ssh_trust_key_file }}"
       state: absent
   tags: [ssh_trust, ssh_trust_uninstall]

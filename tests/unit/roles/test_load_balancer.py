@@ -162,15 +162,20 @@ def test_the_check_verifies_the_certificate_as_configured(given, expected):
 @pytest.mark.parametrize(
     ("port", "selinux", "expected"),
     [
-        pytest.param(16443, True, True, id="a port of its own"),
-        pytest.param(8443, True, True, id="8443 is free, but 6443 of the API servers is not"),
-        pytest.param(16443, False, False, id="SELinux is off"),
+        pytest.param(16443, "haproxy_connect_any", "haproxy_connect_any", id="a port of its own"),
+        pytest.param(
+            8443, "haproxy_connect_any", "haproxy_connect_any", id="8443 is free, but 6443 of the API servers is not"
+        ),
+        pytest.param(16443, "haproxy_connect_all_tcp_ports", "haproxy_connect_all_tcp_ports", id="V4: Debian"),
+        pytest.param(16443, "", "", id="SELinux is off"),
     ],
 )
 def test_selinux_must_allow_ports_that_it_does_not_know_l10(port, selinux, expected):
-    paths = ["/sys/fs/selinux/enforce"] if selinux else []
+    paths = {f"/sys/fs/selinux/booleans/{selinux}": "0 0"} if selinux else []
 
-    assert expected == inspect("haproxy", paths=paths, haproxy_backends=HOSTS, haproxy_bind_port=port)["selinux_denies"]
+    state = inspect("haproxy", paths=paths, haproxy_backends=HOSTS, haproxy_bind_port=port)
+
+    assert expected == state["selinux_boolean"]
 
 
 @pytest.mark.parametrize(("now", "stored", "expected"), [("1 1", 1, False), ("1 1", 0, True), ("0 0", 1, True)])
@@ -181,7 +186,7 @@ def test_the_selinux_boolean_is_set_until_it_survives_a_reboot_l10(now, stored, 
         "/var/lib/selinux/targeted/active/booleans.local": f"haproxy_connect_any={stored}\n",
     }
 
-    assert expected == inspect("haproxy", paths=paths, haproxy_backends=HOSTS)["selinux_denies"]
+    assert expected == bool(inspect("haproxy", paths=paths, haproxy_backends=HOSTS)["selinux_boolean"])
 
 
 def test_the_socket_lies_where_selinux_expects_it_l10():

@@ -13,8 +13,10 @@ kube_ha_port: 6443
 # The load balancer cannot hairpin, so each host reaches the API servers through a local haproxy.
 kube_external_lb_method: local_proxy
 
-# Pod traffic uses static routes between the hosts, so disable the provider's source/destination check.
+# In mainland China, add kube_mirrors: daocloud. Behind a proxy, set kube_http_proxy.
+
+# Pod traffic uses VXLAN, so the security group must allow UDP port 4789 between the hosts.
 # For another pod network, set kube_network: none and kube_network_manifests: [cni.yml].
 # If another tool creates the cluster, set kube_bootstrap: none.
 kube_version: "1.37.2"
-kube_network: routed
+kube_network: vxlan

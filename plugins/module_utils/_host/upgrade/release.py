@@ -7,20 +7,21 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from ..._cluster.kubeadm_config import KUBEADM, Config, deep_merge
+from ..._cluster.mirrors import Downloads
 from ..._kube.api.errors import InputError, Problem
 from ..control_plane import local_api_server
+from ..downloads import missing_images, pull_image
 from ..host import Host, copy_flushed
-from ..packages import uses_apt
+from ..packages import PackageManager
 from ..runtime import KUBERNETES_BINARIES, kubernetes_versions
 
 STAGING = "/var/lib/quorum.kube/kubeadm-release"
 _WORKER_IMAGES = ("coredns", "kube-proxy", "pause")
-_APT_INSTALL = ("apt-get", "install", "--yes", "--allow-change-held-packages", "--allow-downgrades")
-_APT_OPTIONS = ("--no-remove", "-oDPkg::Lock::Timeout=300", "-oDPkg::Options::=--force-confold")
+_APT_INSTALL = ("install", "--allow-change-held-packages", "--allow-downgrades", "--no-remove")
 
 
 def config_flag(host: Host, config: Config) -> str:
@@ -48,6 +49,7 @@ class Release(NamedTuple):
     host: Host
     version: str
     from_packages: bool
+    downloads: Downloads = Downloads()
 
     @property
     def directory(self) -> str:
@@ -84,20 +86,15 @@ class Release(NamedTuple):
         ]:
             raise InputError(problems)
 
+    def missing_images(self, config: Mapping[str, Any], is_worker: bool) -> list[str]:
+        """Return the images of a ClusterConfiguration that the node needs and lacks."""
+        needed = (image for name, image in self.images(config).items() if name in _WORKER_IMAGES or not is_worker)
+        return missing_images(self.host, needed)
+
     def stage_images(self, config: Mapping[str, Any]) -> None:
-        """Pull the images unless the host has them. kubeadm pulls through CRI, so mirrors and proxies apply."""
-        host, is_worker = self.host, local_api_server(self.host) is None
-        needed = {image for name, image in self.images(config).items() if name in _WORKER_IMAGES or not is_worker}
-
-        def missing() -> list[str]:
-            argv = [f"{self.bin_dir}/ctr", "--namespace=k8s.io", "images", "list", "--quiet"]
-            return sorted(needed.difference(host.run(argv, check=True).stdout.split()))
-
-        if missing():
-            error = host.run([self.kubeadm, "config", "images", "pull", config_flag(host, [config])]).error
-            if error and (images := missing()):
-                expected = "access to the registry, or these images in container_runtime_image_archives"
-                raise InputError([Problem(", ".join(images), error, expected)])
+        """Pull the missing images."""
+        for image in self.missing_images(config, local_api_server(self.host) is None):
+            pull_image(self.host, image)
 
     def install(self, name: str) -> None:
         """Replace an installed binary."""
@@ -109,14 +106,15 @@ class Release(NamedTuple):
         if not self.from_packages:
             self.install("kubectl")
             self.install("kubeadm")
-        elif uses_apt(host):
-            argv = [*_APT_INSTALL, *_APT_OPTIONS, *self._package_files("deb")]
+            return
+        manager = PackageManager(host, self.downloads)
+        if manager.is_apt:
             try:
-                host.run(argv, env={"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_SUSPEND": "1"}, check=True)
+                manager.output(*_APT_INSTALL, *self._package_files("deb"))
             finally:
                 host.run(["apt-mark", "hold", *KUBERNETES_BINARIES], check=True)
         else:
-            host.run(["dnf", "install", "-y", "--disableexcludes=all", *self._package_files("rpm")], check=True)
+            manager.output("install", "--disableexcludes=all", *self._package_files("rpm"))
 
     def _package_files(self, suffix: str) -> list[str]:
         return list(map(self.host.path, self.host.glob(f"{self.directory}/*.{suffix}")))
@@ -124,22 +122,23 @@ class Release(NamedTuple):
     def _unpack_packages(self) -> None:
         host, directory = self.host, self.host.path(self.directory)
         os.makedirs(directory, exist_ok=True)
-        if uses_apt(host):
+        manager = PackageManager(host, self.downloads)
+        if manager.is_apt:
             packages = [f"{name}={self.version}-*" for name in KUBERNETES_BINARIES]
-            host.run(["apt-get", "update"])  # An unrelated repository may fail.
-            self._download([*_APT_INSTALL, *_APT_OPTIONS, "--download-only", *packages])  # for their dependencies
-            self._download(["apt-get", "download", *packages])
+            manager.refresh()
+            self._download(manager, *_APT_INSTALL, "--download-only", *packages)  # for their dependencies
+            self._download(manager, "download", *packages)
             suffix, unpack = "deb", 'dpkg-deb --extract "$0" "$1"'
         else:
             packages = [f"{name}-{self.version}" for name in KUBERNETES_BINARIES]
-            self._download(["dnf", "download", "--disableexcludes=all", f"--arch={os.uname().machine}", *packages])
+            self._download(manager, "download", "--disableexcludes=all", f"--arch={os.uname().machine}", *packages)
             suffix, unpack = "rpm", 'rpm2archive - <"$0" | tar -xzC "$1"'
         for path in self._package_files(suffix):
             host.run(["sh", "-c", unpack, path, directory], check=True)
         for name in KUBERNETES_BINARIES:
             os.replace(f"{directory}/usr/bin/{name}", f"{directory}/{name}")
 
-    def _download(self, argv: Sequence[str]) -> None:
-        if error := self.host.run(["env", f"--chdir={self.host.path(self.directory)}", *argv]).error:
+    def _download(self, manager: PackageManager, *args: str) -> None:
+        if error := manager.run(*args, cwd=self.directory).error:
             expected = "a repository with this version; add it, because each minor version has its own"
             raise InputError([Problem(f"packages of Kubernetes {self.version}", error, expected)])

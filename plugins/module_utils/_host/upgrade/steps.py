@@ -17,6 +17,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ..._clients.etcd import EtcdClient
+from ..._clients.timeouts import duration
 from ..._cluster.drain import is_ready
 from ..._cluster.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_path, manifest_tag
 from ..._cluster.versions import parse_version
@@ -256,7 +257,7 @@ class NodeUpgrade(NamedTuple):
                 return
             if updated == (updated := status.get("updatedNumberScheduled", 0)):
                 break
-        found = f"its pods are not ready after {WAIT_SECONDS} s"
+        found = f"its pods are not ready after {duration(WAIT_SECONDS)}"
         if updated < status["desiredNumberScheduled"] or not status.get("numberAvailable"):
             kubectl(host, "rollout", "undo", _SYSTEM, target)
             found += ", so it was rolled back"

@@ -46,11 +46,11 @@ def network_manifests(topology: Topology) -> Findings:
 
 
 def network_policy(topology: Topology) -> Findings:
-    """Report a routed pod network that isolates nothing, or in which Services bypass the policies."""
-    if not topology.uses_kubeadm or topology.settings["kube_network"] != "routed":
+    """Report a built-in pod network that isolates nothing, or in which Services bypass the policies."""
+    if not topology.uses_kubeadm or topology.network == "none":
         return
     if topology.settings["kube_network_policy"] is False:
-        found = "false, so the routed pod network does not enforce NetworkPolicy"
+        found = "false, so the pod network does not enforce NetworkPolicy"
         expected = "true, if you need to isolate pods"
         fix = "remove kube_network_policy, or set kube_preflight_ignore: [network-policy]"
         yield PreflightFinding("network-policy", INVENTORY, "kube_network_policy", found, expected, fix, WARNING)

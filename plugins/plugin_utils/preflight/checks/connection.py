@@ -32,10 +32,16 @@ def failed_hosts(context: PreflightContext) -> Findings:
         info = context.host_info.get(host.name)
         if info is None or info.get("unreachable") or isinstance(host.variable("ansible_host"), (list, Mapping)):
             continue
-        if "interfaces" not in info:
+        if "interfaces" not in info and not _has_invalid_setting(context, host):
             expected = "a login that can become root, and Python 3.9 or newer"
             fix = _sudo_fix(info) or "correct ansible_user, the sudo password or ansible_python_interpreter"
             yield PreflightFinding("reach", host.name, "ansible_become", _reason(info), expected, fix)
+
+
+def _has_invalid_setting(context: PreflightContext, host: ClusterHost) -> bool:
+    """Return whether the action of host_info has rejected a variable, which another check reports."""
+    names = ("kube_http_proxy", "kube_mirror_ca", "kube_mirrors", "kube_timeout_factor")
+    return None in (context.topology.settings["kube_no_proxy"], *(host.settings[name] for name in names))
 
 
 def _sudo_fix(info: HostInfo) -> str:
@@ -56,6 +62,10 @@ def _reason(info: HostInfo) -> str:
 
 def root_login(context: PreflightContext) -> Findings:
     """Report an sshd that rejects root on a host to which another one logs in as root."""
+    results = (info.get("roles", {}).get("ssh_trust", {}) for dummy, info in context.inspected_hosts())
+    users = {result.get("user", "root") for result in results}
+    if len(users) == 1 and "root" not in users:
+        return  # All hosts reject root, and agree on another user.
     for host, info in context.inspected_hosts():
         sshd = info["sshd"]
         if sshd is None or (host.variable("ssh_trust_user") or "root") != "root" or not _is_target(context, host):

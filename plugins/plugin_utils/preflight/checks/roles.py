@@ -37,6 +37,16 @@ def rejections(context: PreflightContext) -> Findings:
     yield from merge_duplicates(findings, len(context.topology.hosts))
 
 
+def sources(context: PreflightContext) -> Findings:
+    """Report the archives, images and packages that a host cannot get."""
+    findings = [
+        PreflightFinding("download", host.name, place, found, *expected.partition("; ")[::2])
+        for host, info in context.inspected_hosts()
+        for place, found, expected in info.get("sources", {}).get("problems", ())
+    ]
+    yield from merge_duplicates(findings, len(context.topology.hosts))
+
+
 def hosts_files(context: PreflightContext) -> Findings:
     """Report conflicting lines and damaged managed blocks in the hosts files."""
     topology, options = context.topology, external_lb_options(context.topology)
@@ -70,11 +80,11 @@ def ssh_logins(context: PreflightContext) -> Findings:
         for host in topology.hosts
     ]
     for host, result in _results(context, "ssh_trust"):
-        values = role_values(topology, host, "ssh_trust", "mesh", "pairs", "user")
+        values = role_values(topology, host, "ssh_trust", "mesh", "pairs")
         problems = [Problem(*problem) for problem in result.get("login_problems", ())]
         if not values or not (problems or values["pairs"]):
             continue
-        if values["user"] == "root":
+        if result.get("user", "root") == "root":
             problems = [problem for problem in problems if problem.place not in ROOT_LOGIN_PLACES]
         try:
             if not parse_trust("any", peers, values["mesh"], values["pairs"], host.name).sources:

@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from ....module_utils._cluster import clocks
 from ....module_utils._cluster.versions import parse_version
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
+from ...inventory.topology import ClusterHost
 from ..context import Findings, PreflightContext
 from ..role_settings import role_values
 
@@ -30,8 +33,17 @@ def distribution(context: PreflightContext) -> Findings:
         if (system["id"], system["version"]) not in TESTED_DISTRIBUTIONS:
             severity = WARNING if system["family"] else ERROR
             expected = tested if system["family"] else f"{tested}, or another of the Debian or Red Hat family"
-            fix = "use a tested distribution, or set kube_preflight_ignore: [machine]"
+            ignore = ", or set kube_preflight_ignore: [machine]" if system["family"] else ""
+            fix = f"use a tested distribution{ignore}"
             yield PreflightFinding("machine", host.name, "operating system", system["name"], expected, fix, severity)
+
+
+def cloud_init(context: PreflightContext) -> Findings:
+    """Report a host whose first boot does not end."""
+    for host, info in context.inspected_hosts():
+        if found := info.get("cloud_init_error"):
+            fix = "see cloud-init status --long, or raise kube_timeout_factor"
+            yield PreflightFinding("cloud-init", host.name, "cloud-init", found, "a finished boot", fix)
 
 
 def memory(context: PreflightContext) -> Findings:
@@ -39,10 +51,13 @@ def memory(context: PreflightContext) -> Findings:
     variable = "kube_preflight_memory_mib"
     for host, info in context.inspected_hosts():
         total, minimum = info["memory_bytes"] // 2**20, host.settings[variable]
-        if minimum is None:
-            is_control_plane = context.topology.uses_kubeadm and host.name in context.topology.control_plane
-            minimum = CONTROL_PLANE_MEMORY_MIB if is_control_plane else MIN_MEMORY_MIB
-        if total < minimum:
+        # kubeadm has its own check.
+        is_checked = context.topology.uses_kubeadm and host.name in context.topology.control_plane
+        if is_checked and total < CONTROL_PLANE_MEMORY_MIB and not _kubeadm_ignores(context, host, "Mem"):
+            found, expected = f"{total} MiB of memory", f"{CONTROL_PLANE_MEMORY_MIB} MiB or more"
+            fix = "add memory, or add Mem to kubeadm_ignore_preflight_errors"
+            yield PreflightFinding("memory", host.name, "kube_bootstrap", found, expected, fix)
+        elif total < (minimum := MIN_MEMORY_MIB if minimum is None else minimum):
             found = f"{total} MiB of memory"
             fix = f"add memory, or lower {variable}"
             yield PreflightFinding("memory", host.name, variable, found, f"{minimum} MiB or more", fix)
@@ -51,10 +66,11 @@ def memory(context: PreflightContext) -> Findings:
 def processors(context: PreflightContext) -> Findings:
     """Report a control plane node with fewer processors than kubeadm requires."""
     for host, info in context.inspected_hosts(context.topology.control_plane):
-        if context.topology.uses_kubeadm and info["processors"] < CONTROL_PLANE_PROCESSORS:
+        is_checked = context.topology.uses_kubeadm and not _kubeadm_ignores(context, host, "NumCPU")
+        if is_checked and info["processors"] < CONTROL_PLANE_PROCESSORS:
             found = f"{info['processors']} processor"
             expected = f"{CONTROL_PLANE_PROCESSORS} or more on a control plane node"
-            fix = "add one, or set kubeadm_ignore_preflight_errors: [NumCPU] and kube_preflight_ignore: [processors]"
+            fix = "add one, or add NumCPU to kubeadm_ignore_preflight_errors"
             yield PreflightFinding("processors", host.name, "kube_bootstrap", found, expected, fix)
 
 
@@ -71,14 +87,16 @@ def clock_skew(context: PreflightContext) -> Findings:
 
 
 def swap(context: PreflightContext) -> Findings:
-    """Report swap on a node, because the kubelet does not start with it by default."""
+    """Report swap that the role cannot turn off, or that the kubelet would not accept."""
     for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
-        if info["swap"]:
-            fix = f"run swapoff --all and remove swap from /etc/fstab, or {_kubelet_override('failSwapOn', 'swap')}"
-            yield PreflightFinding("swap", host.name, "swap", "on", "off", fix)
-        elif sources := ", ".join(info.get("swap_at_boot", ())):
-            fix = f"remove the line or mask the unit, or {_kubelet_override('failSwapOn', 'swap')}"
-            yield PreflightFinding("swap", host.name, "swap", f"on after the next boot: {sources}", "off", fix)
+        setting, fails = host.settings["kube_swap"], _kubelet_setting(host, "failSwapOn")
+        if setting == "allow" and fails is True:
+            found, fix = "allow, with failSwapOn: true", "remove failSwapOn from kubeadm_kubelet_configuration"
+            yield PreflightFinding("swap", host.name, "kube_swap", found, "only one of them", fix)
+        elif (setting == "disable" or (setting == "" and fails is not False)) and info.get("swap_excess_bytes"):
+            found = f"{info['swap_excess_bytes'] // 2**20} MiB more in swap than the memory can take"
+            fix = "stop what uses the memory, or set kube_swap: allow"
+            yield PreflightFinding("swap", host.name, "kube_swap", found, "swap that can be turned off", fix)
 
 
 def nftables_flush(context: PreflightContext) -> Findings:
@@ -103,15 +121,15 @@ def cgroups(context: PreflightContext) -> Findings:
     """Report cgroup v1 if the kubelet rejects it, and cgroup v2 without the controllers that kubeadm requires."""
     version = parse_version(str(context.topology.settings["kube_version"]))
     for host, info in context.inspected_hosts(context.topology.kubeadm_nodes):
-        if info["cgroup"] in ("v1", "hybrid") and version and version[:2] > LAST_CGROUP_V1_VERSION:
+        ignored = _kubeadm_ignores(context, host, "SystemVerification")
+        is_v1 = info["cgroup"] in ("v1", "hybrid") and not (ignored and _kubelet_setting(host, "failCgroupV1") is False)
+        if is_v1 and version and version[:2] > LAST_CGROUP_V1_VERSION:
             found = f"{version} on a host with cgroup {info['cgroup']}"
             switch = GRUBBY if info["os"]["family"] == "redhat" else f"boot with {CGROUP_V2}"
-            override = _kubelet_override("failCgroupV1", "cgroup")
+            override = "set failCgroupV1: false in kubeadm_kubelet_configuration"
             fix = f"{switch}, or {override}, plus SystemVerification in kubeadm_ignore_preflight_errors"
             yield PreflightFinding("cgroup", host.name, "kube_version", found, "cgroup v2", fix)
         missing = [name for name in CGROUP_CONTROLLERS if name not in info["cgroup_controllers"]]
-        values = role_values(context.topology, host, "kubeadm", "ignore_preflight_errors") or {}
-        ignored = {"SystemVerification", "all"}.intersection(values.get("ignore_preflight_errors", ()))
         if info["cgroup"] == "v2" and missing and not ignored:
             found = f"cgroup v2 without {', '.join(missing)}"
             expected = f"the controllers {', '.join(CGROUP_CONTROLLERS)}"
@@ -122,5 +140,11 @@ def cgroups(context: PreflightContext) -> Findings:
             yield PreflightFinding("cgroup", host.name, "kube_bootstrap", found, expected, fix)
 
 
-def _kubelet_override(field: str, check: str) -> str:
-    return f"set {field}: false in kubeadm_kubelet_configuration and kube_preflight_ignore: [{check}]"
+def _kubeadm_ignores(context: PreflightContext, host: ClusterHost, check: str) -> bool:
+    values = role_values(context.topology, host, "kubeadm", "ignore_preflight_errors") or {}
+    return bool({check.lower(), "all"}.intersection(map(str.lower, values.get("ignore_preflight_errors", ()))))
+
+
+def _kubelet_setting(host: ClusterHost, field: str) -> object:
+    configuration = host.variable("kubeadm_kubelet_configuration")
+    return configuration.get(field) if isinstance(configuration, Mapping) else None

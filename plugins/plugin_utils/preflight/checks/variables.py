@@ -5,14 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
 
 from ....module_utils._cluster.static_pods import image_tag
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.hostvars import Unresolved
 from ...inventory.topology import Topology
-from ...inventory.variables import VARIABLES
+from ...inventory.variables import REPLACED, VARIABLES
 from ...option_values import value_errors
 from ..context import IGNORABLE_CHECKS, Findings
 from ..role_options import role_options, role_prefixes
@@ -28,10 +29,34 @@ def unknown_variables(topology: Topology) -> Findings:
         yield from _unknown_variable(topology, name, get_close_matches(name, VARIABLES, n=2, cutoff=TYPO_SIMILARITY))
 
 
+def replaced_variables(topology: Topology) -> Findings:
+    """Report a variable that no longer has an effect."""
+    for name in sorted(REPLACED.keys() & {name for host in topology.inventory.hosts for name in host.unread}):
+        fix = f"move its value to {REPLACED[name]}; see docs/mirrors.md"
+        yield PreflightFinding("value", INVENTORY, name, "a former variable", REPLACED[name], fix)
+
+
+def checksums(topology: Topology) -> Findings:
+    """Report a checksum under a key that nothing reads."""
+    keys = {
+        "container_runtime_checksums": ("containerd|cni-plugins", "containerd or cni-plugins"),
+        "kubeadm_checksums": (r"\d+\.\d+\.\d+", "versions such as 1.37.2"),
+    }
+    findings = [
+        invalid_value(host.name, name, f"the key {key}", expected)
+        for host in topology.hosts
+        for name, (pattern, expected) in keys.items()
+        if isinstance(host.variable(name), Mapping)
+        for key in host.variable(name)
+        if not re.fullmatch(pattern, key)
+    ]
+    yield from merge_duplicates(findings, len(topology.hosts))
+
+
 def misspelled_role_variables(topology: Topology) -> Findings:
     """Report a typo of a role's option. Other names with a role's prefix may be user variables or results."""
     names = {name for host in topology.inventory.hosts for name in host.unread if name.startswith(role_prefixes())}
-    for name in sorted(names - role_options().keys()):
+    for name in sorted(names - role_options().keys() - REPLACED.keys()):
         # The common prefix would make all names look similar.
         prefix = max(filter(name.startswith, role_prefixes()), key=len)
         suffixes = [option.removeprefix(prefix) for option in role_options() if option.startswith(prefix)]
@@ -62,7 +87,7 @@ def sandbox_image(topology: Topology) -> Findings:
     name, findings = "container_runtime_sandbox_image", []
     for host in topology.hosts:
         image = host.variables.get(name)
-        if isinstance(image, str) and not (image_tag(image) or "@" in image):
+        if isinstance(image, str) and image and not (image_tag(image) or "@" in image):
             findings.append(PreflightFinding("value", host.name, name, image, "a tag or a digest", f"correct {name}"))
     yield from merge_duplicates(findings, len(topology.hosts))
 

@@ -59,7 +59,7 @@ def _required_units(context: StatusContext, name: str) -> Iterator[str]:
         yield "etcd"
     if name in context.kubeadm_nodes:
         yield from ("containerd", "kubelet")
-        if topology["network"] == "routed":
+        if topology["network"] != "none":
             yield "quorum-kube-routes"
         if topology["network_policy"]:
             yield "quorum-kube-network-policy"
@@ -81,12 +81,12 @@ def resources(context: StatusContext) -> Iterator[str]:
 
 
 def swap(context: StatusContext) -> Iterator[str]:
-    """Report swap on a node, unless the inventory accepts it."""
+    """Report swap on a node, unless its kubelet accepts it."""
     if "swap" in context.topology["preflight_ignore"]:
         return
     for host in context.inspected_hosts(context.kubeadm_nodes):
         if host.health.swap:
-            yield f"{host.name} has swap, so its kubelet cannot restart; run swapoff --all"
+            yield f"{host.name} has swap, so its kubelet cannot restart; run quorum.kube.site"
         if sources := ", ".join(host.health.swap_at_boot):
             yield f"the next boot of {host.name} enables swap, so its kubelet will not start; remove {sources}"
 

@@ -81,9 +81,9 @@ def system_pods(context: StatusContext) -> Iterator[str]:
             yield f"the pod kube-system/{pod.name}{place} is not ready: {pod.not_ready_reason}"
 
 
-def routed_network(context: StatusContext) -> Iterator[str]:
+def pod_network(context: StatusContext) -> Iterator[str]:
     """Report nodes without kube-proxy, which only other pod networks replace, and NetworkPolicies without effect."""
-    if context.topology["network"] != "routed" or not context.kubeadm_nodes:
+    if context.topology["network"] == "none" or not context.kubeadm_nodes:
         return
     cluster = context.cluster
     served = {pod.node for pod in cluster.pods if pod.app == "kube-proxy"}
@@ -93,4 +93,4 @@ def routed_network(context: StatusContext) -> Iterator[str]:
     if cluster.network_policies and not accepted:
         policies = abbreviate(cluster.network_policies)
         cause = "kube_network_policy is false"
-        yield f"kube_network: routed does not enforce the NetworkPolicy {policies}, because {cause}"
+        yield f"the pod network does not enforce the NetworkPolicy {policies}, because {cause}"

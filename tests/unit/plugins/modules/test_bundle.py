@@ -39,7 +39,7 @@ def problems(result):
 def bundle(host):
     """A host with the images of two versions in /b."""
     host.write("/etc/os-release", 'ID=debian\nVERSION_ID="12"\n')
-    host.add_script("skopeo", 'case $5 in *broken*) exit 1 ;; esac; path=${6#*:}; echo "$5" >"${path%%:*}"')
+    host.add_script("skopeo", 'case $4 in *broken*) exit 1 ;; esac; path=${5#*:}; echo "$4" >"${path%%:*}"')
     for version in ("1.36.3", "1.37.2"):
         host.add_script(f"/b/kubernetes-v{version}/kubeadm", "echo r.test/pause:1")
         assert download(host, version)["changed"]

@@ -121,3 +121,18 @@ def test_the_target_of_a_symlink_keeps_its_mode(host, run):
 
     assert not run(file())["changed"]
     assert 0o100600 == host.file("/etc/other").stat().st_mode
+
+
+def test_g4_a_hardened_umask_changes_no_mode_and_an_earlier_one_is_repaired(host):
+    files = [{"path": "/etc/etcd/pki/ca.crt", "content": "text"}]
+    directories = [host.file(path) for path in ("/etc/etcd", "/etc/etcd/pki")]
+    umask = os.umask(0o077)
+    try:
+        host.run_module(config_files, files=files)
+        created = [directory.stat().st_mode & 0o777 for directory in directories]
+        directories[0].chmod(0o700)
+        changes = [host.run_module(config_files, files=files)["changed"] for _run in range(2)]
+    finally:
+        os.umask(umask)
+
+    assert ([0o755, 0o755], [True, False]) == (created, changes)

@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import os
-
 import pytest
 from ansible_collections.quorum.kube.plugins.modules import container_runtime_info
 
@@ -35,7 +33,7 @@ def test_the_version_format_of_each_binary_is_parsed(host):
         "oci_runtime": "/usr/sbin/runc",
         "oci_runtime_version": "1.1.15",
         "paths": ["/bin"],
-        "architecture": container_runtime_info.ARCHITECTURES[os.uname().machine],
+        "sandbox_image": "",
         "package": "",
         "system_packages": [],
         "is_node": False,

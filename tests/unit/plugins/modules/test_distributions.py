@@ -101,15 +101,16 @@ def test_o24_the_containerd_of_ubuntu_24_04_is_rejected(host):
 
     result = host.run_module(container_runtime_info, source="packages", version="2.4.2")
 
-    assert "containerd 1.7.12 is installed (expected 2.0 or newer" in result["msg"]
+    assert "containerd 1.7.12 is installed (expected 2.1 or newer" in result["msg"]
 
 
 @pytest.mark.parametrize(("files", "expected"), [({SELINUX: "1"}, ["restorecon /bin/containerd"]), ({}, [])])
 def test_o25_a_new_binary_gets_the_label_of_its_path(host, files, expected):
-    boot(host, "rocky9", {"/source/containerd": "new", **files})
+    boot(host, "rocky9", {"/source/containerd-v2.4.2/containerd": "new", **files})
     host.add_script("restorecon", 'test -e "$1" || rm calls')
 
-    host.run_module(release_binaries, releases=[{"source": "/source", "binaries": ["containerd"], "dest": "/bin"}])
+    release = {"project": "containerd", "version": "2.4.2", "source_dir": "/source", "binaries": ["containerd"]}
+    host.run_module(release_binaries, releases=[{**release, "dest": "/bin"}])
 
     assert expected == host.calls
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps that only edit files. The scenario cluster_external runs all steps on a real cluster."""
+"""The steps that only edit files. The scenario cloud runs all steps on a real cluster."""
 
 from __future__ import annotations
 

@@ -16,7 +16,7 @@ PACKAGE = "Package: {0}\nArchitecture: all\n"
 
 
 @pytest.mark.skipif(not shutil.which("apt-get"), reason="needs apt")
-def test_containerd_is_the_only_held_package_that_is_due(host, monkeypatch):
+def test_containerd_is_the_only_held_package_that_is_due(host):
     installed, available = "Version: 1\nStatus: {1} ok installed\n", "Version: 2\nFilename: {0}.deb\nSize: 1\n"
     for path, fields in (("/var/lib/dpkg/status", installed), ("/repository/Packages", available)):
         host.write(path, "\n".join((PACKAGE + fields).format(*entry) for entry in SELECTIONS.items()))
@@ -25,8 +25,7 @@ def test_containerd_is_the_only_held_package_that_is_due(host, monkeypatch):
     for directory in ("/var/lib/apt/lists/partial", "/var/cache/apt/archives/partial"):
         host.file(directory).mkdir(parents=True)
     host.write("/proc/stat", "btime 0\n")
-    host.add_real_binary("apt-get")
-    monkeypatch.setenv("APT_CONFIG", host.path("/apt.conf"))
+    host.add_script("apt-get", f'APT_CONFIG={host.path("/apt.conf")} exec {shutil.which("apt-get")} "$@"')
 
     assert [] == host.run_module(os_updates, state="listed", check_mode=True)["packages"]
     assert ["containerd.io", "openssl"] == host.run_module(os_updates, state="listed", held=["containerd.io"])[

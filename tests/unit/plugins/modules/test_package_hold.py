@@ -16,7 +16,7 @@ from ansible_collections.quorum.kube.plugins.modules import (
     container_runtime_info,
     os_updates,
     package_hold,
-    package_record,
+    packages,
 )
 
 KUBERNETES = ["kubeadm", "kubectl", "kubelet"]
@@ -93,15 +93,13 @@ def repository(tmp_path_factory):
 
 
 @pytest.fixture
-def rocky(host, repository, monkeypatch):
+def rocky(host, repository):
     """Return a host with the old packages. Its repository has the excludes that pkgs.k8s.io documents."""
     plugins = "--disableplugin='*' --enableplugin=download"  # Debian's plugin `local` copies packages to the machine.
     options = {"dnf": f"--installroot={host.root} --releasever=9 {plugins}", "rpm": f"--root={host.root}"}
     for name, flags in options.items():
         host.write(f"/usr/sbin/{name}", f'#!/bin/sh\nexec {shutil.which(name)} {flags} "$@"\n', 0o755)
-    for name in ("env", "sh"):
-        host.add_real_binary(name)
-    monkeypatch.setenv("PATH", f"{host.path('/usr/sbin')}:{os.environ['PATH']}")
+    host.add_real_binary("sh")
     host.write("/proc/stat", "btime 0\n")
     host.write(DNF_CONFIG, CONFIG)
     host.write("/etc/yum.repos.d/test.repo", f"[test]\nname=test\nbaseurl=file://{repository}\nexclude=kube*\n")
@@ -133,7 +131,8 @@ def test_a_hold_keeps_the_excludes_of_the_administrator(rocky):
 
 
 def test_held_packages_of_dnf_are_upgraded_and_then_uninstalled(rocky):
-    rocky.run_module(package_record, path="/record", packages=[f"{name}-{OLD}" for name in KUBERNETES])
+    for name in KUBERNETES:
+        rocky.write(f"/record/{name}", "installed by quorum.kube\n")
     hold(rocky, KUBERNETES)
     release = Release(rocky, NEW, from_packages=True)
 
@@ -143,6 +142,5 @@ def test_held_packages_of_dnf_are_upgraded_and_then_uninstalled(rocky):
     assert KUBERNETES == updated(rocky)
 
     assert KUBERNETES == hold(rocky, KUBERNETES, state="absent")
-    recorded = rocky.run_module(package_record, path="/record", state="absent")["packages"]
-    rocky.run(["dnf", "remove", "--assumeyes", *recorded], check=True)
+    assert KUBERNETES == rocky.run_module(packages, record="/record", state="absent")["packages"]
     assert ["containerd", "openssl"] == sorted(rocky.files("/usr/bin"))

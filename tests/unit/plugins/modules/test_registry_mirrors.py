@@ -5,28 +5,29 @@
 
 from __future__ import annotations
 
-import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.mirrors import HEADER
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.mirrors import HEADER, Downloads, parse_mirrors
 from ansible_collections.quorum.kube.plugins.modules import registry_mirrors
 
 DIRECTORY = "/etc/containerd/certs.d"
 HOSTS = f"{DIRECTORY}/docker.io/hosts.toml"
 CA = "-----BEGIN CERTIFICATE-----\nAA==\n-----END CERTIFICATE-----\n"
 CA_FILE = "quorum-kube-704bd2ba79e5c2f5.pem"
-PLAIN = {"registry": "docker.io", "url": "http://[fd00::1]:5000/"}
-PRIVATE = {"registry": "docker.io", "url": "https://m.test/v2/hub", "ca_cert": CA, "username": "u", "password": "s3c"}
+PLAIN, PRIVATE = "http://[fd00::1]:5000/", "https://u:s3c@m.test/v2/hub"
 
 
-def configure(host, *mirrors, check_mode=False):
-    return host.run_module(registry_mirrors, mirrors=list(mirrors), marker="/marker", check_mode=check_mode)
+def configure(host, *urls, check_mode=False, ca_cert="", **registries):
+    mirrors = parse_mirrors({**({"docker.io": list(urls)} if urls else {}), "github.com": PLAIN, **registries})
+    downloads = Downloads(mirrors, ca_cert).as_option()
+    return host.run_module(registry_mirrors, downloads=downloads, marker="/marker", check_mode=check_mode)
 
 
 def test_the_mirrors_of_a_registry_keep_their_order_and_only_root_reads_the_login(host):
-    result = configure(host, PRIVATE, PLAIN)
+    result = configure(host, PRIVATE, PLAIN, ca_cert=CA)
 
     assert {
         f"docker.io/{CA_FILE}": CA,
-        "docker.io/hosts.toml": f"""{HEADER}
+        "docker.io/hosts.toml": f"""{HEADER}kube_mirrors
+
 [host."https://m.test/v2/hub"]
 capabilities = ["pull", "resolve"]
 override_path = true
@@ -36,11 +37,12 @@ Authorization = "Basic dTpzM2M="
 
 [host."http://[fd00::1]:5000"]
 capabilities = ["pull", "resolve"]
+ca = "{CA_FILE}"
 """,
     } == host.files(DIRECTORY)
     assert 0o600 == host.file(HOSTS).stat().st_mode & 0o777
     assert "dTpzM2M" not in str(result)
-    assert not configure(host, PRIVATE, PLAIN)["changed"]
+    assert not configure(host, PRIVATE, PLAIN, ca_cert=CA)["changed"]
 
 
 def test_a_readable_login_is_repaired(host):
@@ -55,11 +57,13 @@ def test_removed_mirrors_leave_only_unmanaged_files(host):
     unmanaged = {"quay.io/hosts.toml": "server = 'x'\n", "docker.io/own.crt": CA}
     for name, text in unmanaged.items():
         host.write(f"{DIRECTORY}/{name}", text)
-    configure(host, PRIVATE, {**PLAIN, "registry": "_default"})
+    configure(host, PRIVATE, ca_cert=CA, _default=PLAIN)
 
     result = configure(host, PLAIN)
 
-    assert [f"{DIRECTORY}/_default/hosts.toml", f"{DIRECTORY}/docker.io/{CA_FILE}"] == result["removed"]
+    assert ["_default/hosts.toml", f"_default/{CA_FILE}", f"docker.io/{CA_FILE}"] == [
+        path.removeprefix(f"{DIRECTORY}/") for path in result["removed"]
+    ]
     assert "dTpzM2M" not in str(result)
     assert (True, False) == (host.exists("/marker"), host.exists(f"{DIRECTORY}/_default"))
     assert configure(host)["changed"]
@@ -70,7 +74,7 @@ def test_check_mode_changes_nothing(host):
     configure(host, PRIVATE)
     before = host.files("/")
 
-    assert configure(host, {**PLAIN, "registry": "quay.io"}, check_mode=True)["changed"]
+    assert configure(host, _default=PLAIN, check_mode=True)["changed"]
     assert before == host.files("/")
 
 
@@ -79,30 +83,3 @@ def test_an_unmanaged_file_is_never_replaced(host):
 
     assert configure(host, PRIVATE)["msg"].startswith(f"{HOSTS}: an unmanaged file")
     assert {"docker.io/hosts.toml": "server = 'x'\n"} == host.files(DIRECTORY)
-
-
-@pytest.mark.parametrize(
-    ("change", "expected"),
-    [
-        ({"registry": ".."}, ".registry: an invalid name"),
-        ({"registry": "docker.io/library"}, ".registry: an invalid name"),
-        ({"url": "m.test"}, ".url: an invalid URL"),
-        ({"url": "https://u:s3c@m.test"}, ".url: an invalid URL"),
-        ({"url": 'https://m.test/"]'}, ".url: an invalid URL"),
-        ({"url": "https://m.test/hub"}, ".url: a path without /v2"),
-        ({"url": "http://m.test"}, ".url: http with a login"),
-        ({"url": PRIVATE["url"] + "/"}, ".url: a duplicate"),
-        ({"ca_cert": "files/ca.crt"}, ".ca_cert: other text"),
-        ({"ca_cert": CA + "PRIVATE KEY s3c"}, ".ca_cert: other text"),
-        ({"username": None}, ": an invalid login"),
-        ({"password": ""}, ": an invalid login"),
-        ({"username": "u:s3c"}, ": an invalid login"),
-    ],
-)
-def test_an_invalid_mirror_is_one_problem_without_its_secrets(host, change, expected):
-    result = configure(host, PRIVATE, {**PRIVATE, "url": "https://other.test", **change})
-
-    found = [f"{problem['place']}: {problem['found']}" for problem in result["problems"]]
-    assert [f"container_runtime_registry_mirrors[1]{expected}"] == found
-    assert "s3c" not in str(result)
-    assert {} == host.files("/")

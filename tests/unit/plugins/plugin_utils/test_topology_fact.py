@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import copy
+from unittest.mock import ANY
 
 import pytest
 from ansible.errors import AnsibleUndefinedVariable
@@ -134,8 +135,12 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "maintenance_packages": True,
         "maintenance_reboot": "if_required",
         "metrics_server": True,
-        "network": "none",
-        "network_policy": False,
+        "network": "vxlan",
+        "network_is_default": True,
+        "network_policy": True,
+        "no_proxy": ANY,
+        "pause_version": "3.10.2",
+        "vxlan_port": 4789,
         "network_manifests": [],
         "external_lb_method": "local_proxy",
         "external_lb_proxy_address": "127.0.64.43",
@@ -586,7 +591,7 @@ UNDECIDED = "set for some hosts, but not for n2 (one value for all hosts)"
             changed(kube_bootstrap="kubeadm", kube_pod_subnet="10.244.0.1/16", kube_network="cilium"),
             GROUPS,
             [
-                "error value inventory kube_network: 'cilium' (none or routed)",
+                "error value inventory kube_network: 'cilium' (vxlan or routed or none)",
                 (
                     "error value inventory kube_pod_subnet: '10.244.0.1/16' "
                     "(a subnet such as 10.244.0.0/16, without host bits)"

@@ -20,16 +20,16 @@ FIX = "use a pod network that enforces policies, such as Calico or Cilium"
 def check(context: CheckContext) -> Diagnostics:
     policies = context.of_kind("NetworkPolicy", "networking.k8s.io")
     if policies and (cause := _cause(context)):
-        is_inventory = context.pod_network == "routed-without-policy"
+        is_inventory = str(context.pod_network).endswith("-without-policy")
         fix = f"set kube_network_policy: true, or {FIX}" if is_inventory else FIX
         for policy in policies:
             yield Diagnostic(policy, DEAD, "spec", f"the NetworkPolicy has no effect: {cause}", fix)
 
 
 def _cause(context: CheckContext) -> str:
-    if context.pod_network == "routed-without-policy":
+    if str(context.pod_network).endswith("-without-policy"):
         return "kube_network_policy: false allows all connections between pods"
-    # The service of the routed pod network is no DaemonSet. Its permissions show that it runs.
+    # The service of the built-in pod network is no DaemonSet. Its permissions show that it runs.
     if not context.is_complete("ClusterRoleBinding") or context.exists("ClusterRoleBinding", "", POLICY_ROLE):
         return ""
     # Without kubeadm's kube-proxy, this may be a distribution with a built-in agent, such as k3s.

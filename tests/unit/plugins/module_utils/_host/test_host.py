@@ -58,7 +58,7 @@ def test_another_user_gets_a_clean_environment():
 
     assert "daemon\n" == host.run(["id", "-un"], user=user).stdout
     variables = host.run(["/usr/bin/env"], user=user).stdout.splitlines()
-    assert {"HOME", "PATH", "USER"} == {line.partition("=")[0] for line in variables}
+    assert {"HOME", "LC_ALL", "PATH", "USER"} == {line.partition("=")[0] for line in variables}
 
 
 def test_watch_stops_a_command_by_its_output(host):
@@ -70,3 +70,18 @@ def test_watch_stops_a_command_by_its_output(host):
 @pytest.mark.parametrize(("timeout", "expected"), [(0, 0), (3, 3), (60, 5)])
 def test_poll_returns_the_last_value(host, timeout, expected):
     assert expected == host.poll(host.clock.monotonic, lambda now: now == 5, timeout, interval=1)
+
+
+def test_g3_a_command_gets_nothing_of_the_login(host, monkeypatch):
+    for name in ("https_proxy", "LANG", "PATH"):
+        monkeypatch.setenv(name, "of-the-login")
+    host.add_script("show", "env")
+
+    assert "of-the-login" not in host.run(["show"], check=True).stdout + host.watch(["show"], bool, 60).stdout
+
+
+def test_a_timeout_follows_the_factor_and_has_the_last_line(host, monkeypatch):
+    monkeypatch.setenv("QUORUM_KUBE_TIMEOUT_FACTOR", "2")
+    host.add_script("slow", "echo first; echo last", "exec sleep 600")
+
+    assert "slow: timed out after 4 s; its last line: last" == host.run(["slow"], timeout=2).error

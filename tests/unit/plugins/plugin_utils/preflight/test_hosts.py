@@ -138,6 +138,11 @@ def running(host, **system):
     return changed(healthy(host), ("os",), {**healthy(host)["os"], **system})
 
 
+def probed(name, own, pod=()):
+    heard = {kind: [ADDRESSES[sender] for sender in senders] for kind, senders in (("own", own), ("pod", pod))}
+    return {**healthy(name), "pod_network": {"send": {"error": ""}, "collect": {"heard": heard}}}
+
+
 def unreachable(name):
     return {"unreachable": True, "msg": "Task failed: Failed to connect to the host via ssh: Connection timed out"}
 
@@ -533,7 +538,7 @@ CASES = {
             n1={**healthy("n1"), "memory_bytes": 512 * MIB, "processors": 1},
         ),
         [
-            "error memory m1 kube_preflight_memory_mib: 1699 MiB of memory (1700 MiB or more)",
+            "error memory m1 kube_bootstrap: 1699 MiB of memory (1700 MiB or more)",
             "error processors m1 kube_bootstrap: 1 processor (2 or more on a control plane node)",
         ],
     ),
@@ -618,16 +623,58 @@ CASES = {
         [],
     ),
     "S9 sshd cannot be asked": (inventory(), with_all(n1=changed(healthy("n1"), ("sshd",), None)), []),
-    "a host that becomes a node swaps": (
+    "V3 the role turns swap off": (
         inventory(kube_bootstrap="kubeadm"),
         with_all(n1=changed(healthy("n1"), ("swap",), True)),
-        ["error swap n1 swap: on (off)"],
+        [],
     ),
-    "a host that swaps and becomes no node": (inventory(), with_all(n1=changed(healthy("n1"), ("swap",), True)), []),
-    "a host that swaps, which the inventory ignores": (
-        inventory(kube_bootstrap="kubeadm", kube_preflight_ignore=["swap"]),
-        with_all(n1=changed(healthy("n1"), ("swap",), True)),
-        ["warning swap n1 swap: on (off)"],
+    "V3 the memory cannot take what is in swap": (
+        inventory(kube_bootstrap="kubeadm", per_host={"n2": {"kube_swap": "allow"}}),
+        with_all(**{name: {**healthy(name), "swap_excess_bytes": 7 * MIB} for name in ("n1", "n2")}),
+        ["error swap n1 kube_swap: 7 MiB more in swap than the memory can take (swap that can be turned off)"],
+    ),
+    "V3 the one setting that kubeadm needs also satisfies preflight": (
+        inventory(kube_bootstrap="kubeadm", kubeadm_ignore_preflight_errors=["NumCPU", "Mem"]),
+        with_all(m1={**healthy("m1"), "processors": 1, "memory_bytes": 1024 * MIB}),
+        [],
+    ),
+    "a security group drops the port of the tunnel": (
+        inventory(kube_bootstrap="kubeadm"),
+        with_all(m1=probed("m1", ["n1", "n2"]), n1=probed("n1", ["n2"]), n2=probed("n2", ["m1", "n1"])),
+        ["error port-blocked n1 kube_vxlan_port: UDP port 4789 is blocked for m1 (that port open to all nodes)"],
+    ),
+    "a cloud drops the source addresses of pods": (
+        inventory(kube_bootstrap="kubeadm", kube_network="routed"),
+        with_all(n1=probed("n1", ["n2"]), n2=probed("n2", ["n1"], pod=["n1"])),
+        ["error port-blocked n1 kube_network: routed, but the network drops packets from pods (no source check)"],
+    ),
+    "routed needs no UDP port": (
+        inventory(kube_bootstrap="kubeadm", kube_network="routed"),
+        with_all(n1=probed("n1", []), n2=probed("n2", [])),
+        [],
+    ),
+    "routed does not cross a router": (
+        inventory(kube_bootstrap="kubeadm", kube_network="routed"),
+        with_all(n1=changed(healthy("n1"), ("interfaces", 1, "addresses"), [address(ADDRESSES["n1"], 28)])),
+        ["error network inventory kube_network: routed, but the subnet of n1 lacks m1, m2, m3 (one subnet)"],
+    ),
+    "the default never replaces the network of a running cluster": (
+        inventory(kube_bootstrap="kubeadm"),
+        with_all(n1={**healthy("n1"), "roles": {"kubeadm": {"problems": [], "pod_network": "none"}}}),
+        ["error network inventory kube_network: not set, but another pod network runs on n1 (the running network)"],
+    ),
+    "V2 a variable that kube_mirrors replaces": (
+        inventory(kubeadm_url="https://mirror.test"),
+        with_all(),
+        ["error value inventory kubeadm_url: a former variable (kube_mirrors)"],
+    ),
+    "all hosts reject root, and use their login": (
+        inventory(),
+        {
+            name: {**logging_in(name, permit_root_login="no"), "roles": {"ssh_trust": {"problems": [], "user": "ops"}}}
+            for name in ADDRESSES
+        },
+        [],
     ),
     "kubelet of 1.35 and later wants cgroup v2": (
         inventory(kube_bootstrap="kubeadm", kube_version="1.35.0"),

@@ -235,7 +235,7 @@ def test_f10_all_invalid_labels_are_reported_although_a_value_is_no_string():
 
 def test_f9_m9_a_routed_network_without_enforcement_has_a_warning_until_it_is_accepted():
     off = {"kube_network": "routed", "kube_network_policy": False}
-    assert ["false, so the routed pod network does not enforce NetworkPolicy"] == [row[3] for row in reported(off)]
+    assert ["false, so the pod network does not enforce NetworkPolicy"] == [row[3] for row in reported(off)]
     assert [] == reported({**off, "kube_preflight_ignore": ["network-policy"]})
     assert [] == reported({"kube_network": "routed"})
     assert [] == reported({"kube_network_policy": False})
@@ -249,4 +249,4 @@ def test_ipvs_is_rejected_only_if_it_would_bypass_policies(mode):
 
     assert [("network-policy", "kubeadm_proxy_mode")] == [(row[0], row[2]) for row in reported(routed)]
     assert ["kube_network_policy"] == [row[2] for row in reported({**routed, "kube_network_policy": False})]
-    assert [] == reported(mode)
+    assert [] == reported({**mode, "kube_network": "none"})

@@ -109,7 +109,7 @@ CASES = [
     ),
     (
         "container_runtime",
-        "2.0 or newer",
+        "2.1 or newer",
         {},
         {"container_runtime_version": "1.7.0"},
         container_runtime_info,

@@ -134,7 +134,7 @@ CASES = {
         hosts.swap,
         HostHealth(swap=True, swap_at_boot=("dev-zram0.swap",)),
         [
-            "m1 has swap, so its kubelet cannot restart; run swapoff --all",
+            "m1 has swap, so its kubelet cannot restart; run quorum.kube.site",
             "the next boot of m1 enables swap, so its kubelet will not start; remove dev-zram0.swap",
         ],
     ),
@@ -193,11 +193,11 @@ CASES = {
     ),
     "a starting pod": (kubernetes.system_pods, cluster(pod=PROXY._replace(not_ready_reason="new", starting=True)), []),
     "no kube-proxy": (
-        kubernetes.routed_network,
+        kubernetes.pod_network,
         cluster(pod=PROXY._replace(app="")),
         ["no kube-proxy pod runs on m1; check the DaemonSet kube-system/kube-proxy"],
     ),
-    "F9 M9 an enforced NetworkPolicy": (kubernetes.routed_network, cluster(network_policies=("shop/deny",)), []),
+    "F9 M9 an enforced NetworkPolicy": (kubernetes.pod_network, cluster(network_policies=("shop/deny",)), []),
     "F9 M9 no service for policies": (
         hosts.units,
         HostHealth(units=units(POLICY).units[:-1]),
@@ -226,9 +226,9 @@ def test_f9_m9_without_enforcement_policies_and_remaining_services_are_reported(
     off = context(cluster(network_policies=("shop/deny",))._replace(units=units(POLICY).units), network_policy=False)
 
     assert [
-        "kube_network: routed does not enforce the NetworkPolicy shop/deny, because kube_network_policy is false",
+        "the pod network does not enforce the NetworkPolicy shop/deny, because kube_network_policy is false",
         "NetworkPolicy is still enforced on m1; run quorum.kube.site",
-    ] == [*kubernetes.routed_network(off), *resilience.network_policy(off)]
+    ] == [*kubernetes.pod_network(off), *resilience.network_policy(off)]
 
 
 def test_a_skewed_clock_is_reported():

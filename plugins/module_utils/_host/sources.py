@@ -1,0 +1,85 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Test for preflight whether a host can get the archives, images and packages that it lacks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from typing import Any
+
+from .._cluster.mirrors import HEADER, HOSTS_DIR, Downloads
+from .._etcd.install import package_names
+from .._kube.api.errors import InputError, Problem
+from .downloads import check_archive, check_image, host_archive
+from .host import Host
+from .packages import PackageManager, uses_apt
+from .runtime import BUILD_VERSION, read_runtime_state, read_version
+
+
+def check_sources(host: Host, downloads: Downloads, sources: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the `problems`, each as [place, found, expected], and the missing `archives`, for release_binaries.
+
+    plugin_utils/preflight/sources.py builds `sources`.
+    """
+    archives = [entry for entry in sources.get("archives", ()) if _is_missing(host, entry)]
+    images = [image for image in sources.get("images", ()) if _must_pull(host, image)]
+
+    def archive(entry: Mapping[str, str]) -> None:
+        check_archive(host, downloads, host_archive(entry["project"], entry["version"], entry["checksum"]))
+
+    checks = [partial(archive, entry) for entry in archives]
+    checks += [partial(check_image, host, downloads, image) for image in images]
+    checks.append(partial(_check_packages, host, downloads, sources))
+    with ThreadPoolExecutor(len(checks)) as pool:
+        found = [problem for problems in pool.map(_problems, checks) for problem in problems]
+    # One problem stands for all that have the same fix and concern the same servers.
+    problems = {(each.place, each.expected, *re.findall(r"://([^/ ]+)", each.found)): each for each in found}.values()
+    releases = [{key: entry[key] for key in ("project", "version", "checksum")} for entry in archives]
+    return {"problems": list(map(list, problems)), "archives": releases}
+
+
+def _check_packages(host: Host, downloads: Downloads, sources: Mapping[str, Any]) -> None:
+    names = [name for binary, name in sources.get("packages", {}).items() if not host.which(binary)]
+    if "oci_runtime" in sources and not host.which(sources["oci_runtime"]):
+        names.append(read_runtime_state(host, sources["oci_runtime"], "urls").oci_runtime)
+    if (etcd := sources.get("etcd_packages")) and not host.which("/usr/bin/etcd"):
+        names += [f"{name}={etcd['version']}" for name in package_names(etcd["names"], uses_apt(host))]
+    try:
+        if names:
+            PackageManager(host, downloads).check(names)
+    except InputError as error:
+        problem = error.problems[0]
+        if sources["source"] != "packages" or problem.place != "packages" or "Failed to fetch" in problem.found:
+            raise
+        fix = "add the repositories of Kubernetes and containerd.io"
+        if "etcd" in problem.found:
+            fix = "distributions have an old etcd, so set kube_etcd: stacked"
+        expected = f"repositories with these versions; {fix}, or use kube_source: urls"
+        raise InputError([Problem("kube_source", problem.found, expected)]) from None
+
+
+def _is_missing(host: Host, entry: Mapping[str, Any]) -> bool:
+    """Some builds of the CNI plugins report no version."""
+    if not host.which(entry["command"][0]):
+        return True
+    version = read_version(host, *entry["command"], pattern=BUILD_VERSION)
+    return version.partition("+")[0] not in ("", "unknown", entry["version"].partition("+")[0])
+
+
+def _must_pull(host: Host, image: str) -> bool:
+    """Mirrors that the user has configured by hand are unknown, so they cannot be tested."""
+    files = (host.read(f"{HOSTS_DIR}/{name}/hosts.toml") for name in (image.partition("/")[0], "_default"))
+    is_unmanaged = any(text and not text.startswith(HEADER) for text in files)
+    return not (is_unmanaged or host.exists("/etc/kubernetes/kubelet.conf"))
+
+
+def _problems(check: Callable[[], None]) -> list[Problem]:
+    try:
+        check()
+    except InputError as error:
+        return list(error.problems)
+    return []

@@ -1,0 +1,51 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The action of the collection's modules. It passes the settings that concern all, so that no role misses one."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action.normal import ActionModule as NormalAction
+
+from ..module_utils._clients.timeouts import FACTOR
+from ..module_utils._cluster.mirrors import Downloads
+from .inventory.findings import PreflightFinding
+from .inventory.topology import LOCAL_NAMES
+from .inventory.variables import parse_variable
+from .plain import plain
+
+DOWNLOADING = (
+    *("bundle_download", "host_info", "kubeadm_upgrade", "os_updates", "packages", "registry_mirrors"),
+    "release_binaries",
+)
+"""The modules with the option `downloads`."""
+
+
+class HostAction(NormalAction):
+    """Passes `kube_timeout_factor` in the environment, and the mirrors and the proxy as an option.
+
+    The environment is part of the command line, which sudo logs, so it must not contain a password.
+    """
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        variables = task_vars or {}
+        if (factor := self._setting(variables, "kube_timeout_factor")) != 1:
+            self._task.environment = [*(self._task.environment or ()), {FACTOR: str(factor)}]
+        if self._task.resolved_action.rpartition(".")[2] in DOWNLOADING:
+            names = ("kube_mirrors", "kube_mirror_ca", "kube_http_proxy", "kube_no_proxy")
+            mirrors, ca_cert, proxy, no_proxy = (self._setting(variables, name) for name in names)
+            no_proxy = plain(variables.get("__topology", {}).get("no_proxy")) or [*LOCAL_NAMES, *no_proxy]
+            option = Downloads(mirrors, ca_cert, proxy, no_proxy if proxy.url else []).as_option()
+            self._task.args["downloads"] = {**option, **(self._task.args.get("downloads") or {})}
+        return dict(super().run(tmp, task_vars))
+
+    def _setting(self, variables: dict[str, Any], name: str) -> Any:
+        findings: list[PreflightFinding] = []
+        values = {name: plain(self._templar.template(variables[name]))} if name in variables else {}
+        value = parse_variable("", values, name, findings)
+        if findings:
+            raise AnsibleActionFail("; ".join(f"{name}: {each.found} (expected {each.expected})" for each in findings))
+        return value

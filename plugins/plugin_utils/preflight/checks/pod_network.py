@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks of whether the pod network can work between the nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from ipaddress import ip_address, ip_interface
+from typing import Any
+
+from ...inventory.findings import INVENTORY, PreflightFinding, abbreviate, merge_duplicates
+from ..context import Findings, PreflightContext
+
+USE_VXLAN = "set kube_network: vxlan"
+
+
+def other_network(context: PreflightContext) -> Findings:
+    """Report that the default would replace the pod network of a running cluster."""
+    topology = context.topology
+    if topology.settings["kube_network"] != "" or topology.network == "none":
+        return
+    for current in ("routed", "none"):
+        nodes = _results(context, "roles", "kubeadm")
+        if names := [name for name, node in nodes if node.get("pod_network") == current]:
+            kind = "another pod network" if current == "none" else "the pod network routed"
+            found, expected = f"not set, but {kind} runs on {abbreviate(names)}", "the running network"
+            fix = f"set kube_network: {current}"
+            yield PreflightFinding("network", INVENTORY, "kube_network", found, expected, fix)
+
+
+def several_subnets(context: PreflightContext) -> Findings:
+    """Report `routed` between nodes that reach each other only through a router."""
+    topology = context.topology
+    addresses = topology.primary_addresses()
+    nodes = {name: ip_address(addresses[name]) for name in topology.kubeadm_nodes if name in addresses}
+    for host, info in context.inspected_hosts(nodes) if topology.network == "routed" else ():
+        entries = (entry for interface in info["interfaces"] for entry in interface["addresses"])
+        links = [ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
+        remote = [name for name, address in nodes.items() if not any(address in link.network for link in links)]
+        if remote and any(link.ip == nodes[host.name] for link in links):
+            found = f"routed, but the subnet of {host.name} lacks {abbreviate(remote)}"
+            yield PreflightFinding("network", INVENTORY, "kube_network", found, "one subnet", USE_VXLAN)
+            return
+
+
+def blocked(context: PreflightContext) -> Findings:
+    """Report the probes that have not arrived."""
+    topology, findings = context.topology, []
+    port, addresses = topology.settings["kube_vxlan_port"], topology.primary_addresses()
+    senders = [name for name, result in _results(context, "pod_network", "send") if result.get("error") == ""]
+    for name, result in _results(context, "pod_network", "listen"):
+        if result.get("error") and topology.network == "vxlan":
+            found, fix = f"UDP port {port}: {result['error']}", "stop what uses it, or change kube_vxlan_port"
+            findings.append(PreflightFinding("port-taken", name, "kube_vxlan_port", found, "a free port", fix))
+    for name, result in _results(context, "pod_network", "collect"):
+        heard = {kind: set(found) for kind, found in (result.get("heard") or {}).items()}
+        # Another check reports hosts that have no connection at all.
+        others = [
+            other
+            for other in (senders if heard else ())
+            if other != name and addresses[name] not in context.host_info[other].get("disconnected", ())
+        ]
+        if topology.network == "vxlan":
+            if lost := [other for other in others if addresses[other] not in heard["own"]]:
+                found, expected = f"UDP port {port} is blocked for {abbreviate(lost)}", "that port open to all nodes"
+                fix = "open it in the security group and the firewalls, or change kube_vxlan_port"
+                findings.append(PreflightFinding("port-blocked", name, "kube_vxlan_port", found, expected, fix))
+        elif any(addresses[other] in heard["own"] - heard["pod"] for other in others):
+            found, expected = "routed, but the network drops packets from pods", "no source check"
+            findings.append(PreflightFinding("port-blocked", name, "kube_network", found, expected, USE_VXLAN))
+    yield from merge_duplicates(findings, len(topology.hosts))
+
+
+def _results(context: PreflightContext, key: str, part: str) -> Iterator[tuple[str, Any]]:
+    return ((host.name, info[key][part]) for host, info in context.inspected_hosts() if part in info.get(key, ()))

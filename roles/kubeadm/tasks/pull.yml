@@ -1,0 +1,20 @@
+---
+# kubeadm would pull them too, but silently and within its timeout.
+- name: Get the images that the node lacks
+  quorum.kube.kubeadm_images:
+    version: "{{ kubeadm_version }}"
+    source: "{{ kubeadm_source }}"
+    control_plane: "{{ __kubeadm_is_control_plane }}"
+    cluster_configuration: >-
+      {{ __kubeadm_settings | quorum.kube.kubeadm_config('init') | selectattr('kind', 'eq', 'ClusterConfiguration')
+         | first }}
+  register: __kubeadm_images
+
+- name: Download the images
+  quorum.kube.kubeadm_images:
+    version: "{{ kubeadm_version }}"
+    pull: "{{ item }}"
+  loop: "{{ __kubeadm_images.missing }}"
+  loop_control:
+    break_when: __kubeadm_pulled is failed
+  register: __kubeadm_pulled
