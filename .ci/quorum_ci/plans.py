@@ -24,7 +24,7 @@ CHAOS = {"QUORUM_KILLS": "1", "QUORUM_SEED": "1370"}
 SCENARIO_GROUPS = (
     ("cluster",),
     ("operate",),
-    ("cluster_external",),
+    ("cloud",),
     ("site", "chaos"),
     ("etcd_upgrade",),
     ("external_lb",),

@@ -19,8 +19,8 @@ jobs:
       matrix:
         scenario:
           - chaos
+          - cloud
           - cluster
-          - cluster_external
           - etcd
           - etcd_restore
           - etcd_upgrade

@@ -1,5 +1,5 @@
 ---
-# Creates a cluster with keepalived and an external etcd, then injects faults. cluster_external tests the reset.
+# Creates a cluster with keepalived and an external etcd, then injects faults. The scenario cloud tests the reset.
 ansible:
   executor:
     args:

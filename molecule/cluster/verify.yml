@@ -77,6 +77,7 @@
       ansible.builtin.uri:
         url: http://{{ ansible_host }}:30080/
         return_content: true
+        use_proxy: false
       register: response
       until: response.content is search('^web-')
       retries: 120
@@ -95,7 +96,7 @@
           test ! -e /run/lock/quorum.kube-kubeadm
           runuser -u daemon -- flock /run/quorum.kube/kubeadm.lock true && exit 1
           test ! -e /etc/kubernetes/super-admin.conf
-          test {{ kube_source }} != packages || test "$(apt-mark showhold containerd.io)" = containerd.io
+          test {{ kube_source | default('urls') }} != packages || test "$(apt-mark showhold containerd.io)" = containerd.io
       register: checks
       changed_when: false
       failed_when: checks.rc != 0 or 'super-admin' not in lookup('ansible.builtin.file', kubeadm_super_admin_kubeconfig)

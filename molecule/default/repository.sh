@@ -2,6 +2,7 @@
 # Builds an apt repository in /srv/packages from the lab's binaries, with the names, relations, files and services of the real ones:
 # repository.sh etcd VERSION, or repository.sh cluster KUBERNETES CONTAINERD PLUGINS
 set -euo pipefail
+umask 022
 source=/opt/lab/programs
 
 # binaries PACKAGE DIRECTORY FILE…

@@ -13,17 +13,17 @@
       ansible.builtin.shell:
         cmd: |
           set -e -o pipefail
-          mkdir -p /srv/etcd/v3.6.14 /srv/etcd/cut /run/pack
+          mkdir -p /srv/etcd/{whole,cut}/{{ path }} /run/pack
           ln -sfn /opt/lab/programs/etcd-v3.6.14 /run/pack/{{ release }}
-          tar -C /run/pack -h -c {{ release }} | gzip -1 > /srv/etcd/v3.6.14/{{ release }}.tar.gz
-          cd /srv/etcd/v3.6.14
-          sha256sum {{ release }}.tar.gz > SHA256SUMS
-          cp SHA256SUMS ../cut/
-          head -c 1000000 {{ release }}.tar.gz > ../cut/{{ release }}.tar.gz
+          cd /srv/etcd/whole/{{ path }}
+          tar -C /run/pack -h -c {{ release }} | gzip -1 > {{ release }}.tar.gz
+          sha256sum {{ release }}.tar.gz | tee SHA256SUMS > /srv/etcd/cut/{{ path }}/SHA256SUMS
+          head -c 1000000 {{ release }}.tar.gz > /srv/etcd/cut/{{ path }}/{{ release }}.tar.gz
           systemd-run --quiet --unit=releases --working-directory=/srv/etcd python3 -m http.server 8080
         executable: /bin/bash
       changed_when: true
       vars:
+        path: etcd-io/etcd/releases/download/v3.6.14
         release: etcd-v3.6.14-linux-amd64
 
 - name: Invalid archives
@@ -42,7 +42,7 @@
       run_once: true
       register: rejected
       changed_when: false
-      failed_when: rejected.rc == 0 or (rejected.stdout ~ rejected.stderr) is not search('The checksum for .* did not match')
+      failed_when: rejected.rc == 0 or (rejected.stdout ~ rejected.stderr) is not search('bytes have the checksum')
       loop: ["--extra-vars=etcd_archive_checksum=", "--extra-vars=etcd_release_directory=cut"]
       vars:
         directory: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule"

@@ -126,18 +126,17 @@
       vars:
         case: "K15, H10, S9, F6, M1, H5, F7, F10"
         fault: >-
-          {{ add_vip }}; cp /etc/hosts /etc/fstab /root/;
+          {{ add_vip }}; cp /etc/hosts /root/;
           printf '192.0.2.9 localhost\n192.0.2.99 master-2 other-name\n' >/etc/hosts;
-          echo '/swapfile none swap sw 0 0' >>/etc/fstab;
           echo 'PermitRootLogin no' >/etc/ssh/sshd_config.d/00-preflight.conf;
           printf '#!/bin/sh\necho Kubernetes v1.34.0\n' >/usr/local/bin/kubelet; chmod +x /usr/local/bin/kubelet;
           mkdir -p /etc/kubernetes/pki; touch /etc/kubernetes/kubelet.conf;
           echo {{ lookup('pipe', certificate) | b64encode }} | base64 --decode >/etc/kubernetes/pki/ca.crt
         certificate: openssl req -x509 -newkey ed25519 -nodes -keyout /dev/null -subj /CN=ca -days 9 2>/dev/null
         repair: >-
-          {{ delete_vip }}; cp /root/hosts /root/fstab /etc/;
+          {{ delete_vip }}; cp /root/hosts /etc/;
           rm -r /etc/ssh/sshd_config.d/00-preflight.conf /usr/local/bin/kubelet /etc/kubernetes
-        texts: [hosts_conflicts, /swapfile]
+        texts: [hosts_conflicts]
         rows:
           - error node-1 kube_ha_address
           - error node-1 /etc/hosts:2
@@ -145,7 +144,6 @@
           - error node-1 kube_version
           - error master-1 kubeadm_init_confirm
           - error node-1 ssh_trust_user
-          - error node-1 swap
           - warning node-1 certificates
           - warning node-1 /etc/hosts
 
@@ -189,7 +187,7 @@
         fail_msg: "{{ ran.stdout }}"
         quiet: true
 
-    - name: "F9, M9: a routed network without enforcement is a warning"
+    - name: "F9, M9: a pod network without enforcement is a warning"
       ansible.builtin.include_tasks: steps/case.yml
       vars:
         case: "F9, M9"

@@ -2,6 +2,15 @@
 - name: Stage the binaries and images
   ansible.builtin.import_playbook: ../default/programs.yml
 
+- name: Harden the hosts
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: "G4: disable root logins, set umask 077 and noexec, empty apt's lists and hold its lock"
+      ansible.builtin.command:
+        argv: ["{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab", harden]
+      changed_when: true
+
 - name: Run modules as on real hosts
   hosts: all
   gather_facts: false

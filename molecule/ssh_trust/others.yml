@@ -96,7 +96,7 @@
     - name: "S9: run as a user with a sudo password"
       ansible.builtin.include_tasks: ../hosts/steps/run.yml
       vars:
-        arguments: []
+        arguments: [-e, ssh_trust_user=root]
         expected_codes: [2]
 
     - name: "S9: verify that only this host fails, naming the setting"

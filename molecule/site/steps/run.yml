@@ -7,7 +7,7 @@
     ANSIBLE_FORCE_COLOR: "0"
     ANSIBLE_NOCOLOR: "1"
     ANSIBLE_DISPLAY_FAILED_STDERR: "0"
-    QUORUM_LAB_USER: "{{ user | default('root') }}"
+    QUORUM_LAB_USER: "{{ user | default(lookup('env', 'QUORUM_LAB_USER')) }}"
   vars:
     inventories: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | list }}"
   register: ran

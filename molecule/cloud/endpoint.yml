@@ -7,9 +7,7 @@
     vip: "{{ hostvars['node-1'].ansible_host | regex_replace('[0-9]+$', '100') }}"
     old_server: api.k8s.example.com:6443
     new_server: new.k8s.example.com:8443
-    current:
-      - --extra-vars=@{{ playbook_dir }}/../cluster/variables.json
-      - --extra-vars=@{{ playbook_dir }}/variables.json
+    current: ["--extra-vars=@{{ playbook_dir }}/../cluster/variables.json"]
     changed:
       - --inventory={{ playbook_dir }}/steps/load_balancers.yml
       - --extra-vars=kube_ha_mode=keepalived kube_ha_address={{ vip }} kube_ha_name=new.k8s.example.com

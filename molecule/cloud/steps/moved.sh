@@ -5,7 +5,7 @@ old=$1 new=$2 vip=$3
 
 test -z "$(grep -lF "${old%:*}" /etc/hosts /etc/kubernetes/*.conf)"
 test -z "$(ss -Hltn src 127.0.64.43)"
-# The pod of the network has been running since before the change.
+# The pods in the network of the host have a copy of its file.
 copies=$(grep -l 'host network' /var/lib/kubelet/pods/*/etc-hosts)
 test -z "$(xargs grep -LxF "$vip ${new%:*}" <<<"$copies")"
 
