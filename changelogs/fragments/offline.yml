@@ -2,4 +2,3 @@
 minor_changes:
   - bundle - the new playbook downloads the binaries, images and packages of a cluster into ``kube_source_dir``.
     With ``kube_source=local``, the new role ``offline_bundle`` brings them to the hosts.
-  - container_runtime - ``container_runtime_registry_mirrors`` configures registry mirrors with their CA and login.
