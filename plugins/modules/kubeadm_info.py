@@ -65,6 +65,7 @@ manifests: {type: list, elements: dict, returned: success, description: Static p
 readable_files: {type: list, elements: str, returned: success, description: Files that need the mode 0600.}
 python: {type: str, returned: success, description: Python interpreter for services., sample: /usr/bin/python3}
 kernel: {type: str, returned: success, description: Kernel version., sample: 6.1.0-18-amd64}
+debian: {type: bool, returned: success, description: Whether the OS belongs to the Debian family.}
 swap_changes: {type: list, elements: str, returned: success, description: States of M(quorum.kube.swap) that differ.}
 nftables: {type: bool, returned: success, description: Whether C(nft) is installed.}
 problems: {type: list, elements: str, returned: success, description: Why the host must not get O(version).}
@@ -147,6 +148,7 @@ def work(host: Host, params: Params) -> Result:
         **node_files(host, params["kubelet_configuration"]),
         "python": host.which("/usr/bin/python3") or sys.executable,
         "kernel": os.uname().release,
+        "debian": host.exists("/etc/debian_version"),
         "swap_changes": swap.possible_changes(host),
         "nftables": host.which("/usr/sbin/nft") is not None,
         "problems": [f"{problem}; {FIX}" for problem in problems],
