@@ -12,10 +12,6 @@
     __node: "{{ (__topology.control_plane + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
     __member: "{{ (__topology.etcd + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
     __versions: "{{ (__topology.upgrade_via + [__topology.version]) | unique }}"
-    # The controller is often in another network than the hosts.
-    kube_http_proxy: >-
-      {{ lookup('ansible.builtin.env', 'https_proxy') or lookup('ansible.builtin.env', 'HTTPS_PROXY')
-         or hostvars[inventory_hostname].kube_http_proxy | default('') }}
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml

@@ -18,6 +18,7 @@
     - name: Get the state of the host
       quorum.kube.host_info:
         roles: "{{ __preflight_options[inventory_hostname].roles }}"
+        login_user: "{{ ansible_user | default(omit) }}"
         sources: "{{ __preflight_options[inventory_hostname].sources }}"
         downloads: "{{ __preflight_options[inventory_hostname].downloads }}"
         neighbors: "{{ __preflight_options[inventory_hostname].neighbors }}"

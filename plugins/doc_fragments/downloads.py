@@ -22,8 +22,7 @@ options:
         default: []
         suboptions:
           url: {type: str, required: true, description: URL without a login.}
-          username: {type: str, default: "", description: User name of the login.}
-          password: {type: str, default: "", description: Password of the login.}
+          login: {type: str, default: "", description: "C(USER:PASSWORD) in Base64."}
           upstream: {type: str, default: "", description: Host that a mirror replaces.}
       ca_cert: {type: str, default: "", description: PEM certificates to trust in addition to those of the host.}
       proxy:
@@ -31,8 +30,7 @@ options:
         type: dict
         suboptions:
           url: {type: str, required: true, description: URL without a login.}
-          username: {type: str, default: "", description: User name of the login.}
-          password: {type: str, default: "", description: Password of the login.}
+          login: {type: str, default: "", description: "C(USER:PASSWORD) in Base64."}
           upstream: {type: str, default: "", description: Host that a mirror replaces.}
       no_proxy: {type: list, elements: str, default: [], description: "Names, domains and subnets to reach directly."}
 """

@@ -21,6 +21,7 @@ extends_documentation_fragment:
   - quorum.kube.downloads
 options:
   roles: {type: dict, default: {}, description: "Internal: the variables of the roles whose rules to apply."}
+  login_user: {type: str, default: root, description: "Internal: the user as whom Ansible logs in."}
   sources: {type: dict, default: {}, description: "Internal: the archives, images and packages that the host needs."}
   neighbors:
     description: IP addresses to look up with ARP or Neighbor Discovery. Addresses in other subnets are skipped.
@@ -250,6 +251,7 @@ TARGET = {"address": {"type": "str", "required": True}, "port": {"type": "int", 
 
 ARGUMENT_SPEC = {
     "roles": {"type": "dict", "default": {}},
+    "login_user": {"type": "str", "default": "root"},
     "sources": {"type": "dict", "default": {}},
     "neighbors": {"type": "list", "elements": "str", "default": []},
     "vrrp_seconds": {"type": "float", "default": 0},
@@ -304,7 +306,9 @@ def work(host: Host, params: Params) -> Result:
         "connections": network_probe.probe_ports(params["connect"], connect_seconds),
         "certificates": [certificate._asdict() for certificate in certificates(host)],
         "keepalived_stands_by": keepalived_stands_by(host),
-        "roles": {role: check_role(host, role, values) for role, values in params["roles"].items()},
+        "roles": {
+            role: check_role(host, role, values, params["login_user"]) for role, values in params["roles"].items()
+        },
     }
     ssh_ports = result["sshd"]["ports"] if result["sshd"] else [22]
     result["disconnected"] = network_probe.disconnected(result["connections"], ssh_ports, connect_seconds)

@@ -35,7 +35,6 @@ RETURN = r"""
 missing: {type: list, elements: str, returned: without O(pull), description: Images that the node needs and lacks.}
 """
 
-from ..module_utils._host.downloads import pull_image
 from ..module_utils._host.host import Host
 from ..module_utils._host.upgrade.release import Release
 from ..module_utils._module import Params, Result, run
@@ -51,11 +50,11 @@ ARGUMENT_SPEC = {
 
 def work(host: Host, params: Params) -> Result:
     release = Release(host, params["version"], params["source"] == "packages")
+    config = release.configuration({"kind": "ClusterConfiguration", **params["cluster_configuration"]})
     if params["pull"]:
         if not host.check_mode:
-            pull_image(host, params["pull"])
+            release.pull(config, params["pull"])
         return {"changed": True}
-    config = release.configuration({"kind": "ClusterConfiguration", **params["cluster_configuration"]})
     return {"missing": release.missing_images(config, is_worker=not params["control_plane"])}
 
 

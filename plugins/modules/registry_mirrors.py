@@ -13,6 +13,7 @@ description:
   - Changes nothing if an unmanaged C(hosts.toml) is in the way. containerd reads the files at each pull.
 options:
   marker: {type: path, required: true, description: File that exists as long as the host has managed mirrors.}
+  state: {type: str, choices: [present, absent], default: present, description: V(absent) removes all managed files.}
 extends_documentation_fragment:
   - quorum.kube.attributes
   - quorum.kube.attributes.state_module
@@ -47,11 +48,15 @@ from ..module_utils._host.host import Host
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
 
-ARGUMENT_SPEC = {"marker": {"type": "path", "required": True}, "downloads": DOWNLOADS_OPTION}
+ARGUMENT_SPEC = {
+    "marker": {"type": "path", "required": True},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "downloads": DOWNLOADS_OPTION,
+}
 
 
 def work(host: Host, params: Params) -> Result:
-    files = containerd_files(Downloads.from_option(params["downloads"]))
+    files = containerd_files(Downloads.from_option(params["downloads"])) if params["state"] == "present" else {}
     existing = host.glob(f"{HOSTS_DIR}/*/hosts.toml")
     managed = [path for path in existing if host.read(path).startswith(HEADER)]
     if conflicts := [path for path in existing if path in files and path not in managed]:

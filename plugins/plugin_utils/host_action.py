@@ -5,13 +5,17 @@
 
 from __future__ import annotations
 
+import re
+from contextlib import suppress
 from typing import Any
+from urllib.request import getproxies_environment
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action.normal import ActionModule as NormalAction
 
 from ..module_utils._clients.timeouts import FACTOR
-from ..module_utils._cluster.mirrors import Downloads
+from ..module_utils._cluster.mirrors import Downloads, parse_proxy
+from ..module_utils._kube.api.errors import InputError
 from .inventory.findings import PreflightFinding
 from .inventory.topology import LOCAL_NAMES
 from .inventory.variables import parse_variable
@@ -34,13 +38,24 @@ class HostAction(NormalAction):
         variables = task_vars or {}
         if (factor := self._setting(variables, "kube_timeout_factor")) != 1:
             self._task.environment = [*(self._task.environment or ()), {FACTOR: str(factor)}]
-        if self._task.resolved_action.rpartition(".")[2] in DOWNLOADING:
-            names = ("kube_mirrors", "kube_mirror_ca", "kube_http_proxy", "kube_no_proxy")
-            mirrors, ca_cert, proxy, no_proxy = (self._setting(variables, name) for name in names)
-            no_proxy = plain(variables.get("__topology", {}).get("no_proxy")) or [*LOCAL_NAMES, *no_proxy]
-            option = Downloads(mirrors, ca_cert, proxy, no_proxy if proxy.url else []).as_option()
-            self._task.args["downloads"] = {**option, **(self._task.args.get("downloads") or {})}
+        args = self._task.args
+        # An uninstall must work with an inventory that preflight rejects.
+        is_removal = args.get("state") == "absent"
+        if self._task.resolved_action.rpartition(".")[2] in DOWNLOADING and not is_removal:
+            args["downloads"] = {**self._downloads(variables).as_option(), **(args.get("downloads") or {})}
         return dict(super().run(tmp, task_vars))
+
+    def _downloads(self, variables: dict[str, Any]) -> Downloads:
+        names = ("kube_mirrors", "kube_mirror_ca", "kube_http_proxy", "kube_no_proxy")
+        mirrors, ca_cert, proxy, no_proxy = (self._setting(variables, name) for name in names)
+        no_proxy = plain(variables.get("__topology", {}).get("no_proxy")) or [*LOCAL_NAMES, *no_proxy]
+        # The controller, which downloads a bundle, is often in another network than the hosts.
+        own = getproxies_environment() if self._task.delegate_to == "localhost" else {}
+        if url := own.get("https"):
+            with suppress(InputError):
+                proxy = parse_proxy(url if "://" in url else f"http://{url}")
+                no_proxy = [*LOCAL_NAMES, *filter(None, re.split("[, ]", own.get("no", "")))]
+        return Downloads(mirrors, ca_cert, proxy, no_proxy if proxy.url else [])
 
     def _setting(self, variables: dict[str, Any], name: str) -> Any:
         findings: list[PreflightFinding] = []

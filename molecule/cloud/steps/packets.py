@@ -2,11 +2,15 @@
 
 packets.py send TEXT MAC POD TARGET:PORT…
 packets.py receive                           ends at the text "node", or after two minutes
+packets.py steal NODE                        sends from the tunnel's port to all ephemeral ones; fails at a reply
 """
 
+import pathlib
+import select
 import socket
 import struct
 import sys
+import time
 
 PORT, VNI = 9999, 117
 
@@ -36,4 +40,16 @@ def receive():
             text = receiver.recv(100).decode()
 
 
-{"send": send, "receive": receive}[sys.argv[1]](*sys.argv[2:])
+def steal(node):
+    flag, end = pathlib.Path("/run/stealing"), time.monotonic() + 120
+    with socket.socket(type=socket.SOCK_DGRAM) as thief:
+        thief.bind(("", 4789))
+        for port in range(32768, 61000):
+            thief.sendto(b"", (node, port))
+        flag.touch()
+        while flag.exists() and time.monotonic() < end:
+            if select.select([thief], [], [], 0.2)[0]:
+                sys.exit("a pod has received a packet of the tunnel")
+
+
+{"send": send, "steal": steal, "receive": receive}[sys.argv[1]](*sys.argv[2:])

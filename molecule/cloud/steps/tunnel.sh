@@ -47,6 +47,13 @@ send stranger "$lab" engine -- exec "$QUORUM_LAB_NAME-router"
 on node-2 python3 -c "$packets" send node "$mac" "$server" "$node_1:4789"
 test "$(sort -u <&3 | xargs)" = node
 
+# A pod must not get the tunnel's packets as replies to its own.
+in_pod node-1 python3 -c "$packets" steal "$node_2" &
+until on node-1 test -e /run/stealing; do sleep 0.2; kill -0 $!; done
+reaches "$server:8080"
+on node-1 rm /run/stealing
+wait $!
+
 for damage in 'ip link delete quorum-vxlan' 'ip neighbor flush dev quorum-vxlan nud permanent' "bridge fdb delete $mac dev quorum-vxlan"; do
     on node-2 sh -c "$damage"
     retry reaches "$server:8080"
@@ -55,8 +62,11 @@ done
 on node-2 sh -ec 'cd /etc/systemd/network
     printf "[Match]\nName=eth0\n[Link]\nUnmanaged=yes\n" >10-eth0.network
     printf "[Match]\nName=*\n[Network]\nDHCP=no\n" >zz-default.network
+    mkdir -p /run/systemd/system/systemd-networkd.service.d  # With a read-only /sys, it does not wait for udev.
+    printf "[Service]\nReadOnlyPaths=/sys\n" >/run/systemd/system/systemd-networkd.service.d/lab.conf
+    systemctl daemon-reload
     systemctl restart systemd-networkd
-    until ! networkctl list | grep -qE "pending|initialized"; do sleep 0.2; done
+    timeout 60 sh -c "while networkctl list | grep -qE \"pending|initialized\"; do sleep 0.2; done"
     test -n "$(bridge link)"'
 reaches "$server:8080"
 on node-2 sh -c 'systemctl stop systemd-networkd.socket systemd-networkd; rm /etc/systemd/network/10-eth0.network /etc/systemd/network/zz-default.network'

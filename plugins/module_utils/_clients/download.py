@@ -52,11 +52,12 @@ class DownloadError(Exception):
 
 
 class Downloader:
-    """Sends GET requests with the user's settings. No further round begins after `patience` seconds."""
+    """Sends GET requests with the user's settings. After two rounds, none begins after `patience` seconds."""
 
     def __init__(self, downloads: Downloads, clock: Any, patience: float = 1800) -> None:
         self.downloads, self._clock, self._patience = downloads, clock, patience
         self._context = ssl.create_default_context()
+        self._context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Python 3.13 rejects CAs that containerd accepts.
         if downloads.ca_cert:
             self._context.load_verify_locations(cadata=downloads.ca_cert)
 
@@ -64,10 +65,10 @@ class Downloader:
         """Return the first result of `attempt`, which raises SourceError. Raise DownloadError if there is none."""
         errors: dict[str, SourceError] = {}
         deadline = self._clock.monotonic() + scaled(self._patience)
-        for pause in (0, *PAUSES):
+        for number, pause in enumerate((0, *PAUSES)):
             untried = [source for source in sources if source.url not in errors]
             remaining = untried or [source for source in sources if errors[source.url].kind == UNREACHABLE]
-            if not remaining or self._clock.monotonic() + scaled(pause) > deadline:
+            if not remaining or (number > 1 and self._clock.monotonic() + scaled(pause) > deadline):
                 break
             self._clock.sleep(scaled(pause))
             for source in remaining:
@@ -84,7 +85,7 @@ class Downloader:
         for _redirect in range(_MAX_REDIRECTS):
             headers = {"Accept": accept, "User-Agent": "quorum.kube"}
             if source.username and url[:2] == first[:2]:
-                headers["Authorization"] = source.credentials
+                headers["Authorization"] = f"Basic {source.login}"
             with self._request(url, headers) as response:
                 if response.status == 200:
                     yield response
@@ -99,7 +100,7 @@ class Downloader:
     @contextmanager
     def _request(self, url: SplitResult, headers: Mapping[str, str]) -> Iterator[HTTPResponse]:
         proxy = self._proxy(url)
-        login = {"Proxy-Authorization": proxy.credentials} if proxy and proxy.username else {}
+        login = {"Proxy-Authorization": f"Basic {proxy.login}"} if proxy and proxy.username else {}
         target = (url.path or "/") + (f"?{url.query}" if url.query else "")
         if proxy and url.scheme == "http":
             target, headers = url.geturl(), {**headers, **login}

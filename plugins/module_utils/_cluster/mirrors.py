@@ -33,8 +33,7 @@ HEADER = "# Managed by quorum.kube: "
 CA_PREFIX = "quorum-kube-"
 _SERVER_OPTIONS = {
     "url": {"type": "str", "required": True},
-    "username": {"type": "str", "default": ""},
-    "password": {"type": "str", "default": "", "no_log": True},
+    "login": {"type": "str", "default": "", "no_log": True},
     "upstream": {"type": "str", "default": ""},
 }
 DOWNLOADS_OPTION = {
@@ -63,10 +62,19 @@ class Server(NamedTuple):
     password: str = ""
     upstream: str = ""
 
+    @classmethod
+    def from_option(cls, option: Mapping[str, str]) -> Server:
+        username, dummy, password = base64.b64decode(option["login"]).decode().partition(":")
+        return cls(option["url"], username, password, option["upstream"])
+
+    def as_option(self) -> dict[str, str]:
+        """Ansible masks a secret wherever a result has it, so a bare password such as `kube` would break them."""
+        return {"url": self.url, "login": self.login, "upstream": self.upstream}
+
     @property
-    def credentials(self) -> str:
-        """The value of the header Authorization or Proxy-Authorization (RFC 7617)."""
-        return "Basic " + base64.b64encode(f"{self.username}:{self.password}".encode()).decode()
+    def login(self) -> str:
+        """The user name and the password for Basic authentication (RFC 7617), or ""."""
+        return base64.b64encode(f"{self.username}:{self.password}".encode()).decode() if self.username else ""
 
     @property
     def url_with_login(self) -> str:
@@ -88,14 +96,14 @@ class Downloads(NamedTuple):
         """Return the value of the module option `downloads`."""
         if not option:
             return cls()
-        mirrors = [Server(**mirror) for mirror in option["mirrors"]]
-        proxy = Server(**option["proxy"]) if option["proxy"] else Server("")
+        mirrors = [Server.from_option(mirror) for mirror in option["mirrors"]]
+        proxy = Server.from_option(option["proxy"]) if option["proxy"] else Server("")
         return cls(mirrors, option["ca_cert"], proxy, option["no_proxy"])
 
     def as_option(self) -> dict[str, Any]:
-        """Return the module option `downloads`, in which passwords have keys of their own, so that no log has them."""
-        mirrors = [mirror._asdict() for mirror in self.mirrors]
-        return {**self._asdict(), "mirrors": mirrors, "proxy": self.proxy._asdict(), "no_proxy": list(self.no_proxy)}
+        """Return the module option `downloads`, in which logins have keys of their own, so that no log has them."""
+        mirrors = [mirror.as_option() for mirror in self.mirrors]
+        return {**self._asdict(), "mirrors": mirrors, "proxy": self.proxy.as_option(), "no_proxy": list(self.no_proxy)}
 
     def file_sources(self, url: str) -> list[Server]:
         """Return where to get a file: from each mirror of its host, or without mirrors from the host itself."""
@@ -113,9 +121,10 @@ class Downloads(NamedTuple):
         """Return the URLs of an image's manifest, in the order in which containerd tries them."""
         registry, dummy, rest = image.partition("/")
         repository, dummy, tag = rest.rpartition(":")
-        upstream = Server(f"https://{'registry-1.docker.io' if registry == 'docker.io' else registry}/v2")
-        roots = [*self.registry_mirrors(registry), upstream]
-        return [root._replace(url=f"{root.url}/{repository}/manifests/{tag}") for root in roots]
+        upstream = f"https://{'registry-1.docker.io' if registry == 'docker.io' else registry}/v2"
+        path = f"/{repository}/manifests/{tag}"
+        mirrors = (root._replace(url=f"{root.url}{path}?ns={registry}") for root in self.registry_mirrors(registry))
+        return [*mirrors, Server(upstream + path)]
 
     def uses_proxy(self, hostname: str) -> bool:
         """Return whether to reach a host through the proxy. `no_proxy` has names, domains, addresses and subnets."""
@@ -219,8 +228,10 @@ def containerd_files(downloads: Downloads) -> dict[str, MirrorFile]:
     # The name follows the content, so a new CA takes effect together with its hosts.toml.
     ca_name = ca_cert and f"{CA_PREFIX}{hashlib.sha256(ca_cert.encode()).hexdigest()[:16]}.pem"
     files = {}
-    for registry in dict.fromkeys(mirror.upstream for mirror in downloads.mirrors if mirror.upstream not in FILE_HOSTS):
-        lines = [f"{HEADER}kube_mirrors"]
+    registries = [mirror.upstream for mirror in downloads.mirrors if mirror.upstream not in FILE_HOSTS]
+    # The CA also applies to the registries themselves, because a proxy that inspects TLS replaces their certificates.
+    for registry in dict.fromkeys(registries + [_OTHER_REGISTRIES] * bool(ca_cert)):
+        lines = [f"{HEADER}kube_mirrors", *[f'ca = "{ca_name}"'] * bool(ca_cert)]
         for mirror in downloads.mirrors:
             lines += _host_table(mirror, ca_name) if mirror.upstream == registry else ()
         if ca_cert:
@@ -236,4 +247,4 @@ def _host_table(mirror: Server, ca_name: str) -> Iterator[str]:
     if ca_name:
         yield f'ca = "{ca_name}"'
     if mirror.username:
-        yield from (f'[host."{mirror.url}".header]', f'Authorization = "{mirror.credentials}"')
+        yield from (f'[host."{mirror.url}".header]', f'Authorization = "Basic {mirror.login}"')

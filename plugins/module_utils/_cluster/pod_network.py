@@ -249,6 +249,8 @@ class PodNetwork(NamedTuple):
             "prerouting": [
                 *("filter", "raw"),
                 f'iifname "{BRIDGE}" meta l4proto {vrrp.PROTOCOL} {ip} daddr != {pods} drop',
+                # Otherwise, a pod that sends from this port would get the tunnel's packets as its replies.
+                *[f"udp dport {self.vxlan_port} {ip} daddr {self.local.address} notrack"] * bool(self.vxlan_port),
             ],
             "postrouting": [
                 *("nat", "srcnat"),

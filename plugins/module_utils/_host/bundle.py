@@ -80,7 +80,7 @@ def _mirror_arguments(host: Host, downloads: Downloads, mirror: Server, name: st
         Path(directory, "ca.crt").write_text(downloads.ca_cert, encoding="ascii")
         arguments.append(f"--src-cert-dir={directory}")
     if mirror.username:
-        logins = {"auths": {url.netloc: {"auth": mirror.credentials.removeprefix("Basic ")}}}
+        logins = {"auths": {url.netloc: {"auth": mirror.login}}}
         Path(directory, "auth.json").write_text(json.dumps(logins), encoding="ascii")
         arguments.append(f"--src-authfile={directory}/auth.json")
     return [*arguments, f"docker://{url.netloc}{url.path.replace('/v2', '', 1)}/{name}"]

@@ -22,7 +22,7 @@ from .host import Host
 
 CACHE_DIR = "/var/cache/quorum.kube"
 PULL_SECONDS = 1800
-_CHECK_SECONDS = 25  # enough for a second round after a mirror that drops all packets
+_CHECK_SECONDS = 20
 _MANIFESTS = ", ".join(
     f"application/vnd.{name}+json"
     for name in (

@@ -14,7 +14,7 @@ from contextlib import suppress
 from typing import Optional
 
 from .._clients.https import HttpClient, tls_context
-from .._clients.timeouts import scaled_flags
+from .._clients.timeouts import scaled, scaled_flags
 from .._cluster import api_requests
 from .._cluster.api_health import cluster_health
 from .._cluster.expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, KUBELET_SIGNED, parse_certificate
@@ -186,6 +186,7 @@ def _denied(host: Host, objects: Iterable[api_requests.Object]) -> tuple[str, ..
 
 def _admission_error(host: Host) -> str:
     # The server gives up before kubectl does, and so can name a webhook that hangs.
-    create = ("create", "--request-timeout=0", "--raw=/api/v1/namespaces/default/pods?dryRun=All&timeout=15s")
+    query = f"dryRun=All&timeout={scaled(15):.0f}s"
+    create = ("create", "--request-timeout=0", f"--raw=/api/v1/namespaces/default/pods?{query}")
     result = kubectl(host, ADMIN_CONF, *create, "--filename=-", stdin=json.dumps(api_requests.DRY_RUN_POD))
     return api_requests.admission_failure(result.error)

@@ -137,18 +137,23 @@ class PackageManager:
         host, errors, names = self.host, "", self._native(names)
         if not self.is_apt:
             errors = "\n".join(self.run("list", "--disableexcludes=all", name).error for name in names).strip()
-        elif self.run("--simulate", "install", *names).rc:
+        elif self.run("--simulate", "install", *names).rc or self._download_error(names[0]):
             lists = host.path(f"{host.tmpdir()}/lists")
             os.makedirs(f"{lists}/partial", exist_ok=True)
             private = [f"-oDir::State::Lists={lists}", "-oDir::Cache::pkgcache=", "-oDir::Cache::srcpkgcache="]
             # Its helpers would have no access to the directory, and its hooks would change the host.
             private += ["-oAPT::Sandbox::User=root", f"--config-file={self._without_hooks()}"]
-            timeout = f"-oAcquire::http::Timeout={scaled(15):.0f}"
-            refresh_error = self.run(*private, "-oAcquire::Retries=1", timeout, "update").stderr
+            refresh_error = self.run(*private, *_impatient(), "update").stderr
             error = self.run(*private, "--simulate", "install", *names).error
+            error = error or self._download_error(names[0], *private)
             errors = error and f"{refresh_error}\n{error}"
         if errors:
             raise InputError([self.problem("packages", errors)])
+
+    def _download_error(self, name: str, *options: str) -> str:
+        """The lists can be complete although their server is out of reach."""
+        options += ("-oAPT::Sandbox::User=root", *_impatient())
+        return self.run(*options, "download", name, cwd=self.host.tmpdir()).error
 
     def _without_hooks(self) -> str:
         path = f"{self.host.tmpdir()}/apt.conf"
@@ -179,6 +184,10 @@ class PackageManager:
                 host.remove(_POLICY)
             if host.exists(saved):
                 os.replace(host.path(saved), host.path(_POLICY))
+
+
+def _impatient() -> list[str]:
+    return ["-oAcquire::Retries=1", f"-oAcquire::http::Timeout={scaled(15):.0f}"]
 
 
 def simulate_apt(host: Host, arguments: list[str], pattern: str) -> set[str]:

@@ -43,11 +43,13 @@ def current_network(host: Host) -> str:
 
 
 def link_mtu(host: Host, address: str, peers: Sequence[str]) -> int:
-    """Return the smallest MTU of the interfaces that lead to the peers; without any, that of the host's address."""
-    routes = host.run(["ip", "-force", "-batch", "-"], stdin="".join(f"route get {peer}\n" for peer in peers)).stdout
+    """Return the smallest MTU of the routes and interfaces that lead to the peers; without any, that of the address."""
+    queries = "".join(f"route get fibmatch {peer}\n" for peer in peers)
+    routes = host.run(["ip", "-force", "-batch", "-"], stdin=queries).stdout
     own = "" if routes else host.run(["ip", "-oneline", "address", "show", "to", address]).stdout
     names = {*re.findall(r" dev (\S+)", routes), *re.findall(r"^\d+: (\S+)", own)}
-    return min((int(host.read(f"/sys/class/net/{name}/mtu") or 1500) for name in names - {"lo"}), default=1500)
+    mtus = [host.read(f"/sys/class/net/{name}/mtu") or 1500 for name in names - {"lo"}]
+    return min(map(int, [*mtus, *re.findall(r" mtu (?:lock )?(\d+)", routes)]), default=1500)
 
 
 def start_listener(address: str, port: int, before_firewall: bool) -> None:

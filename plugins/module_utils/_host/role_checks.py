@@ -127,10 +127,10 @@ _CHECKS = {
 }
 
 
-def check_role(host: Host, role: str, values: Values) -> dict[str, Any]:
+def check_role(host: Host, role: str, values: Values, login_user: str = "root") -> dict[str, Any]:
     """Return the result of a role's function, with each problem as [place, found, expected]."""
     try:
-        result = _CHECKS[role](host, values)
+        result = _CHECKS[role](host, {**values, "login_user": login_user} if role == "ssh_trust" else values)
     except InputError as error:
         result = {"problems": error.problems}
     return {**result, "problems": [list(problem) for problem in result.get("problems", ())]}

@@ -20,7 +20,7 @@ OPTIONAL_GROUPS = ("etcd", "kube_load_balancer")
 """Groups that default to the control plane."""
 REMOVED_GROUP = "__removed"
 """The playbook remove_node creates this group. Its hosts count as deleted from the inventory."""
-_ANSIBLE_VARIABLES = ("ansible_connection", "ansible_host", "ansible_port", "ansible_user", "inventory_dir")
+_ANSIBLE_VARIABLES = ("ansible_connection", "ansible_host", "ansible_port", "inventory_dir")
 
 
 class Unresolved(NamedTuple):

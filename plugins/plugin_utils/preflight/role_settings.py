@@ -55,8 +55,7 @@ def role_settings(topology: Topology, host: ClusterHost) -> dict[str, dict[str, 
             roles[role] = {**values, **derived}
 
     add("hosts", "path")
-    login_user = str(host.variable("ansible_user") or "root")
-    add("ssh_trust", "user", "key_file", "key_type", "key_bits", "authorized_options", login_user=login_user)
+    add("ssh_trust", "user", "key_file", "key_type", "key_bits", "authorized_options")
     if settings["kube_source"] == "local" and settings["kube_source_dir"]:
         path, remote = f"{settings['kube_source_dir']}/{INDEX}", settings["kube_source_remote"]
         version = settings["kube_version"]

@@ -41,7 +41,7 @@
 - name: Remove the registry mirrors
   quorum.kube.registry_mirrors:
     marker: "{{ __container_runtime_mirror_marker }}"
-    downloads: {mirrors: []}
+    state: absent
 
 - name: Remove the kernel settings for the next boot
   quorum.kube.kernel_settings:

@@ -44,7 +44,9 @@
 - name: Configure the registry mirrors
   quorum.kube.registry_mirrors:
     marker: "{{ __container_runtime_mirror_marker }}"
-  when: kube_mirrors is defined or __container_runtime_mirror_marker in __container_runtime_host.paths
+  when: >-
+    kube_mirrors is defined or kube_mirror_ca is defined
+    or __container_runtime_mirror_marker in __container_runtime_host.paths
   tags: [container_runtime, container_runtime_configure]
 
 - name: Import the missing images

@@ -34,6 +34,8 @@ class Tools:
         environ = os.environ if environ is None else environ
         # Only flags configure the binaries, because etcd 3.6.0 ignored these variables.
         self.env = {name: value for name, value in environ.items() if not name.startswith(("ETCDCTL_", "ETCD_"))}
+        self.env["NO_PROXY"] = "*"  # A playbook starts this script with the proxy of the login.
+        self._factor = float(environ.get("QUORUM_KUBE_TIMEOUT_FACTOR", "1"))
 
     @cached_property
     def bin_dir(self) -> Path:
@@ -45,8 +47,9 @@ class Tools:
         """The binary that restores a snapshot. An image of etcd 3.5 may lack etcdutl, but its etcdctl can do that."""
         return "etcdctl" if self._static_pod and not (self.bin_dir / "etcdutl").exists() else "etcdutl"
 
-    def run(self, binary: str, *args: str, cwd: Optional[Path] = None, timeout: int = 30) -> str:
+    def run(self, binary: str, *args: str, cwd: Optional[Path] = None, timeout: float = 30) -> str:
         """Return the output of a binary."""
+        timeout *= self._factor
         argv = [str(self.bin_dir / binary), *args]
         try:
             result = subprocess.run(
@@ -55,7 +58,7 @@ class Tools:
         except OSError as error:
             raise BackupError(f"{argv[0]}: {error.strerror}") from error
         except subprocess.TimeoutExpired:
-            raise BackupError(f"{binary} {args[0]} timed out after {timeout} s") from None
+            raise BackupError(f"{binary} {args[0]} timed out after {timeout:g} s") from None
         if result.returncode:
             raise BackupError(f"{binary} {' '.join(args[:2])}: {last_line(result.stderr)}")
         return result.stdout

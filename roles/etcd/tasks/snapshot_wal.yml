@@ -33,5 +33,5 @@
     wal_dir: "{{ __etcd_wal_dir }}"
   register: __etcd_wal
   until: __etcd_wal.v2_entries | length == 0
-  retries: 60
+  retries: "{{ (60 * kube_timeout_factor | default(1) | float) | int }}"
   delay: 1

@@ -4,8 +4,7 @@
     nodes: "{{ kubeadm_inventory_nodes }}"
     pod_subnet: "{{ kubeadm_pod_subnet }}"
     expected: "{{ kubeadm_expected_nodes }}"
-    default_network: >-
-      {{ kubeadm_network if kubeadm_network != 'none' and kubeadm_network_is_default | bool else omit }}
+    default_network: "{{ kubeadm_network if kubeadm_network_is_default | bool else omit }}"
     warn: "{{ kubeadm_network != 'none' }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
   run_once: true

@@ -5,7 +5,7 @@
     version: "{{ kubeadm_version }}"
     source: "{{ kubeadm_source }}"
     control_plane: "{{ __kubeadm_is_control_plane }}"
-    cluster_configuration: >-
+    cluster_configuration: &configuration >-
       {{ __kubeadm_settings | quorum.kube.kubeadm_config('init') | selectattr('kind', 'eq', 'ClusterConfiguration')
          | first }}
   register: __kubeadm_images
@@ -13,6 +13,8 @@
 - name: Download the images
   quorum.kube.kubeadm_images:
     version: "{{ kubeadm_version }}"
+    source: "{{ kubeadm_source }}"
+    cluster_configuration: *configuration
     pull: "{{ item }}"
   loop: "{{ __kubeadm_images.missing }}"
   loop_control:

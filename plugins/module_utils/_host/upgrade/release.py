@@ -14,7 +14,7 @@ from ..._cluster.kubeadm_config import KUBEADM, Config, deep_merge
 from ..._cluster.mirrors import Downloads
 from ..._kube.api.errors import InputError, Problem
 from ..control_plane import local_api_server
-from ..downloads import missing_images, pull_image
+from ..downloads import PULL_SECONDS, missing_images, pull_image
 from ..host import Host, copy_flushed
 from ..packages import PackageManager
 from ..runtime import KUBERNETES_BINARIES, kubernetes_versions
@@ -94,7 +94,16 @@ class Release(NamedTuple):
     def stage_images(self, config: Mapping[str, Any]) -> None:
         """Pull the missing images."""
         for image in self.missing_images(config, local_api_server(self.host) is None):
+            self.pull(config, image)
+
+    def pull(self, config: Mapping[str, Any], image: str) -> None:
+        """Pull one image. If that fails, kubeadm tries all: only its way, CRI, has the logins of config.toml."""
+        try:
             pull_image(self.host, image)
+        except InputError:
+            argv = [self.kubeadm, "config", "images", "pull", config_flag(self.host, [config])]
+            if self.host.run(argv, timeout=PULL_SECONDS).rc and missing_images(self.host, [image]):
+                raise
 
     def install(self, name: str) -> None:
         """Replace an installed binary."""

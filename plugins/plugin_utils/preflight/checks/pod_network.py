@@ -18,12 +18,12 @@ USE_VXLAN = "set kube_network: vxlan"
 def other_network(context: PreflightContext) -> Findings:
     """Report that the default would replace the pod network of a running cluster."""
     topology = context.topology
-    if topology.settings["kube_network"] != "" or topology.network == "none":
+    if topology.settings["kube_network"] != "":
         return
-    for current in ("routed", "none"):
+    for current in sorted({"none", "routed", "vxlan"} - {topology.network}):
         nodes = _results(context, "roles", "kubeadm")
         if names := [name for name, node in nodes if node.get("pod_network") == current]:
-            kind = "another pod network" if current == "none" else "the pod network routed"
+            kind = "another pod network" if current == "none" else f"the pod network {current}"
             found, expected = f"not set, but {kind} runs on {abbreviate(names)}", "the running network"
             fix = f"set kube_network: {current}"
             yield PreflightFinding("network", INVENTORY, "kube_network", found, expected, fix)
@@ -38,7 +38,8 @@ def several_subnets(context: PreflightContext) -> Findings:
         entries = (entry for interface in info["interfaces"] for entry in interface["addresses"])
         links = [ip_interface(f"{entry['address']}/{entry['prefix']}") for entry in entries]
         remote = [name for name, address in nodes.items() if not any(address in link.network for link in links)]
-        if remote and any(link.ip == nodes[host.name] for link in links):
+        # An address from DHCPv6 has no subnet, and a route says what is on its link.
+        if remote and any(link.ip == nodes[host.name] and link.network.num_addresses > 1 for link in links):
             found = f"routed, but the subnet of {host.name} lacks {abbreviate(remote)}"
             yield PreflightFinding("network", INVENTORY, "kube_network", found, "one subnet", USE_VXLAN)
             return

@@ -102,7 +102,7 @@ def test_O3_etcd_restarts_only_for_a_newer_version(host, running):
 
 
 def test_staging_names_the_images_that_a_worker_node_cannot_get(host):
-    host.add_script(f"{STAGED}/kubeadm", "echo v1.34.3 r/etcd:1 r/kube-proxy:1 r/pause:1")
+    host.add_script(f"{STAGED}/kubeadm", '[ "$3" != pull ] || exit 1', "echo v1.34.3 r/etcd:1 r/kube-proxy:1 r/pause:1")
     for name in ("kubelet", "kubectl"):
         host.add_script(f"{STAGED}/{name}", "echo v1.34.3")
     host.add_script("/usr/local/bin/ctr", '[ "$3" != pull ] || exit 1', "echo r/pause:1")

@@ -25,8 +25,11 @@ def test_the_mirrors_of_a_registry_keep_their_order_and_only_root_reads_the_logi
     result = configure(host, PRIVATE, PLAIN, ca_cert=CA)
 
     assert {
+        f"_default/{CA_FILE}": CA,
+        "_default/hosts.toml": f'{HEADER}kube_mirrors\nca = "{CA_FILE}"\n',
         f"docker.io/{CA_FILE}": CA,
         "docker.io/hosts.toml": f"""{HEADER}kube_mirrors
+ca = "{CA_FILE}"
 
 [host."https://m.test/v2/hub"]
 capabilities = ["pull", "resolve"]

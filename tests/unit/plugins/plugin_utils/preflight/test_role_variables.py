@@ -238,7 +238,7 @@ def test_f9_m9_a_routed_network_without_enforcement_has_a_warning_until_it_is_ac
     assert ["false, so the pod network does not enforce NetworkPolicy"] == [row[3] for row in reported(off)]
     assert [] == reported({**off, "kube_preflight_ignore": ["network-policy"]})
     assert [] == reported({"kube_network": "routed"})
-    assert [] == reported({"kube_network_policy": False})
+    assert [] == reported({**off, "kube_network": "none"})
 
 
 @pytest.mark.parametrize(
