@@ -21,7 +21,7 @@ runs:
   steps:
     - name: Set up Python
       id: python
-      uses: actions/setup-python@v6
+      uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1  # v6.3.0
       with: {python-version: "3.13", update-environment: false}
 
     - name: Install kubectl-gate
@@ -31,7 +31,9 @@ runs:
       # With -I, Python does not import venv.py from the checked-out pull request.
       run: |
         "$PYTHON" -I -m venv "$RUNNER_TEMP/quorum-kube"
-        "$RUNNER_TEMP/quorum-kube/bin/pip" install --quiet --disable-pip-version-check "$GITHUB_ACTION_PATH"
+        install=("$RUNNER_TEMP/quorum-kube/bin/pip" install --quiet --disable-pip-version-check)
+        "${install[@]}" --require-hashes --only-binary=:all: -r "$GITHUB_ACTION_PATH/.github/action-requirements.txt"
+        "${install[@]}" --no-index --no-build-isolation "$GITHUB_ACTION_PATH"
 
     - name: Check the manifests
       id: gate
@@ -53,7 +55,7 @@ runs:
       id: upload
       if: ${{ !cancelled() && steps.gate.outputs.reports && inputs.upload-sarif == 'true' }}
       continue-on-error: true
-      uses: github/codeql-action/upload-sarif@v4
+      uses: github/codeql-action/upload-sarif@8aad20d150bbac5944a9f9d289da16a4b0d87c1e  # v4.36.2
       with:
         sarif_file: ${{ steps.gate.outputs.reports }}/gate.sarif
 

@@ -42,7 +42,7 @@ jobs:
       QUORUM_KILLS: 1
       QUORUM_SEED: 1370
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
       - name: Run the scenario as root, which the lab needs
@@ -53,10 +53,10 @@ jobs:
     env:
       STEPS: kubernetes reports docs sanity unit lint integration package offline
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1  # v6.3.0
         with:
           python-version: |
             3.9

@@ -9,21 +9,37 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/nightly.yml
-  release:
+  build:
     needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    permissions:
-      contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
       - name: Check that the tag matches galaxy.yml
         run: |
           grep -Fx "version: ${GITHUB_REF_NAME#v}" galaxy.yml
       - run: make dist
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
+        with:
+          name: release
+          path: |
+            dist
+            CHANGELOG.md
+  # The only job that can write runs no code of the repository or of a package.
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
+        with:
+          name: release
       - name: Create the draft
         run: gh release create "$GITHUB_REF_NAME" dist/* --draft --verify-tag --notes-file CHANGELOG.md
         env:
+          GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}

@@ -16,7 +16,7 @@ jobs:
     env:
       QUORUM_KUBE_CACHE: /var/tmp/quorum.kube
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
         with:
           persist-credentials: false
       - name: Run make test and the scenario operate as root, which the lab needs
