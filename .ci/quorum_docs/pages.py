@@ -8,7 +8,7 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
-from quorum_docs import GALAXY, ROOT
+from quorum_docs import ROOT
 from quorum_docs.blocks import Block, find_blocks, replace_blocks
 from quorum_docs.commands import OTHER_REASON, Result, run_page
 
@@ -78,15 +78,18 @@ def _label(results: list[Result], words: dict[str, str]) -> str:
 
 
 def relink(text: str, page: Path, files: dict[Path, str]) -> str:
-    """Point relative links at the site, or at the repository if the site does not contain their target."""
+    """Point relative links at the site, or show the path in a clone if the site does not contain their target."""
 
-    def target(link: re.Match[str]) -> str:
-        path = (page.parent / link[0]).resolve()
+    def replace(link: re.Match[str]) -> str:
+        label, path = link["label"], (page.parent / link["path"]).resolve()
         if path in files:
-            return os.path.relpath(files[path], Path(files[page]).parent)
-        return f"{GALAXY['repository']}/blob/main/{path.relative_to(ROOT)}" if path.exists() else link[0]
+            return f"[{label}]({os.path.relpath(files[path], Path(files[page]).parent)}{link['anchor']})"
+        if not path.exists():
+            return link[0]
+        name = path.relative_to(ROOT).as_posix()
+        return f"`{name}`" if label.strip("`/") == name else f"{label} (`{name}`)"
 
-    return re.sub(r"(?<=\]\()[\w./-]+(?=[#)])", target, text)
+    return re.sub(r"\[(?P<label>[^][]*)\]\((?P<path>[\w./-]+)(?P<anchor>(#[^)]*)?)\)", replace, text)
 
 
 def navigation(home: str, pages: list[str]) -> str:

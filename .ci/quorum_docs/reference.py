@@ -15,13 +15,14 @@ import yaml
 from quorum_docs import GALAXY, ROOT
 
 INTERNAL = re.compile(r"^short_description: \W*Internal: ", re.MULTILINE)
-SETTINGS = f"""
-collection_url = {{
-    * = "{GALAXY["repository"]}"
-}}
-collection_install = {{
-    * = "ansible-galaxy collection install git+{GALAXY["repository"]}"
-}}
+# The defaults lead to Ansible Galaxy, where the collection is not published.
+SETTINGS = """
+collection_url = {
+    * = "../install.html"
+}
+collection_install = {
+    * = "ansible-galaxy collection install ./YOUR_CLONE"
+}
 """
 
 
@@ -54,7 +55,8 @@ def _copy_public_parts(collection: Path) -> None:
     """Copy the collection without internal plugins, and with the options of each role only once."""
     for name in ("meta", "plugins", "roles"):
         shutil.copytree(ROOT / name, collection / name)
-    shutil.copy(ROOT / "galaxy.yml", collection)
+    metadata = {key: value for key, value in GALAXY.items() if key not in ("issues", "repository")}
+    (collection / "galaxy.yml").write_text(yaml.safe_dump(metadata), encoding="utf-8")
     for plugin in list(collection.glob("plugins/*/*.py")):
         if INTERNAL.search(plugin.read_text(encoding="utf-8")):
             plugin.unlink()

@@ -5,3 +5,4 @@ include:
 kubectl-gate:
   variables:
     GATE_ARGS: --recursive --filename manifests --namespace shop
+    GATE_PACKAGE: ./YOUR_WHEEL.whl

@@ -1,7 +1,7 @@
 ---
 repos:
-  - repo: https://github.com/quorum-kube/quorum.kube
-    rev: v1.0.0
+  - repo: YOUR_CLONE_URL
+    rev: YOUR_COMMIT
     hooks:
       - id: kubectl-gate
         args: [--recursive, --filename=manifests, --namespace=shop]

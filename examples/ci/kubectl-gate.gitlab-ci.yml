@@ -6,8 +6,8 @@ kubectl-gate:
   variables:
     # Arguments of kubectl-gate, separated by spaces.
     GATE_ARGS: --recursive --filename manifests
-    # What pip installs: a URL, a wheel or a clone.
-    GATE_PACKAGE: https://github.com/quorum-kube/quorum.kube/archive/v1.0.0.tar.gz
+    # What pip installs: the path or URL of a wheel, or of a clone.
+    GATE_PACKAGE: ./YOUR_WHEEL.whl
   script:
     - pip install --quiet --disable-pip-version-check "$GATE_PACKAGE"
     - kubectl-gate $GATE_ARGS --verbose --report gate.html --report gate.xml --report codequality=gate-quality.json

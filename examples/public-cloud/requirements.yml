@@ -1,4 +1,5 @@
 ---
+# The collection is not on Ansible Galaxy. Name your clone, or a tarball from `make dist` with type: file.
 collections:
-  - name: quorum.kube
-    version: ">=1.0.0"
+  - name: /YOUR_CLONE/quorum.kube
+    type: dir

@@ -61,7 +61,6 @@ UNIT = f"/etc/systemd/system/{SERVICE}.service"
 UNIT_TEXT = """# Ansible managed
 [Unit]
 Description=Enforce NetworkPolicy for the pods of this node
-Documentation=https://github.com/quorum-kube/quorum.kube
 After=nftables.service
 Before=kubelet.service
 StartLimitIntervalSec=0

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import re
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -22,14 +21,6 @@ COMMIT = "git add -A; git -c user.name=test -c user.email=test@example.com -c co
 
 def read(path):
     return yaml.safe_load(path.read_bytes())
-
-
-TAG = f"v{read(ROOT / 'galaxy.yml')['version']}"
-
-
-@pytest.mark.parametrize("file", [".pre-commit-config.yaml", WORKFLOW, TEMPLATE])
-def test_the_examples_use_the_current_version(project, file):
-    assert [TAG] == re.findall(r"v\d+\.\d+\.\d+", (project / file).read_text())
 
 
 @pytest.mark.parametrize("file", [".pre-commit-config.yaml", WORKFLOW, ".gitlab-ci.yml"])
@@ -57,7 +48,7 @@ def test_the_action_and_the_workflows_are_valid(sh, project):
     sh(f"check-jsonschema --builtin-schema github-workflows {WORKFLOW}")
     for workflow in ROOT.glob(".github/workflows/*.yml"):
         (project / ".github/workflows" / workflow.name).write_bytes(workflow.read_bytes())
-    sh(f'git init -q; cp "$SOURCE/action.yml" .; sed -i "s|quorum-kube/.*|./|" {WORKFLOW}; actionlint')
+    sh(f'git init -q; cp "$SOURCE/action.yml" .; sed -i "s|YOUR_ORGANIZATION/.*|./|" {WORKFLOW}; actionlint')
 
 
 def test_the_scripts_of_the_action(sh, project, tmp_path):

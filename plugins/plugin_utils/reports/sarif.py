@@ -25,7 +25,6 @@ from ...module_utils._kube.results.gate import GateResult
 from ..policy.model import INPUT_RULES, SCHEDULING_RULES
 
 SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
-HOME = "https://github.com/quorum-kube/quorum.kube"
 _HELP_PAGES = {
     "invalid": "validation.md",
     **dict.fromkeys(INPUT_RULES, "releases.md"),
@@ -38,7 +37,7 @@ _HELP_PAGES = {
 def render(result: GateResult) -> str:
     """Return a log with one run. Waivers become suppressions."""
     rules = sorted({finding.rule for finding in result.findings})
-    driver = {"name": "quorum.kube", "informationUri": HOME, "rules": [_rule(rule, result.findings) for rule in rules]}
+    driver = {"name": "quorum.kube", "rules": [_rule(rule, result.findings) for rule in rules]}
     run = {
         "tool": {"driver": driver},
         "columnKind": "unicodeCodePoints",
@@ -57,7 +56,7 @@ def _rule(rule: str, findings: Sequence[Finding]) -> dict[str, Any]:
     return {
         "id": rule,
         "name": "".join(word.capitalize() for word in words),
-        "helpUri": f"{HOME}/blob/main/docs/{page}",
+        "help": {"text": f"See the documentation of quorum.kube: docs/{page}"},
         "shortDescription": {"text": " ".join(words).capitalize() + "."},
         "defaultConfiguration": {"level": level},
     }

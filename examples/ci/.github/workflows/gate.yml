@@ -11,7 +11,7 @@ jobs:
   gate:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v5
-      - uses: quorum-kube/quorum.kube@v1.0.0
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09  # v5.1.0
+      - uses: YOUR_ORGANIZATION/quorum.kube@YOUR_COMMIT
         with:
           args: --recursive --filename manifests --namespace shop

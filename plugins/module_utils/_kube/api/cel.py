@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from typing import Any, Callable, Union
 
 NO_RUNTIME = "the CEL runtime is not installed"
-INSTALL_RUNTIME = "pip install 'quorum-kube[cel]'"
+INSTALL_RUNTIME = "pip install '.[cel]' in your clone of quorum.kube"
 _MAX_MESSAGE_BYTES = 5120
 _STRING = r"""[bB]?[rR](?:'''.*?'''|\"\"\".*?\"\"\"|'[^']*'|"[^"]*")|[bB]?('''|\"\"\"|'|")(?:\\.|[^\\])*?\1"""
 _NAME = r"[A-Za-z_]\w*"

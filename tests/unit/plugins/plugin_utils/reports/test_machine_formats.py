@@ -126,8 +126,8 @@ def test_rules_name_the_page_that_explains_them(rule: str, page: str) -> None:
     log = json.loads(render("sarif", result(finding(rule))))
 
     (actual,) = log["runs"][0]["tool"]["driver"]["rules"]
-    base, _slash, name = actual["helpUri"].rpartition("/docs/")
-    assert [page, "https://github.com/quorum-kube/quorum.kube/blob/main"] == [name, base]
+    name = actual["help"]["text"].rpartition(" docs/")[2]
+    assert page == name
     text = (CHECKOUT / "docs" / name.partition("#")[0]).read_text(encoding="utf-8")
     assert "#" not in name or f"\n## {rule}\n" in text
 
