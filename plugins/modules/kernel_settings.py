@@ -123,7 +123,7 @@ def work(host: Host, params: Params) -> Result:
     steps, unavailable = update_kernel(host, modules, sysctls)
     steps += update_file(host, f"/etc/modules-load.d/{name}.conf", modules)
     # The leading dash ignores a failure at boot (sysctl.d(5)).
-    steps += update_file(host, f"/etc/sysctl.d/{name}.conf", [f"-{key} = {value}" for key, value in sysctls.items()])
+    steps += update_file(host, f"/etc/sysctl.d/{name}.conf", [f"-{key} = {sysctls[key]}" for key in sorted(sysctls)])
     return {"changed": bool(steps), "steps": steps, "unavailable": unavailable}
 
 

@@ -14,13 +14,13 @@ _BARE_KEY = re.compile(r"[A-Za-z0-9_-]+")
 
 
 def format_toml(value: Mapping[str, Any]) -> str:
-    """Return the document; the keys of a table precede its subtables. Raise ValueError for an unsupported value."""
+    """Return the document. Keys are sorted, so equal values give equal text. Raise ValueError for another type."""
     return "\n".join(_table(value, ())).strip() + "\n"
 
 
 def _table(table: Mapping[str, Any], path: tuple[str, ...]) -> list[str]:
-    pairs = {key: value for key, value in table.items() if not isinstance(value, Mapping)}
-    subtables = {key: value for key, value in table.items() if isinstance(value, Mapping)}
+    pairs = {key: value for key, value in _sorted(table) if not isinstance(value, Mapping)}
+    subtables = {key: value for key, value in _sorted(table) if isinstance(value, Mapping)}
     lines = []
     if path and (pairs or not subtables):
         lines += ["", f"[{'.'.join(map(_key, path))}]"]
@@ -28,6 +28,10 @@ def _table(table: Mapping[str, Any], path: tuple[str, ...]) -> list[str]:
     for key, inner in subtables.items():
         lines += _table(inner, (*path, key))
     return lines
+
+
+def _sorted(table: Mapping[str, Any]) -> list[tuple[str, Any]]:
+    return sorted(((str(key), value) for key, value in table.items()), key=lambda item: item[0])
 
 
 def _key(key: str) -> str:
@@ -47,7 +51,7 @@ def _value(value: Any, path: tuple[str, ...]) -> str:
     if isinstance(value, (int, float)):
         return json.dumps(value)
     if isinstance(value, Mapping):
-        pairs = (f"{_key(key)} = {_value(inner, (*path, key))}" for key, inner in value.items())
+        pairs = (f"{_key(key)} = {_value(inner, (*path, key))}" for key, inner in _sorted(value))
         return f"{{ {', '.join(pairs)} }}" if value else "{}"
     if isinstance(value, (list, tuple)):
         return f"[{', '.join(_value(inner, path) for inner in value)}]"

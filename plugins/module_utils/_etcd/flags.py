@@ -58,7 +58,8 @@ def build_flags(member: Mapping[str, Any], settings: Mapping[str, Any], version:
     else:
         flags["watch-progress-notify-interval"] = f"{settings['watch_progress_seconds']}s"
         flags["feature-gates"] = "CompactHashCheck=true,InitialCorruptCheck=true"
-    flags.update({str(name).lstrip("-"): value for name, value in extra.items()})
+    # Sorted, because another order would restart the member.
+    flags.update({str(name).lstrip("-"): extra[name] for name in sorted(extra, key=str)})
     return [f"--{name}={_format(value)}" for name, value in flags.items() if value not in ("", None)]
 
 
@@ -75,7 +76,7 @@ def extra_flag_problems(extra: Mapping[str, Any], minor: MinorVersion) -> list[P
 
 def _format(value: Any) -> str:
     if isinstance(value, Mapping):
-        return ",".join(f"{key}={_format(item)}" for key, item in value.items())
+        return ",".join(sorted(f"{key}={_format(item)}" for key, item in value.items()))
     if isinstance(value, list):
         return ",".join(map(_format, value))
     return str(value).lower() if isinstance(value, bool) else str(value)

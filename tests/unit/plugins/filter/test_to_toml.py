@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 import tomllib
 from ansible_collections.quorum.kube.plugins.filter.to_toml import to_toml
@@ -48,3 +50,7 @@ def test_keys_precede_subtables_and_parent_tables_get_no_header():
 def test_an_unsupported_value_is_an_error(value, text):
     with pytest.raises(ValueError, match=text):
         to_toml(value)
+
+
+def test_g9_the_order_of_the_keys_does_not_restart_containerd():
+    assert to_toml(VALUES) == to_toml(json.loads(json.dumps(VALUES, sort_keys=True)))

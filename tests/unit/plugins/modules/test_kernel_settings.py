@@ -108,3 +108,9 @@ def test_absent_removes_the_files_and_leaves_the_kernel_as_it_is(host, run):
 
     assert (["remove /etc/sysctl.d/90-test.conf"], []) == (first["steps"], second["steps"])
     assert ("1", "") == (host.read("/proc/sys/net/ipv4/ip_forward"), host.read("/etc/sysctl.d/90-test.conf"))
+
+
+def test_g9_the_order_of_the_sysctls_changes_nothing(run):
+    run(sysctls={FORWARDING: 1, "fs.file-max": 9})
+
+    assert [] == run(sysctls={"fs.file-max": 9, FORWARDING: 1})["steps"]

@@ -131,3 +131,14 @@ def test_L7_lists_and_mappings_have_the_syntax_of_etcd():
     flags = build_flags(MEMBER, {**SETTINGS, "extra_flags": extra}, "3.6.14")
 
     assert ["--feature-gates=A=true,B=false", "--cipher-suites=a,b", "--max-txn-ops=0"] == flags[-3:]
+
+
+def test_g9_the_order_of_the_extra_flags_restarts_no_member():
+    extras = [
+        {"max-wals": 1, "feature-gates": {"B": True, "A": True}, "cors": "a"},
+        {"cors": "a", "feature-gates": {"A": True, "B": True}, "max-wals": 1},
+    ]
+
+    first, second = (build_flags(MEMBER, {**SETTINGS, "extra_flags": extra}, "3.6.14") for extra in extras)
+
+    assert first == second
