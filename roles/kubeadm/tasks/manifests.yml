@@ -16,6 +16,17 @@
   retries: 5
   delay: 2
   loop: "{{ kubeadm_network_manifests }}"
+  # The arguments, the result and the diff contain the data of Secrets.
+  no_log: true
+  ignore_errors: true
+
+- name: Fail if a manifest was not applied
+  ansible.builtin.fail:
+    msg: "{{ __kubeadm_failures | map(attribute='item') | zip(__kubeadm_messages) | map('join', ': ') | join('\n') }}"
+  vars:
+    __kubeadm_failures: "{{ __kubeadm_applied.results | select('failed') }}"
+    __kubeadm_messages: "{{ __kubeadm_failures | map(attribute='msg', default='no message') }}"
+  when: __kubeadm_applied is failed
 
 # The pods of a network need access to their host.
 - name: Enable privileged pods for the pod network
@@ -31,12 +42,7 @@
 
 - name: Show the changed objects
   ansible.builtin.debug:
-    msg: "{{ dict(__kubeadm_names | zip(__kubeadm_changes | map(attribute='diff'))) }}"
+    msg: "{{ __kubeadm_changes }}"
   vars:
-    __kubeadm_changes: >-
-      {{ __kubeadm_applied.results | map(attribute='result.results', default=[]) | flatten | selectattr('changed') }}
-    __kubeadm_objects: "{{ __kubeadm_changes | map(attribute='result') }}"
-    __kubeadm_names: >-
-      {{ __kubeadm_objects | map(attribute='kind') | zip(__kubeadm_objects | map(attribute='metadata.name'))
-         | map('join', ' ') }}
+    __kubeadm_changes: "{{ __kubeadm_applied.results | quorum.kube.changed_objects }}"
   when: ansible_diff_mode and __kubeadm_changes | length > 0
