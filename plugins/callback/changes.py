@@ -20,7 +20,7 @@ from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
-from ..plugin_utils.status.changes import Changes
+from ..plugin_utils.status.changes import Changes, affected_host, is_loop_summary
 
 
 class CallbackModule(CallbackBase):
@@ -40,8 +40,12 @@ class CallbackModule(CallbackBase):
         self._check_mode = bool(getattr(play, "check_mode", False))
 
     def v2_runner_on_ok(self, result: Any) -> None:
+        if not is_loop_summary(result):
+            self.v2_runner_item_on_ok(result)
+
+    def v2_runner_item_on_ok(self, result: Any) -> None:
         if result.is_changed():
-            self._changes.add(result.task.get_name(), result.host.get_name())
+            self._changes.add(result.task.get_name(), affected_host(result))
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         self._display.banner("WOULD CHANGE" if self._check_mode else "CHANGED")

@@ -1,9 +1,11 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The output of the callback `changes`."""
+"""The output of the callbacks."""
 
 from __future__ import annotations
+
+from typing import Any
 
 
 class Changes:
@@ -21,3 +23,18 @@ class Changes:
         width = max(map(len, self._hosts), default=0)
         lines = [f"{task:{width}}  {', '.join(sorted(hosts))}" for task, hosts in self._hosts.items()]
         return "\n".join(lines) or "nothing"
+
+
+def affected_host(result: Any) -> str:
+    """Return the host that the result of a task or a loop item is about.
+
+    To stop at the first failure, one host of a play runs a step for all the others, delegated to each in turn.
+    """
+    task = result.task
+    runs_for_others = (task.run_once or task.loop) and task.delegate_to not in (None, "localhost")
+    return str(task.delegate_to if runs_for_others else result.host.get_name())
+
+
+def is_loop_summary(result: Any) -> bool:
+    """Return whether the result only repeats those of its items."""
+    return bool(result.task.loop) and "results" in result.result

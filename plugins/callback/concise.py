@@ -1,0 +1,116 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The callback `concise`."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: concise
+type: stdout
+short_description: Show each failure once, and count each step on the host that it affects
+description:
+  - Differs from the default callback in two ways.
+  - A failure shows its message once, as text. With C(-v), it shows the whole result instead.
+  - If one host runs a step on behalf of others, as in a rolling change, the recap counts the changes and failures on
+    those others.
+requirements:
+  - Enabled by C(stdout_callback = quorum.kube.concise) in C(ansible.cfg), as in the collection's example projects.
+author:
+  - The quorum.kube authors (@quorum-kube)
+extends_documentation_fragment:
+  - ansible.builtin.default_callback
+  - ansible.builtin.result_format_callback
+"""
+
+import copy
+from collections import defaultdict
+from typing import Any
+
+from ansible import constants
+from ansible.plugins.callback.default import CallbackModule as DefaultCallback
+
+from ..plugin_utils.status.changes import affected_host, is_loop_summary
+
+
+class CallbackModule(DefaultCallback):
+    """Corrects a copy of the statistics, so the exit code stays that of Ansible."""
+
+    CALLBACK_VERSION = 2.0
+    CALLBACK_TYPE = "stdout"
+    CALLBACK_NAME = "quorum.kube.concise"
+
+    def __init__(self) -> None:
+        super().__init__()
+        # The keys are the host that has run the task, and a counter of the recap.
+        self._items: dict[tuple[str, str], set[str]] = defaultdict(set)  # the affected hosts of the current loop
+        self._moves: dict[tuple[str, str], list[set[str]]] = defaultdict(list)  # the same for each ended task
+        self._uncounted_changes: list[str] = []  # by the items of a loop that failed later
+
+    def v2_runner_item_on_ok(self, result: Any) -> None:
+        if result.is_changed():
+            self._items[result.host.get_name(), "changed"].add(affected_host(result))
+        super().v2_runner_item_on_ok(result)
+
+    def v2_runner_item_on_failed(self, result: Any) -> None:
+        counter = "dark" if result.is_unreachable() else "failures"
+        self._items[result.host.get_name(), counter].add(affected_host(result))
+        if self._display.verbosity:
+            super().v2_runner_item_on_failed(result)
+        else:
+            self._show_failure(
+                result, f"failed: [{self.host_label(result)}] (item={self._get_item_label(result.result)})"
+            )
+
+    def v2_runner_on_ok(self, result: Any) -> None:
+        self._end_task(result, "changed" if result.is_changed() else "")
+        super().v2_runner_on_ok(result)
+
+    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
+        self._end_task(result, "" if ignore_errors else "failures")
+        if self._display.verbosity:
+            super().v2_runner_on_failed(result, ignore_errors)
+            return
+        if not is_loop_summary(result):
+            self._show_failure(result, f"fatal: [{self.host_label(result)}]: FAILED!")
+        if ignore_errors:
+            self._display.display("...ignoring", color=constants.COLOR_SKIP)
+
+    def v2_runner_on_unreachable(self, result: Any) -> None:
+        self._end_task(result, "" if result.task.ignore_unreachable else "dark")
+        if self._display.verbosity:
+            super().v2_runner_on_unreachable(result)
+        elif not is_loop_summary(result):
+            self._show_failure(result, f"fatal: [{self.host_label(result)}]: UNREACHABLE!")
+
+    def v2_playbook_on_stats(self, stats: Any) -> None:
+        stats = copy.deepcopy(stats)
+        for (host, counter), tasks in self._moves.items():
+            # Ansible does not count the failures that a block has rescued, and those came first.
+            count = getattr(stats, counter).get(host, 0)
+            for affected in tasks[-count:] if count else ():
+                stats.decrement(counter, host)
+                for name in affected:
+                    stats.increment(counter, name)
+        for name in self._uncounted_changes:
+            stats.increment("changed", name)
+        super().v2_playbook_on_stats(stats)
+
+    def _end_task(self, result: Any, counted: str) -> None:
+        host = result.host.get_name()
+        items = {counter: self._items.pop((host, counter), set()) for counter in ("changed", "dark", "failures")}
+        if counted in ("dark", "failures"):
+            self._uncounted_changes += items["changed"]
+        if counted:
+            self._moves[host, counted].append(items[counted] or {host if result.task.loop else affected_host(result)})
+
+    def _show_failure(self, result: Any, title: str) -> None:
+        if self._last_task_banner != result.task._uuid:
+            self._print_task_banner(result.task)
+        self._handle_warnings(result.result)
+        values = (result.result.get(key) for key in ("censored", "msg", "stdout", "stderr", "module_stderr"))
+        lines = [line for value in values if value for line in (value if isinstance(value, list) else [value])]
+        text = "\n".join(map(str, lines)).strip() or self._dump_results(result.result)
+        self._display.display(
+            f"{title}\n{text}", color=constants.COLOR_ERROR, stderr=self.get_option("display_failed_stderr")
+        )

@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Both callbacks in a real run, with the settings of the example project."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).resolve().parents[4]
+PLAY = """
+- hosts: all
+  gather_facts: false
+  tasks:
+    - {name: Own, raw: "true", when: inventory_hostname == 'n2'}
+    - {name: Repair, raw: "true", delegate_to: n2, run_once: true}
+    - {name: Optional, fail: {msg: harmless}, delegate_to: n2, run_once: true, ignore_errors: true}
+    - name: Roll
+      raw: "{{ 'echo bro''ken >&2; false' if item == 'm3' else 'true' }}"
+      loop: [m2, m3]
+      delegate_to: "{{ item }}"
+      run_once: true
+"""
+
+
+@pytest.fixture(scope="module")
+def run(tmp_path_factory):
+    directory = tmp_path_factory.mktemp("run")
+    (directory / "play.yml").write_text(PLAY)
+    (directory / "ansible_collections/quorum").mkdir(parents=True)
+    (directory / "ansible_collections/quorum/kube").symlink_to(ROOT)
+    env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+    env.update(ANSIBLE_CONFIG=str(ROOT / "examples/private-cloud/ansible.cfg"), ANSIBLE_COLLECTIONS_PATH=str(directory))
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "-clocal", "-im1,m2,m3,n2", "play.yml"]
+    return subprocess.run(argv, env=env, cwd=directory, input="", capture_output=True, text=True, check=False)
+
+
+def test_g9_the_recap_counts_a_delegated_step_on_its_host(run):
+    recap = re.findall(r"(?m)^(\w+) +: .*changed=(\d) .*failed=(\d)", run.stdout)
+
+    assert [("m1", "0", "0"), ("m2", "1", "0"), ("m3", "0", "1"), ("n2", "2", "0")] == recap, run.stdout
+    assert (2, "") == (run.returncode, "".join(re.findall(".*callback.*", run.stderr)))
+
+
+def test_g9_the_summary_names_the_changed_hosts(run):
+    assert ["Own", "n2", "Repair", "n2", "Roll", "m2"] == run.stdout.partition("\nCHANGED")[2].split()[1:]
+
+
+def test_g9_a_failure_appears_once_as_text(run):
+    lines = (run.stdout + run.stderr).splitlines()
+
+    assert ["harmless", "broken"] == [line for line in lines if "harmless" in line or "broken" in line]
