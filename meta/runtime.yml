@@ -100,6 +100,7 @@ action_groups:
     - container_runtime_info
     - container_runtime_test
     - control_plane_pods
+    - encryption_keys_info
     - endpoint_downtime
     - endpoint_probe
     - etcd_backup_info

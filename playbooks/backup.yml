@@ -5,6 +5,7 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
   gather_facts: false
   become: true
+  vars_files: [steps/etcd_values.yml]
   tags: [always, backup]
   pre_tasks:
     - name: Load the topology
@@ -35,6 +36,12 @@
           register: __backup_snapshot
           changed_when: true
 
+        - name: Get the etcd CA
+          ansible.builtin.include_role:
+            name: quorum.kube.etcd
+            tasks_from: backup_ca
+          when: __topology.etcd_mode == 'external'
+
         - name: Write the encrypted file
           quorum.kube.backup_file:
             step: save
@@ -42,16 +49,17 @@
             registered: __backup_source
             plan: "{{ __backup.plan }}"
             snapshot: "{{ __backup_snapshot.stdout | from_json }}"
+            etcd_ca: "{{ __etcd_saved_ca | default(omit) }}"
           register: __backup_file
           failed_when: false
           no_log: true
 
-        # no_log hides the error of the previous task.
-        - name: Show the result
-          ansible.builtin.debug:
-            msg: "{{ __backup_file.msg }}"
-          failed_when: __backup_file.path is not defined
-
         - name: Configure Git to ignore the backups
           quorum.kube.git_ignore:
             paths: ["{{ __topology.backup_dir }}/{{ __topology.cluster_name }}-*Z.vault"]
+
+        # no_log has hidden the message.
+        - name: Show the result
+          ansible.builtin.debug:
+            msg: "{{ __backup_file.msg }}"
+          failed_when: not __backup_file.complete | default(false)

@@ -43,6 +43,14 @@
   max_fail_percentage: 0
   tags: [always, etcd_restore]
   tasks:
+    - name: Check the encryption keys
+      ansible.builtin.include_role:
+        name: quorum.kube.etcd
+        tasks_from: restore_keys
+      vars:
+        __member: "{{ groups | quorum.kube.cluster_hosts(['etcd']) | first }}"
+        __etcd_secret_samples: "{{ hostvars[__member].__etcd_restore.secret_samples | default({}) }}"
+
     - name: Stop the API server and its controllers
       ansible.builtin.include_role:
         name: quorum.kube.etcd

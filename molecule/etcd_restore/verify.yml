@@ -135,6 +135,9 @@
       loop_control:
         label: "{{ item.text }}"
 
+    - name: "S3-09: a snapshot whose Secrets need another key is rejected"
+      ansible.builtin.include_tasks: steps/keys.yml
+
     - name: "E14: remove etcdutl on one host"
       ansible.builtin.command:
         cmd: mv /usr/bin/etcdutl /usr/bin/etcdutl.away

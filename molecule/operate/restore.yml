@@ -43,6 +43,12 @@
       vars:
         clock: "%Y-%m-%d %H:%M:%S.%f"
 
+    - name: Verify that the etcd CA is that of the backup
+      ansible.builtin.command:
+        argv: [cmp, "{{ etcd_ca_dir }}/{{ item }}", "{{ operate_dir }}/lost-etcd-ca/{{ item }}"]
+      changed_when: false
+      loop: [ca.crt, ca.key]
+
     - name: Start the load
       ansible.builtin.include_tasks: steps/load.yml
 

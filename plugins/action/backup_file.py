@@ -10,23 +10,30 @@ import time
 from pathlib import Path
 from typing import IO, Any
 
-from ansible.parsing.vault import VaultSecretsContext
+from ansible.errors import AnsibleError
+from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
 from ansible.plugins.action import ActionBase
 
 from ..module_utils._cluster.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
 from ..module_utils._kube.api.errors import InputError, Problem
-from ..plugin_utils.backup import archive
-from ..plugin_utils.backup.plan import MIB, describe_restore, plan_backup, plan_restore, saved_settings
+from ..plugin_utils.backup import archive, checks
+from ..plugin_utils.backup.plan import MIB, describe_backup, describe_restore, plan_backup, plan_restore, saved_settings
 from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight.role_options import role_options
 
 ARGUMENT_SPEC = {
-    "step": {"type": "str", "required": True, "choices": ["plan_backup", "save", "read", "plan_restore", "upload"]},
+    "step": {
+        "type": "str",
+        "required": True,
+        "choices": ["plan_backup", "save", "read", "read_etcd_ca", "plan_restore", "upload"],
+    },
     "topology": {"type": "dict", "required": True},
     "registered": {"type": "str"},
     "plan": {"type": "dict"},
     "backup": {"type": "dict"},
     "snapshot": {"type": "dict"},
+    "etcd_ca": {"type": "dict"},
+    "newest": {"type": "bool", "default": False},
 }
 Values = dict[str, Any]
 
@@ -36,8 +43,18 @@ def _secrets() -> list[tuple[str, bytes]]:
     return list(dict.fromkeys((name, secret.bytes) for name, secret in VaultSecretsContext.current().secrets))
 
 
-def _open(topology: Values) -> tuple[Backup, list[SavedFile], IO[bytes]]:
-    path = Path(topology["restore_from"]).expanduser()
+def _is_typed(password: bytes) -> bool:
+    secrets = VaultSecretsContext.current().secrets
+    return all(isinstance(secret, PromptVaultSecret) for _name, secret in secrets if secret.bytes == password)
+
+
+def _newest(topology: Values) -> Path | None:
+    return archive.newest_backup(Path(topology["backup_dir"]), topology["cluster_name"])
+
+
+def _open(options: Values) -> tuple[archive.Content, IO[bytes]]:
+    topology = options["topology"]
+    path = Path(topology["restore_from"] or (options["newest"] and _newest(topology)) or "").expanduser()
     if not path.is_file():
         expected = f"a file on the controller; quorum.kube.backup writes them to {topology['backup_dir']}"
         raise InputError([Problem("kube_restore_from", repr(topology["restore_from"]), expected)])
@@ -59,7 +76,8 @@ class ActionModule(ActionBase):
         result = super().run(tmp, task_vars)
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
         writes = {"save": self._save, "upload": self._upload}
-        steps = {"plan_backup": self._plan_backup, "read": self._read, "plan_restore": self._plan_restore, **writes}
+        reads = {"read": self._read, "read_etcd_ca": self._read_etcd_ca}
+        steps = {"plan_backup": self._plan_backup, "plan_restore": self._plan_restore, **reads, **writes}
         result["changed"] = options["step"] in writes
         if result["changed"] and self._task.check_mode:
             return result
@@ -78,14 +96,27 @@ class ActionModule(ActionBase):
         }
         members = [name for name, result in results.items() if "snapshot_command" in result]
         plan = plan_backup(topology, errors, members, [name for name, _password in _secrets()])
+        password = dict(_secrets())[plan.vault_id]
+        previous = None if topology["backup_new_password"] else _newest(topology)
+        checks.check_password(password, previous, self._retype if _is_typed(password) else None)
+        for name in topology["control_plane"]:
+            if errors[name] and results[name]:
+                self._display.warning(f"{name} cannot provide the keys: {errors[name]}")
         lines = [
             f"backup will encrypt into {topology['backup_dir']}, with the vault ID {plan.vault_id}:",
             f"  an etcd snapshot from {plan.member}",
+            *(["  the etcd CA"] if topology["etcd_mode"] == "external" else []),
             f"  the kubeadm configuration and these files from {plan.control_plane_host}:",
             *(f"    {SavedFile(*file).path}" for file in results[plan.control_plane_host]["files"]),
         ]
         self._display.display("\n".join(lines))
         return {"plan": plan._asdict()}
+
+    def _retype(self) -> bytes:
+        try:
+            return bytes(self._display.prompt_until("Confirm the password of the backup: ", private=True)).strip()
+        except AnsibleError:  # no terminal, or Ctrl+C
+            return b""
 
     def _save(self, options: Values, variables: Values) -> Values:
         topology, plan, snapshot = options["topology"], options["plan"], options["snapshot"]
@@ -102,15 +133,29 @@ class ActionModule(ActionBase):
             unpack(self._module("cluster_backup_info", variables, snapshot=snapshot["path"], offset=offset)["chunk"])
             for offset in range(0, backup.snapshot_bytes, CHUNK_BYTES)
         )
-        files = [SavedFile(*file) for file in source["files"]]
+        content, incomplete = archive.Content(backup, [SavedFile(*file) for file in source["files"]], {}), ""
+        if "secret_samples" not in snapshot:
+            self._display.warning(f"{plan['member']}: cannot check the encryption keys until site has run again")
+        checks.check_encryption_keys(plan["control_plane_host"], content, snapshot.get("secret_samples", {}))
+        try:
+            if options["etcd_ca"]:
+                content = content._replace(etcd_ca=checks.etcd_ca_files(options["etcd_ca"], source["etcd_ca_cert"]))
+        except InputError as error:  # The file is still worth having, because a restore can create another CA.
+            incomplete = f", but without the etcd CA: {error}"
         secret = (plan["vault_id"], dict(_secrets())[plan["vault_id"]])
-        path = archive.write(Path(topology["backup_dir"]), backup, files, chunks, secret)
+        path = archive.write(Path(topology["backup_dir"]), content, chunks, secret)
         size = path.stat().st_size / MIB
-        return {"path": str(path), "msg": f"saved {path}: etcd revision {backup.revision}, {size:.1f} MiB"}
+        message = f"saved {path}: etcd revision {backup.revision}, {size:.1f} MiB{incomplete}"
+        return {"path": str(path), "complete": not incomplete, "msg": message}
 
     @staticmethod
     def _read(options: Values, _variables: Values) -> Values:
-        return {"backup": _open(options["topology"])[0]._asdict()}
+        backup, _files, etcd_ca = _open(options)[0]
+        return {"backup": backup._asdict(), "has_etcd_ca": bool(etcd_ca), "summary": describe_backup(backup)}
+
+    @staticmethod
+    def _read_etcd_ca(options: Values, _variables: Values) -> Values:
+        return {"etcd_ca": _open(options)[0].etcd_ca}
 
     def _plan_restore(self, options: Values, variables: Values) -> Values:
         topology, backup, results = options["topology"], Backup(**options["backup"]), _registered(options, variables)
@@ -125,7 +170,7 @@ class ActionModule(ActionBase):
 
     def _upload(self, options: Values, variables: Values) -> Values:
         topology, plan, name = options["topology"], options["plan"], variables["inventory_hostname"]
-        backup, files, snapshot = _open(topology)
+        (backup, files, _etcd_ca), snapshot = _open(options)
         for offset in range(0, backup.snapshot_bytes if name in plan["snapshot_hosts"] else 0, CHUNK_BYTES):
             content = pack(snapshot.read(CHUNK_BYTES))
             self._module("cluster_restore", variables, step="upload", offset=offset, content=content)

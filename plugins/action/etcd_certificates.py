@@ -12,7 +12,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ..module_utils._etcd.certificates import API_SERVER_CERTIFICATES, member_certificates, renewal_reasons
-from ..plugin_utils.ca import CertificateAuthority, now, serial
+from ..plugin_utils.ca import CertificateAuthority, has_newer_ca, now, serial
 from ..plugin_utils.plain import plain
 
 ARGUMENT_SPEC = {
@@ -42,6 +42,13 @@ class ActionModule(ActionBase):  # type: ignore[misc]
         ca = CertificateAuthority(Path(options["ca_cert"]), options["ca_key_content"], options["ca_passphrase"])
         owners = {name: certificate.key_owner for name, certificate in desired.items()}
         host = self._key_files(task_vars, directory=options["directory"], owners=owners)
+        # An outdated clone must not undo a rotation: the host would lose its access to etcd.
+        if has_newer_ca(host["certificates"]["ca"], ca.bundle):
+            found = f"{options['directory']}/ca.crt has a newer CA than {options['ca_cert']}"
+            expected = (
+                "etcd_ca_dir after the last rotation, see docs/team.md; to give up that CA, delete the host's file"
+            )
+            raise AnsibleActionFail(f"{found} (expected {expected})")
 
         issued: dict[str, dict[str, Any]] = {}
         files, lifetime = {}, ca.lifetime(options["valid_days"], now())

@@ -11,16 +11,17 @@ module: backup_file
 short_description: "Internal: write or read the encrypted backup of a cluster"
 description:
   - Uses the vault passwords of the run, and moves the snapshot in chunks, so its size does not matter.
-  - Set C(no_log) for the steps V(save) and V(upload), because a high verbosity shows what modules return.
+  - Set C(no_log) for the steps V(save), V(read_etcd_ca) and V(upload), because a high verbosity shows what modules return.
 options:
   step:
     description: What to do.
     type: str
     required: true
     choices:
-      plan_backup: Check the results of M(quorum.kube.cluster_backup_info), and show the plan.
+      plan_backup: Check the password and the results of M(quorum.kube.cluster_backup_info); show the plan.
       save: Write the file, with a snapshot on this host.
       read: Verify the file, and return RV(backup).
+      read_etcd_ca: Verify the file, and return RV(etcd_ca).
       plan_restore: Check the results of M(quorum.kube.cluster_restore), and show the plan.
       upload: Copy this host's part of the file to it.
   topology: {type: dict, required: true, description: Result of the filter P(quorum.kube.topology#filter).}
@@ -28,6 +29,8 @@ options:
   plan: {type: dict, description: RV(plan) of an earlier step.}
   backup: {type: dict, description: RV(backup) of an earlier step.}
   snapshot: {type: dict, description: Report of the script that has saved the snapshot.}
+  etcd_ca: {type: dict, description: "The CA to save: C(cert_path), C(key), C(key_location) and C(passphrase)."}
+  newest: {type: bool, default: false, description: Whether to read the newest file unless C(kube_restore_from) is set.}
 attributes:
   diff_mode:
     support: none
@@ -51,5 +54,9 @@ EXAMPLES = r"""
 RETURN = r"""
 plan: {type: dict, returned: by the steps that plan, description: Which host does what.}
 backup: {type: dict, returned: with O(step=read), description: Description of the backup. It contains no keys.}
+summary: {type: str, returned: with O(step=read), description: The same in one line.}
+has_etcd_ca: {type: bool, returned: with O(step=read), description: Whether the file has the CA of an external etcd.}
+etcd_ca: {type: dict, returned: with O(step=read_etcd_ca), description: The text of C(ca.crt) and C(ca.key).}
+complete: {type: bool, returned: with O(step=save), description: False if the file lacks the etcd CA.}
 path: {type: str, returned: with O(step=save), description: The new file.}
 """

@@ -30,6 +30,7 @@ RETURN = r"""
 snapshot_command: {type: list, elements: str, returned: on a running etcd member, description: Saves a snapshot.}
 cluster: {type: dict, returned: on a healthy control plane node, description: The nodes and the configuration.}
 files: {type: list, elements: list, returned: with RV(cluster), description: "Path, mode and content of each file."}
+etcd_ca_cert: {type: str, returned: with RV(cluster), description: The CA of an external etcd that the host trusts.}
 msg: {type: str, returned: without RV(cluster), description: Why the host cannot provide the keys.}
 chunk: {type: str, returned: with O(snapshot), description: The compressed part.}
 """
@@ -40,8 +41,16 @@ import os
 import stat
 from typing import Any, Optional
 
-from ..module_utils._cluster.backup import CHUNK_BYTES, SavedFile, named_files, pack, with_manual_changes
-from ..module_utils._cluster.kubeadm_config import KUBEADM
+from ..module_utils._cluster.backup import (
+    CHUNK_BYTES,
+    COMPONENTS,
+    SavedFile,
+    named_files,
+    pack,
+    required_files,
+    with_manual_changes,
+)
+from ..module_utils._cluster.kubeadm_config import ETCD_FILES, KUBEADM
 from ..module_utils._etcd.paths import BACKUP_SCRIPT
 from ..module_utils._etcd.urls import CLIENT_PORT
 from ..module_utils._host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
@@ -80,6 +89,14 @@ def saved_file(host: Host, path: str) -> SavedFile:
         return SavedFile(path, stat.S_IMODE(os.fstat(file.fileno()).st_mode), base64.b64encode(file.read()).decode())
 
 
+def require_files(host: Host, cluster: Params) -> None:
+    """Fail if a file behind a flag is gone. A component that has started earlier keeps running without it."""
+    for component in COMPONENTS:
+        for flag, path in required_files(cluster.get(component) or {}).items():
+            if not host.read(path):
+                raise OSError(None, f"missing or empty, although --{flag} names it", path)
+
+
 def read_control_plane(host: Host, address: str) -> Result:
     def read(path: str) -> Optional[str]:
         return host.read(path) if os.path.isfile(host.path(path)) else None
@@ -90,9 +107,11 @@ def read_control_plane(host: Host, address: str) -> Result:
     stored = cluster_configuration(host)
     manifest = parse_yaml(host, host.read(MANIFEST))
     cluster = with_manual_changes(stored, manifest, generated_manifest(host, stored, address))
+    require_files(host, cluster)
     keys = [f"{PKI}/{name}" for name in SHARED_CERTS if "local" in cluster["etcd"] or not name.startswith("etcd/")]
     return {
         "files": [list(saved_file(host, path)) for path in sorted({*keys, *named_files(cluster, read)})],
+        "etcd_ca_cert": host.read(ETCD_FILES["caFile"]),
         "cluster": {
             "ca_cert_hash": ca_cert_hash(host),
             "cluster_configuration": cluster,

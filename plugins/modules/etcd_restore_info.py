@@ -38,6 +38,7 @@ EXAMPLES = r"""
 RETURN = r"""
 revision: {type: int, returned: unless in check mode, description: Revision of the snapshot.}
 key_count: {type: int, returned: unless in check mode, description: Number of restored keys.}
+secret_samples: {type: dict, returned: unless in check mode, description: The start of one Secret per encryption key.}
 """
 
 import json
@@ -77,7 +78,9 @@ def work(host: Host, params: Params) -> Result:
     problems += restore_problems(snapshot, params["members"], params["cluster_name"], params["other_cluster"])
     if problems:
         return {"failed": True, "msg": "\n".join(dict.fromkeys(problems))}
-    return {"revision": snapshot["revision"], "key_count": snapshot["drill"]["keys"]} if snapshot else {}
+    if not snapshot:
+        return {}
+    return {"key_count": snapshot["drill"]["keys"], **{key: snapshot[key] for key in ("revision", "secret_samples")}}
 
 
 def main() -> None:

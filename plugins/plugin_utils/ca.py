@@ -132,6 +132,18 @@ def key_problems(location: str, key: str, read_error: str, certificate: Path, pa
     return []
 
 
+def has_newer_ca(bundle: str, other: str) -> bool:
+    """Return whether a CA of `bundle` was created after all those of `other`. A malformed bundle has none."""
+    try:
+        created = [
+            max(certificate.not_valid_before_utc for certificate in x509.load_pem_x509_certificates(text.encode()))
+            for text in (bundle, other)
+        ]
+    except ValueError:
+        return False
+    return created[0] > created[1]
+
+
 def serial(pem: str) -> str:
     """Return the serial number of a certificate as openssl prints it."""
     digits = f"{x509.load_pem_x509_certificate(pem.encode()).serial_number:X}"

@@ -21,6 +21,7 @@ from .preflight.probes import api_endpoint, external_lb_options
 from .preflight.role_options import role_options
 
 _PLAIN_SETTINGS = (
+    "backup_new_password",
     "backup_vault_id",
     "bootstrap",
     "certificate_renew_all",

@@ -52,6 +52,7 @@ class ControlPlane:
         scheduler_verbosity: int = 0,
         client_ca: Path | None = None,
         admission_config: Path | None = None,
+        encryption_config: Path | None = None,
     ) -> None:
         self.binaries = binaries
         self._gates = ",".join(f"{name}={str(state).lower()}" for name, state in sorted((feature_gates or {}).items()))
@@ -61,6 +62,7 @@ class ControlPlane:
         self._scheduler_verbosity = scheduler_verbosity
         self._client_ca = [f"--client-ca-file={client_ca}"] if client_ca else []
         self._admission = [f"--admission-control-config-file={admission_config}"] if admission_config else []
+        self._encryption = [f"--encryption-provider-config={encryption_config}"] if encryption_config else []
         self._processes: dict[str, subprocess.Popen[bytes]] = {}
         self._directory = Path()
         self._token = secrets.token_hex(16)
@@ -181,6 +183,7 @@ class ControlPlane:
                 f"--token-auth-file={tokens}",
                 *self._client_ca,
                 *self._admission,
+                *self._encryption,
                 "--authorization-mode=RBAC",
                 "--service-cluster-ip-range=10.0.0.0/24",
                 f"--disable-admission-plugins={self._admission_off}",

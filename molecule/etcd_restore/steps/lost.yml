@@ -18,7 +18,7 @@
     rejected.rc == 0 or rejected.stdout is search('changed=[1-9]')
     or (rejected.stdout ~ rejected.stderr) is not search('the member runs with another CA')
 
-- name: Stop the members, as the message suggests
+- name: Stop the members
   ansible.builtin.systemd_service:
     name: etcd
     state: stopped

@@ -19,7 +19,7 @@
     content: "{{ item.value }}"
     dest: "{{ operate_dir }}/{{ item.key }}"
     mode: "0600"
-  loop: "{{ {'vault-password': 'lab', 'old-ca.crt': state.results[2].stdout} | dict2items }}"
+  loop: "{{ {'vault-password': 'a password of the lab', 'old-ca.crt': state.results[2].stdout} | dict2items }}"
   loop_control:
     label: "{{ item.key }}"
 
@@ -27,6 +27,12 @@
   ansible.builtin.include_tasks: run.yml
   vars:
     arguments: [quorum.kube.backup, "{{ password }}", "--limit={{ groups.kube_control_plane | last }}"]
+
+- name: Verify that the backup has checked the encryption keys
+  ansible.builtin.assert:
+    that: "'cannot check' not in ran.stderr and 'cannot provide' not in ran.stderr"
+    fail_msg: "{{ ran.stderr }}"
+    quiet: true
 
 - name: Verify that a restore rejects the running cluster
   ansible.builtin.include_tasks: run.yml
@@ -62,6 +68,11 @@
     cmd: "{{ operate_lab }} wipe {{ item }}"
   changed_when: true
   loop: "{{ groups.all }}"
+
+- name: Move the etcd CA away, as if the controller were lost too
+  ansible.builtin.command:
+    argv: [mv, -T, "{{ etcd_ca_dir }}", "{{ operate_dir }}/lost-etcd-ca"]
+  changed_when: true
 
 - name: Save what the restore must bring back
   ansible.builtin.copy:

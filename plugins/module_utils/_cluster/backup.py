@@ -20,6 +20,7 @@ CHUNK_BYTES = 16 << 20
 RESTORE_DIR = "/var/lib/quorum.kube/restore"
 RESTORE_SNAPSHOT = f"{RESTORE_DIR}/etcd.db"
 COMPONENTS = ("apiServer", "controllerManager", "scheduler")
+ENCRYPTION_FLAG = "encryption-provider-config"
 
 # Flags that follow from the inventory (kubernetes/kubernetes cmd/kubeadm/app/phases/controlplane, 1.33 to 1.37).
 _HOST_FLAGS = re.compile(
@@ -134,8 +135,7 @@ def named_files(cluster: Document, read: Callable[[str], Optional[str]]) -> list
     """
     found = set()
     for section in (cluster.get(component) or {} for component in COMPONENTS):
-        mounts = {path: path for path in ("/etc/kubernetes/pki", "/etc/ssl/certs", "/usr/local/share/ca-certificates")}
-        mounts.update({entry["mountPath"].rstrip("/"): entry["hostPath"] for entry in section.get("extraVolumes", ())})
+        mounts = _mounts(section)
         texts = [("/", arg["value"]) for arg in section.get("extraArgs", ()) if arg["name"] != "audit-log-path"]
         seen = {""}
         while texts:
@@ -148,6 +148,27 @@ def named_files(cluster: Document, read: Callable[[str], Optional[str]]) -> list
                     texts.append((posixpath.dirname(inside), content))
                 seen.add(path)
     return sorted(found)
+
+
+def required_files(section: Document) -> dict[str, str]:
+    """Return the host path behind each extra flag of a component that names a file. It cannot start without them."""
+    paths = {
+        arg["name"]: _host_path(arg["value"], _mounts(section))
+        for arg in section.get("extraArgs", ())
+        if arg["name"].endswith(("-file", "config"))
+    }
+    return {flag: path for flag, path in paths.items() if path and not _HOST_FILES.fullmatch(path)}
+
+
+def encryption_config_path(pod: Document) -> str:
+    """Return the host path of the EncryptionConfiguration in a manifest of kube-apiserver, or ""."""
+    generated = {"spec": {"containers": [{"command": []}], "volumes": []}}
+    return required_files(with_manual_changes({}, pod, generated)["apiServer"]).get(ENCRYPTION_FLAG, "")
+
+
+def _mounts(section: Document) -> dict[str, str]:
+    mounts = {path: path for path in ("/etc/kubernetes/pki", "/etc/ssl/certs", "/usr/local/share/ca-certificates")}
+    return mounts | {entry["mountPath"].rstrip("/"): entry["hostPath"] for entry in section.get("extraVolumes", ())}
 
 
 def _host_path(path: str, mounts: Mapping[str, str]) -> str:

@@ -88,7 +88,7 @@ def _ports(state: EtcdHostState) -> list[str]:
 def _unsafe_changes(state: EtcdHostState, desired: DesiredMember) -> Iterator[str]:
     # etcd reads its CA bundle only at startup, so it would reject peers with certificates of a new CA.
     if state.managed and state.unit_pid and state.other_ca:
-        expected = "that directory from its controller or a backup; if it is lost, stop etcd on every member first"
+        expected = "that directory from Git or from quorum.kube.etcd_restore_ca, see docs/team.md"
         yield f"the member runs with another CA than that of etcd_ca_dir (expected {expected})"
     # Another minor version needs the checks and the snapshot of an upgrade (etcd's upgrades/).
     installed, target = parse_version(state.version), parse_version(desired.version)

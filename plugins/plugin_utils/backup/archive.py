@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The backup file: a tar.gz archive inside an Ansible Vault. No plain text touches the disk of the controller.
 
-Its entries are backup.json, the files of a control plane node below files/, and etcd.db, in this order.
+Its entries are backup.json, the files of a control plane node below files/, etcd-ca/, and etcd.db, in this order.
 """
 
 from __future__ import annotations
@@ -16,34 +16,52 @@ import os
 import tarfile
 import time
 import zlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import IO, Any
+from typing import IO, Any, NamedTuple
 
 from ...module_utils._cluster.backup import Backup, SavedFile
 from ...module_utils._kube.api.errors import InputError, Problem
 from . import vault
 
 TIME_FORMAT = "%Y%m%dT%H%M%SZ"
-_FORMAT = 1
-_METADATA, _FILES, _SNAPSHOT = "backup.json", "files", "etcd.db"
+_FORMATS = (1, 2)  # 2 has added etcd-ca/
+_METADATA, _FILES, _ETCD_CA, _SNAPSHOT = "backup.json", "files", "etcd-ca/", "etcd.db"
+
+
+class Content(NamedTuple):
+    """The parts of a backup, except the snapshot."""
+
+    backup: Backup
+    files: Sequence[SavedFile]
+    etcd_ca: Mapping[str, str]  # ca.crt and ca.key of an external etcd; they never go to a host of the cluster
+
+
+def newest_backup(directory: Path, cluster_name: str) -> Path | None:
+    """Return the file, or None without a backup."""
+    return max(_times(directory, cluster_name), default=None)
 
 
 def newest_backup_age(directory: Path, cluster_name: str, now: float) -> int | None:
-    """Return the age in seconds, or None without a backup. It comes from the name, because a copy has a new mtime."""
-    times = []
-    with suppress(OSError):
-        for name in os.listdir(directory):
-            with suppress(ValueError):
-                times.append(calendar.timegm(time.strptime(name, f"{cluster_name}-{TIME_FORMAT}.vault")))
+    """Return the age in seconds, or None without a backup."""
+    times = _times(directory, cluster_name).values()
     return max(0, int(now) - max(times)) if times else None
 
 
-def write(
-    directory: Path, backup: Backup, files: Sequence[SavedFile], snapshot: Iterable[bytes], secret: tuple[str, bytes]
-) -> Path:
+def _times(directory: Path, cluster_name: str) -> dict[Path, int]:
+    """The time of a backup comes from its name, because a copy has a new mtime."""
+    times = {}
+    with suppress(OSError):
+        for path in directory.iterdir():
+            with suppress(ValueError):
+                times[path] = calendar.timegm(time.strptime(path.name, f"{cluster_name}-{TIME_FORMAT}.vault"))
+    return times
+
+
+def write(directory: Path, content: Content, snapshot: Iterable[bytes], secret: tuple[str, bytes]) -> Path:
     """Encrypt a backup with a vault ID and its password. The file gets its final name after it was read back."""
+    backup = content.backup
     path = directory / f"{backup.name}.vault"
     partial = directory / f".{backup.name}.partial"
     vault_id, password = secret
@@ -52,7 +70,7 @@ def write(
         leftover.unlink()
     try:
         with open(os.open(partial, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-            vault.encrypt(file, _gzip(_tar(backup, files, snapshot)), password, vault_id)
+            vault.encrypt(file, _gzip(_tar(content, snapshot)), password, vault_id)
             file.flush()
             os.fsync(file.fileno())
         read(partial, [password])
@@ -61,33 +79,36 @@ def write(
         partial.unlink(missing_ok=True)
 
 
-def read(path: Path, passwords: Sequence[bytes]) -> tuple[Backup, list[SavedFile], IO[bytes]]:
+def read(path: Path, passwords: Sequence[bytes]) -> tuple[Content, IO[bytes]]:
     """Verify a backup, and return its parts. The snapshot is decrypted as you read it. Raise InputError."""
-    metadata, files = {}, []
+    metadata, files, etcd_ca = {}, [], {}
     try:
         tar = tarfile.open(fileobj=_Stream(vault.decrypt(path, passwords)), mode="r|gz")  # noqa: SIM115
         for entry in tar:
             content = tar.extractfile(entry) or io.BytesIO()
             if entry.name == _METADATA:
                 metadata = json.load(content)
+            elif entry.name.startswith(_ETCD_CA):
+                etcd_ca[entry.name.removeprefix(_ETCD_CA)] = content.read().decode()
             elif entry.name != _SNAPSHOT:
                 encoded = base64.b64encode(content.read()).decode()
                 files.append(SavedFile(entry.name.removeprefix(_FILES), entry.mode, encoded))
-            elif metadata.pop("format", None) == _FORMAT:
-                return Backup(**metadata), files, content
+            elif metadata.pop("format", None) in _FORMATS:
+                return Content(Backup(**metadata), files, etcd_ca), content
     except tarfile.TarError:
         pass
     expected = "a file from quorum.kube.backup of this or an earlier version"
     raise InputError([Problem(str(path), "a vault with other content", expected)])
 
 
-def _tar(backup: Backup, files: Sequence[SavedFile], snapshot: Iterable[bytes]) -> Iterator[bytes]:
-    metadata = json.dumps({"format": _FORMAT, **backup._asdict()}, indent=2).encode()
+def _tar(content: Content, snapshot: Iterable[bytes]) -> Iterator[bytes]:
+    metadata = json.dumps({"format": _FORMATS[-1], **content.backup._asdict()}, indent=2).encode()
     yield from _entry(_METADATA, 0o600, len(metadata), [metadata])
-    for file in files:
-        content = base64.b64decode(file.content)
-        yield from _entry(_FILES + file.path, file.mode, len(content), [content])
-    yield from _entry(_SNAPSHOT, 0o600, backup.snapshot_bytes, snapshot)
+    entries = [(_FILES + file.path, file.mode, base64.b64decode(file.content)) for file in content.files]
+    entries += [(_ETCD_CA + name, 0o600, text.encode()) for name, text in content.etcd_ca.items()]
+    for name, mode, data in entries:
+        yield from _entry(name, mode, len(data), [data])
+    yield from _entry(_SNAPSHOT, 0o600, content.backup.snapshot_bytes, snapshot)
     yield bytes(2 * tarfile.BLOCKSIZE)
 
 

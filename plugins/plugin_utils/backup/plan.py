@@ -162,6 +162,14 @@ def _host_problems(
         yield Problem("the cluster of the backup", f"still runs on {', '.join(running)}", expected)
 
 
+def describe_backup(backup: Backup) -> str:
+    """Return the content of the backup in one line."""
+    return (
+        f"{backup.name}: Kubernetes {backup.settings['version']}, {len(backup.nodes)} nodes, "
+        f"etcd revision {backup.revision} ({math.ceil(backup.snapshot_bytes / MIB)} MiB)"
+    )
+
+
 def describe_restore(backup: Backup, topology: Topology, plan: RestorePlan) -> str:
     """Return the content of the backup and the steps as text."""
     steps = [
@@ -172,9 +180,5 @@ def describe_restore(backup: Backup, topology: Topology, plan: RestorePlan) -> s
         plan.rejoining and f"join these nodes again, with their labels and pods: {abbreviate(list(plan.rejoining))}",
         "wait for the pods",
     ]
-    title = (
-        f"{backup.name}: Kubernetes {backup.settings['version']}, {len(backup.nodes)} nodes, "
-        f"etcd revision {backup.revision} ({math.ceil(backup.snapshot_bytes / MIB)} MiB)"
-    )
     numbered = (f"  {number}. {step}" for number, step in enumerate(filter(None, steps), 1))
-    return "\n".join([title, "restore will:", *numbered])
+    return "\n".join([describe_backup(backup), "restore will:", *numbered])

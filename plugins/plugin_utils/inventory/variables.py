@@ -226,6 +226,7 @@ VARIABLES: Mapping[str, Variable] = {
     "kube_admin_kubeconfig": Variable(_string, ""),
     "kube_audit_log": Variable(_boolean),
     "kube_backup_dir": Variable(_string, ""),
+    "kube_backup_new_password": Variable(_boolean, False),
     "kube_backup_vault_id": Variable(_string, ""),
     "kube_bootstrap": Variable(_one_of("kubeadm", "none"), "kubeadm"),
     "kube_certificate_renew_all": Variable(_boolean, False),

@@ -150,6 +150,9 @@ etcd_restore_confirm: ""
 # Whether a restore accepts a snapshot of another cluster.
 etcd_restore_other_cluster: false
 
+# Whether a restore accepts a snapshot whose Secrets the API servers cannot decrypt.
+etcd_restore_unreadable_secrets: false
+
 # Names, peer URLs or IDs of the members to remove. The playbook etcd_remove sets it.
 etcd_remove: []
 

@@ -138,6 +138,7 @@ def check(path: Path) -> dict[str, Any]:
         "revision": content.revision,
         "size": path.stat().st_size,
         "members": content.members,
+        "secret_samples": content.secret_samples,
         "cluster": metadata.get("cluster", ""),
         "keys": metadata.get("keys"),
     }
@@ -237,7 +238,8 @@ def save(tools: Tools, settings: Mapping[str, Any], scratch: Path, force_drill: 
     partial_metadata.chmod(0o600)
     partial_metadata.replace(f"{target}.json")
     partial.replace(target)
-    return {"path": str(target), **metadata, "removed": removed + prune(directory, cluster, settings["keep"])}
+    removed += prune(directory, cluster, settings["keep"])
+    return {"path": str(target), **metadata, "secret_samples": snapshot["secret_samples"], "removed": removed}
 
 
 def run_command(command: str, file: Optional[Path], settings: Mapping[str, Any], force_drill: bool) -> dict[str, Any]:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read an etcd snapshot in constant memory. `etcdutl snapshot status` maps the whole file instead.
+"""Read an etcd snapshot with little memory. `etcdutl snapshot status` maps the whole file instead.
 
 A snapshot is a bbolt database: B+ trees of pages, in the host's byte order (bbolt v1.4, internal/common/page.go,
 meta.go and bucket.go). etcd v3.6 defines its buckets in server/storage/schema.
@@ -12,8 +12,9 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 import struct
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -27,13 +28,17 @@ PAGE = struct.Struct("=QHHI")  # ID, type, elements, overflow pages
 BRANCH_ELEMENT = struct.Struct("=8xQ")  # child page
 LEAF_ELEMENT = struct.Struct("=4xIII")  # distance to the key, key size, value size
 BUCKET = struct.Struct("=Q8x")  # root page, or 0 if the page follows inline
+# The prefix of an encrypted value names its provider and key (k8s.io/apiserver pkg/server/options/encryptionconfig).
+SECRET, ENCRYPTED = re.compile(rb"/secrets/[^/]+/[^/]+$"), re.compile(rb"k8s:enc:(\w+):v\d:([^:]+):")
+SAMPLE_BYTES = 48  # enough to decrypt the header that all Secrets share
 
 
 class Content(NamedTuple):
-    """The revision of a snapshot, and the `id`, `name` and `peer_urls` of its members, sorted by name."""
+    """What a snapshot contains."""
 
     revision: int
-    members: list[dict[str, Any]]
+    members: list[dict[str, Any]]  # `id`, `name` and `peer_urls`, sorted by name
+    secret_samples: dict[str, str]  # for each "PROVIDER:KEY" in use, the first bytes of an encrypted Secret in hex
 
 
 def file_problem(path: Path) -> str:
@@ -59,13 +64,43 @@ def read_content(path: Path) -> Content:
             # Each key starts with its revision. An empty store is at revision 1.
             revision = max((int.from_bytes(key[:8], "big") for key, _value in database.bucket(b"key")), default=1)
             entries = [json.loads(value) for _key, value in database.bucket(b"members")]
+            samples = secret_samples(value for _key, value in database.bucket(b"key"))
         members = [
             {"id": f"{entry['id']:x}", "name": entry.get("name", ""), "peer_urls": entry["peerURLs"]}
             for entry in entries
         ]
-    except (KeyError, OverflowError, RecursionError, struct.error) as error:
+    except (LookupError, OverflowError, RecursionError, struct.error) as error:
         raise ValueError(f"unexpected content: {error}") from error
-    return Content(revision, sorted(members, key=lambda member: (member["name"], member["id"])))
+    return Content(revision, sorted(members, key=lambda member: (member["name"], member["id"])), samples)
+
+
+def secret_samples(history: Iterable[bytes]) -> dict[str, str]:
+    """Return one sample for each key that encrypts a current Secret. `history` is oldest first."""
+    current = {}
+    for message in history:
+        name, value = _key_value(message)
+        if SECRET.search(name):
+            match = ENCRYPTED.match(value)
+            current[name] = match and (b":".join(match.groups()), value[match.end() :][:SAMPLE_BYTES])
+    return {key.decode(errors="replace"): sample.hex() for key, sample in filter(None, current.values())}
+
+
+def _key_value(message: bytes) -> tuple[bytes, bytes]:
+    """Decode the protobuf message KeyValue (etcd's api/mvccpb/kv.proto). A deletion has no value."""
+    fields, offset = {}, 0
+    while offset < len(message):
+        field, has_length = message[offset] >> 3, message[offset] & 2
+        number, offset = _varint(message, offset + 1)
+        if has_length:
+            fields[field], offset = message[offset : offset + number], offset + number
+    return fields[1], fields.get(5, b"")
+
+
+def _varint(data: bytes, start: int) -> tuple[int, int]:
+    end = start
+    while data[end] & 0x80:
+        end += 1
+    return sum((byte & 0x7F) << 7 * index for index, byte in enumerate(data[start : end + 1])), end + 1
 
 
 class _Database:

@@ -231,6 +231,10 @@ argument_specs:
         description: Whether a restore accepts a snapshot of another cluster.
         type: bool
         default: false
+      etcd_restore_unreadable_secrets:
+        description: Whether a restore accepts a snapshot whose Secrets the API servers cannot decrypt.
+        type: bool
+        default: false
       etcd_remove:
         description: Names, peer URLs or IDs of the members to remove. The playbook C(etcd_remove) sets it.
         type: list

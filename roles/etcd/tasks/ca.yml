@@ -1,25 +1,7 @@
 ---
 # Creates the key and the certificate named __etcd_ca_name: "ca", or "next" during a rotation.
-- name: Create the CA directory
-  ansible.builtin.file:
-    path: "{{ etcd_ca_dir }}"
-    state: directory
-    mode: "0700"
-  run_once: true
-  delegate_to: localhost
-  become: false
-
-- name: Create the directory of the CA key
-  ansible.builtin.file:
-    path: "{{ etcd_ca_key_dir }}"
-    state: directory
-    mode: "0700"
-  run_once: true
-  delegate_to: "{{ etcd_ca_host }}"
-  become: "{{ etcd_ca_host != 'localhost' }}"
-
-- name: Configure Git before the key exists
-  ansible.builtin.import_tasks: git_ignore.yml
+- name: Create the directories of the CA
+  ansible.builtin.import_tasks: ca_dirs.yml
 
 - name: Create the CA key and certificate
   when: not ansible_check_mode

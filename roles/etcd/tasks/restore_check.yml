@@ -12,6 +12,10 @@
 - name: Install the backup script
   ansible.builtin.import_tasks: backup_script.yml
 
+- name: Remove the metadata of an earlier attempt
+  quorum.kube.remove_files:
+    files: ["{{ etcd_backup_dir }}/.restore.db.json"]
+
 - name: Copy the snapshot to the host
   ansible.builtin.copy:
     src: "{{ item }}"

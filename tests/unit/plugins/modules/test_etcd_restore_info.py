@@ -9,7 +9,8 @@ import json
 
 from ansible_collections.quorum.kube.plugins.modules import etcd_restore_info
 
-REPORT = {"cluster": "guide", "members": [{"name": "m1", "peer_urls": []}], "revision": 7, "drill": {"keys": 5}}
+CONTENT = {"revision": 7, "secret_samples": {"secretbox:key1": "0f"}}
+REPORT = {"cluster": "guide", "members": [{"name": "m1", "peer_urls": []}], "drill": {"keys": 5}, **CONTENT}
 OPTIONS = {
     "path": "/a.db",
     "script": "/backup.py",
@@ -23,7 +24,7 @@ MOUNTED = "/data is a mount point, which cannot be moved aside (expected a direc
 def test_returns_the_revision_and_the_key_count(host):
     host.add_script("/usr/bin/python3", f"echo '{json.dumps(REPORT)}'")
 
-    assert {"changed": False, "revision": 7, "key_count": 5} == host.run_module(etcd_restore_info, **OPTIONS)
+    assert {"changed": False, "key_count": 5, **CONTENT} == host.run_module(etcd_restore_info, **OPTIONS)
 
 
 def test_a_script_that_crashes_without_a_report_stops_the_restore(host):

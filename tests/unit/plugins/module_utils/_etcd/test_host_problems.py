@@ -144,8 +144,8 @@ def listener(port, process, pid, protocol="tcp"):
         pytest.param(
             [
                 (
-                    "the member runs with another CA than that of etcd_ca_dir (expected that directory from its "
-                    "controller or a backup; if it is lost, stop etcd on every member first)"
+                    "the member runs with another CA than that of etcd_ca_dir (expected that directory from Git or "
+                    "from quorum.kube.etcd_restore_ca, see docs/team.md)"
                 )
             ],
             MANAGED._replace(other_ca=True),

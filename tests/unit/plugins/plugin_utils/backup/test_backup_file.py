@@ -20,6 +20,7 @@ ANSIBLE = VaultLib([("default", VaultSecret(b"right"))])
 SECRET = ("default", b"right")
 BACKUP = Backup("20270115T080000Z", {"cluster_name": "guide"}, "sha256:0f", {}, {}, ["m1"], {}, "3.6.14", 7, 4)
 FILES = [SavedFile("/etc/kubernetes/pki/ca.key", 0o600, "a2V5")]
+CONTENT = archive.Content(BACKUP, FILES, {"ca.key": "etcd"})
 MIB = 1 << 20
 
 
@@ -36,31 +37,32 @@ def test_a_vault_has_the_same_bytes_as_that_of_ansible(tmp_path, size, vault_id)
 
 
 def test_standard_tools_open_a_backup(tmp_path):
-    path = archive.write(tmp_path, BACKUP, FILES, [b"da", b"ta"], SECRET)
+    path = archive.write(tmp_path, CONTENT, [b"da", b"ta"], SECRET)
 
     with tarfile.open(fileobj=io.BytesIO(ANSIBLE.decrypt(path.read_bytes()))) as tar:
         entries = [(entry.name, tar.extractfile(entry).read(4)) for entry in tar]
-    assert [("backup.json", b"{\n  "), ("files/etc/kubernetes/pki/ca.key", b"key"), ("etcd.db", b"data")] == entries
+    keys = [("files/etc/kubernetes/pki/ca.key", b"key"), ("etcd-ca/ca.key", b"etcd")]
+    assert [("backup.json", b"{\n  "), *keys, ("etcd.db", b"data")] == entries
     assert (["guide-20270115T080000Z.vault"], 0o600) == (os.listdir(tmp_path), path.stat().st_mode & 0o777)
 
 
 def test_a_backup_needs_less_memory_than_its_size(tmp_path):
-    chunk, large = os.urandom(MIB // 8), BACKUP._replace(snapshot_bytes=12 * MIB)
+    chunk, large = os.urandom(MIB // 8), CONTENT._replace(backup=BACKUP._replace(snapshot_bytes=12 * MIB))
     tracemalloc.start()
-    backup, files, snapshot = archive.read(archive.write(tmp_path, large, FILES, [chunk] * 96, SECRET), [b"right"])
+    content, snapshot = archive.read(archive.write(tmp_path, large, [chunk] * 96, SECRET), [b"right"])
     same = [part == chunk for part in iter(lambda: snapshot.read(len(chunk)), b"")]
     peak = tracemalloc.get_traced_memory()[1]
     tracemalloc.stop()
 
-    assert (large, FILES, [True] * 96) == (backup, files, same)
-    assert peak < large.snapshot_bytes
+    assert (large, [True] * 96) == (content, same)
+    assert peak < large.backup.snapshot_bytes
 
 
 def test_an_incomplete_backup_leaves_no_file(tmp_path):
     (tmp_path / ".guide-20260101T000000Z.partial").touch()
 
     with pytest.raises(InputError, match=r"etcd\.db: 2 bytes \(expected 4"):
-        archive.write(tmp_path, BACKUP, FILES, [b"da"], SECRET)
+        archive.write(tmp_path, CONTENT, [b"da"], SECRET)
     assert [] == os.listdir(tmp_path)
 
 
@@ -78,7 +80,7 @@ def test_an_incomplete_backup_leaves_no_file(tmp_path):
     ],
 )
 def test_an_unusable_file_is_rejected(tmp_path, damage, passwords, message):
-    path = archive.write(tmp_path, BACKUP, FILES, [b"data"], SECRET)
+    path = archive.write(tmp_path, CONTENT, [b"data"], SECRET)
     path.write_bytes(damage(path.read_bytes()))
 
     with pytest.raises(InputError, match=message):

@@ -1,0 +1,22 @@
+---
+# Checks that the vault password opens a backup, and that the file is intact. Connects to no host. See docs/backup.md.
+#   kube_restore_from  path of the file on the controller (default: the newest in kube_backup_dir)
+- name: Verify a backup
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
+  gather_facts: false
+  run_once: true
+  tags: always
+  tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+
+    - name: Verify the backup
+      quorum.kube.backup_file:
+        step: read
+        topology: "{{ __topology }}"
+        newest: true
+      register: __restore_file
+
+    - name: Show the content
+      ansible.builtin.debug:
+        msg: "{{ __restore_file.summary }}{{ ', with the etcd CA' if __restore_file.has_etcd_ca else '' }}"

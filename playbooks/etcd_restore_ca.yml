@@ -1,0 +1,24 @@
+---
+# Writes the etcd CA of a backup to a controller that lacks it. Changes nothing in the cluster. See docs/team.md.
+#   kube_restore_from  path of the file on the controller (default: the newest in kube_backup_dir)
+- name: Verify the backup
+  ansible.builtin.import_playbook: backup_verify.yml
+
+- name: Restore the etcd CA
+  hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
+  gather_facts: false
+  run_once: true
+  vars_files: [steps/etcd_values.yml]
+  tags: always
+  tasks:
+    - name: Load the topology
+      ansible.builtin.import_tasks: steps/topology.yml
+
+    - name: Fail if the backup has no etcd CA of this cluster
+      ansible.builtin.assert:
+        that: __restore_file.has_etcd_ca and __restore_file.backup.settings.cluster_name == etcd_cluster_name
+        fail_msg: "kube_restore_from: no etcd CA of {{ etcd_cluster_name }} in this backup (expected one that has it)"
+        quiet: true
+
+    - name: Restore the CA
+      ansible.builtin.import_tasks: steps/restore_etcd_ca.yml

@@ -1,0 +1,16 @@
+---
+- name: Get the etcd CA from the backup
+  quorum.kube.backup_file:
+    step: read_etcd_ca
+    topology: "{{ __topology }}"
+    newest: true
+  run_once: true
+  register: __restore_ca
+  no_log: true
+
+- name: Restore the etcd CA
+  ansible.builtin.include_role:
+    name: quorum.kube.etcd
+    tasks_from: restore_ca
+  vars:
+    __etcd_backup_ca: "{{ __restore_ca.etcd_ca }}"

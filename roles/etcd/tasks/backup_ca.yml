@@ -1,0 +1,20 @@
+---
+# Sets __etcd_saved_ca for the playbook backup, which must also work while the host of the key is down.
+- name: Get the CA key
+  ansible.builtin.slurp:
+    src: "{{ etcd_ca_key_dir }}/ca.key"
+  register: __etcd_ca_key
+  failed_when: false
+  ignore_unreachable: true
+  delegate_to: "{{ etcd_ca_host }}"
+  become: "{{ etcd_ca_host != 'localhost' }}"
+  no_log: "{{ etcd_secure_logging }}"
+
+- name: Save the CA for the backup
+  ansible.builtin.set_fact:
+    __etcd_saved_ca:
+      cert_path: "{{ __etcd_ca_cert }}"
+      key_location: "{{ etcd_ca_host }}:{{ etcd_ca_key_dir }}/ca.key"
+      key: "{{ __etcd_ca_key.content | default('') | b64decode }}"
+      passphrase: "{{ etcd_ca_passphrase }}"
+  no_log: "{{ etcd_secure_logging }}"
