@@ -11,7 +11,7 @@ module: backup_file
 short_description: "Internal: write or read the encrypted backup of a cluster"
 description:
   - Uses the vault passwords of the run, and moves the snapshot in chunks, so its size does not matter.
-  - Set C(no_log) for the steps V(save), V(read_etcd_ca) and V(upload), because a high verbosity shows what modules return.
+  - Set C(no_log) for the steps V(save), V(read_etcd_ca) and V(upload), because a high verbosity shows keys.
 options:
   step:
     description: What to do.

@@ -162,7 +162,7 @@ def required_files(section: Document) -> dict[str, str]:
 
 def encryption_config_path(pod: Document) -> str:
     """Return the host path of the EncryptionConfiguration in a manifest of kube-apiserver, or ""."""
-    generated = {"spec": {"containers": [{"command": []}], "volumes": []}}
+    generated: Document = {"spec": {"containers": [{"command": []}], "volumes": []}}
     return required_files(with_manual_changes({}, pod, generated)["apiServer"]).get(ENCRYPTION_FLAG, "")
 
 

@@ -116,6 +116,7 @@ def test_the_five_hosts_of_the_guides_are_one_mapping():
         "api_port": 6443,
         "vrid": 31,
         "backup_dir": "/site/.backup",
+        "backup_new_password": False,
         "backup_vault_id": "",
         "restore_confirm": False,
         "restore_from": "",
