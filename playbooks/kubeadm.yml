@@ -43,7 +43,7 @@
     kubeadm_host_states: >-
       {{ dict(__peers | zip(__peers | map('extract', hostvars) | map(attribute='kubeadm_state.state', default=''))) }}
     # A ready API server does not prove that SSH works, so hosts that are still in the run come first.
-    __ready: "{{ kubeadm_state.api_servers | map(attribute='name') | select }}"
+    __ready: "{{ kubeadm_state.api_servers | map(attribute='name') | select('in', __topology.control_plane) }}"
     kubeadm_control_plane_host: "{{ (__ready | select('in', ansible_play_hosts) + __ready) | first | default('') }}"
     kubeadm_rollout_hosts: "{{ ansible_play_batch }}"
     kubeadm_expected_nodes: "{{ ansible_play_hosts | map('extract', __node_names) }}"

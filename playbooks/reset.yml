@@ -3,7 +3,7 @@
 # It must work with an inventory that preflight rejects, so it does not load the topology.
 # remove_node sets __reset_hosts, and must not release the volumes of a node whose reset has failed.
 - name: Reset the hosts
-  hosts: "{{ __reset_hosts | default('kube_control_plane:kube_node:kube_load_balancer:etcd') }}"
+  hosts: "{{ __reset_hosts | default(groups | quorum.kube.cluster_hosts or '!all') }}"
   gather_facts: false
   become: true
   any_errors_fatal: "{{ __reset_hosts is defined }}"

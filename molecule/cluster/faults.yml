@@ -28,6 +28,9 @@
     - name: Create the join credentials
       quorum.kube.kubeadm_join_credentials:
         name: node-2
+        control_plane: true  # Only these get a token.
+        address: "{{ hostvars['node-2'].ansible_host }}"
+        api_servers: "{{ site.api_servers }}"
         delete_node: true
       delegate_to: master-1
       no_log: true

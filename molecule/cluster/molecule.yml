@@ -25,6 +25,7 @@ scenario:
     - side_effect survival.yml
     - side_effect faults.yml
     - side_effect scale.yml
+    - side_effect deleted_nodes.yml
     - verify
     - verify security.yml
     - side_effect safeguards.yml

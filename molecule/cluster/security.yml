@@ -22,6 +22,49 @@
           {{ groups.all | map('extract', hostvars, 'ansible_host') | join(' ') }}
       changed_when: false
 
+- name: "S3-03: verify that a worker's join credentials get no other node's certificate"
+  hosts: node-2
+  gather_facts: false
+  become: true
+  tasks:
+    - name: Create what a worker gets if it claims to be blank
+      quorum.kube.kubeadm_join_credentials:
+        name: node-2
+        address: "{{ ansible_host }}"
+      delegate_to: master-1
+      changed_when: false
+      no_log: true
+      register: credentials
+
+    - name: Copy the credentials to the worker
+      ansible.builtin.copy:
+        content: "{{ credentials.kubelet_credentials.pem }}"
+        dest: /run/join.pem
+        mode: "0600"
+      no_log: true
+
+    - name: Request the certificates of node-1 and node-2 with them
+      ansible.builtin.script:
+        cmd: steps/join_credentials.sh /run/join.pem node-2 node-1
+      changed_when: false
+
+    - name: Get the requests for client certificates
+      ansible.builtin.command:
+        argv: [kubectl, --kubeconfig=/etc/kubernetes/admin.conf, --cache-dir=/run/quorum-kube-kubectl, get, csr, --output=json]
+      delegate_to: master-1
+      changed_when: false
+      register: requests
+
+    - name: Verify that the kubelet got its certificate without a token
+      ansible.builtin.assert:
+        that: [credentials.token is not defined, "'system:node:node-2' in users"]
+        fail_msg: "{{ users }}"
+        quiet: true
+      vars:
+        users: >-
+          {{ (requests.stdout | from_json)['items'] | rejectattr('metadata.name', 'match', 'join-')
+             | selectattr('spec.signerName', 'search', 'client-kubelet') | map(attribute='spec.username') }}
+
 - name: Verify the CIS settings of the kubelets
   hosts: all
   gather_facts: false

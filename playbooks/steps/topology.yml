@@ -5,7 +5,9 @@
   ansible.builtin.set_fact:
     __topology: "{{ hostvars | quorum.kube.topology(groups, __roles | default([])) }}"
   run_once: true
-  when: ansible_play_hosts | map('extract', hostvars) | selectattr('__topology', 'undefined') | length > 0
+  when: >-
+    ansible_play_hosts | map('extract', hostvars) | selectattr('__topology', 'undefined') | length > 0
+    or '__topology' in ansible_facts
   tags: always
 
 # Only in site, which begins with preflight. The status at its end is always shown.

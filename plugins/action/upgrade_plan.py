@@ -55,10 +55,13 @@ class ActionModule(ActionBase):
 def _read_context(variables: dict[str, Any], options: dict[str, str]) -> UpgradeContext:
     hostvars, hosts = variables["hostvars"], variables["ansible_play_hosts_all"]
     infos, views = ({host: plain(hostvars[host].get(options[name], {})) for host in hosts} for name in ("info", "etcd"))
+    cluster = topology(hostvars, variables["groups"])
+    # A worker could forge kubeadm-config, which selects the images of the control plane.
+    objects = (info.get("objects", "[]") for host, info in infos.items() if host in cluster["control_plane"])
     return UpgradeContext(
-        topology=topology(hostvars, variables["groups"]),
+        topology=cluster,
         nodes={host: NodeState(**info["node"]) for host, info in infos.items() if "node" in info},
         failures={host: info["msg"] for host, info in infos.items() if "msg" in info and not info.get("skipped")},
-        objects=[item for info in infos.values() for item in json.loads(info.get("objects", "[]"))],
+        objects=[item for text in objects for item in json.loads(text)],
         etcd=next((view for view in views.values() if "members" in view), {}),
     )

@@ -13,6 +13,7 @@ author:
 description:
   - Returns each host once, group by group. C(etcd) and C(kube_load_balancer) default to the control plane.
   - Use it for C(hosts) of a play. Unlike a host pattern, it causes no warning about a missing group.
+  - From then on, the tasks of this collection discard the facts that hosts return. Other tasks keep theirs.
 positional: names
 options:
   _input:
@@ -42,9 +43,18 @@ _value:
   elements: str
 """
 
-from ..plugin_utils.inventory.hostvars import cluster_hosts
+from collections.abc import Iterable, Mapping
+
+from ..plugin_utils.host_facts import discard_facts
+from ..plugin_utils.inventory.hostvars import GROUPS, cluster_hosts
+
+
+def play_hosts(groups: Mapping[str, Iterable[str]], names: Iterable[str] = GROUPS) -> list[str]:
+    # Every playbook selects its hosts with this filter, so it runs in the main process and before the first task.
+    discard_facts()
+    return cluster_hosts(groups, names)
 
 
 class FilterModule:
     def filters(self) -> dict[str, object]:
-        return {"cluster_hosts": cluster_hosts}
+        return {"cluster_hosts": play_hosts}

@@ -43,7 +43,13 @@ options:
       service: {type: str, required: true, description: Unit to stop.}
       bridge: {type: str, required: true, description: Bridge to delete.}
       files: {type: list, elements: path, required: true, description: Files and directories to remove.}
-  token: {type: str, description: Bootstrap token. Required with O(command=join).}
+  token: {type: str, description: Bootstrap token with which a control plane node joins.}
+  kubelet_credentials:
+    description: What a worker node joins with instead of O(token). The kubelet then requests its own certificate.
+    type: dict
+    suboptions:
+      ca_cert: {type: str, required: true, description: Certificate of the cluster CA in PEM.}
+      pem: {type: str, required: true, description: Client certificate for the name of the node and its key in PEM.}
   ca_cert_hash: {type: str, description: Hash of the cluster CA's public key. Required with O(command=join).}
   shared_certs:
     description: Certificates and keys that all control plane nodes share.
@@ -85,12 +91,13 @@ log_name: {type: str, returned: failure, description: Component that wrote RV(lo
 log: {type: list, elements: str, returned: failure, description: Last log lines that show the cause.}
 """
 
+import json
 import os
 import secrets
 from typing import Any
 
 from ..module_utils._cluster.backup import restore_config
-from ..module_utils._cluster.kubeadm_config import external_etcd, with_secrets
+from ..module_utils._cluster.kubeadm_config import external_etcd, kubeconfig, with_discovery_file, with_secrets
 from ..module_utils._cluster.next_step import second_cluster_problems
 from ..module_utils._host import kube_proxy, restore
 from ..module_utils._host.cluster_state import (
@@ -106,6 +113,7 @@ from ..module_utils._host.kubeadm import Kubeadm, reset_host
 from ..module_utils._host.security import secure_new_cluster
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
+from ..module_utils._net.urls import url
 
 KUBEADM_ARGS = {"init": ["init", "--skip-token-print"], "join": ["join"]}
 
@@ -134,6 +142,13 @@ ARGUMENT_SPEC = {
         },
     },
     "token": {"type": "str", "no_log": True},
+    "kubelet_credentials": {
+        "type": "dict",
+        "options": {
+            "ca_cert": {"type": "str", "required": True},
+            "pem": {"type": "str", "required": True, "no_log": True},
+        },
+    },
     "ca_cert_hash": {"type": "str"},
     "shared_certs": {
         "type": "list",
@@ -154,7 +169,8 @@ ARGUMENT_SPEC = {
 CONSTRAINTS: dict[str, Any] = {
     "required_if": [
         ("command", "init", ("config", "endpoint")),
-        ("command", "join", ("config", "endpoint", "token", "ca_cert_hash")),
+        ("command", "join", ("config", "endpoint", "ca_cert_hash")),
+        ("command", "join", ("token", "kubelet_credentials"), True),
     ]
 }
 
@@ -189,6 +205,18 @@ def check_no_cluster(existing: Params) -> None:
         raise InputError(problems)
 
 
+def with_credentials(host: Host, config: list[dict[str, Any]], params: Params) -> list[dict[str, Any]]:
+    """Return the configuration with the token, or with a kubeconfig that exists until the module ends."""
+    if credentials := params["kubelet_credentials"]:
+        path, server = f"{host.tmpdir()}/discovery.conf", url("https", params["endpoint"], params["endpoint_port"])
+        pems = (credentials["ca_cert"], credentials["pem"], credentials["pem"])  # Go skips the blocks of other types
+        host.write(path, json.dumps(kubeconfig(params["cluster_name"], server, "kubelet", *pems)), 0o600)
+        return with_discovery_file(config, host.path(path))
+    # Without a token, init would create one that is valid for a day.
+    token = params["token"] or f"{secrets.token_hex(3)}.{secrets.token_hex(8)}"
+    return with_secrets(config, token, params["ca_cert_hash"])
+
+
 def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Result:
     command, config, ignored_checks = params["command"], params["config"], list(params["ignore_preflight_errors"])
     kubeadm = Kubeadm(host, binary, params["endpoint"], params["endpoint_port"])
@@ -211,9 +239,7 @@ def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Re
         config = secure_new_cluster(host, config, params["security"])
     for file in params["shared_certs"]:
         host.write(file["path"], file["content"], int(file["mode"], 8))
-    # Without a token, init would create one that is valid for a day.
-    token = params["token"] or f"{secrets.token_hex(3)}.{secrets.token_hex(8)}"
-    config = with_secrets(config, token, params["ca_cert_hash"])
+    config = with_credentials(host, config, params)
     if failure := kubeadm.run(KUBEADM_ARGS[command], config, ignored_checks, params["timeout"]).failure:
         log = "\n".join(f"  {line}" for line in failure.log)
         msg = f"kubeadm {command}: {failure.cause}\n{failure.log_name}:\n{log}"

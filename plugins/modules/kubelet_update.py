@@ -10,11 +10,14 @@ module: kubelet_update
 short_description: "Internal: change the kubelet of a running node, and wait until it is healthy"
 description:
   - Fails before any change if the node's pods would no longer fit.
+  - If the Node was deleted, restarts the kubelet, which registers it only when it starts.
   - Shares its fingerprint with M(quorum.kube.service_config), but saves it only when the node is healthy.
     So a repeated run stops at the same node.
 options:
   node_name: {type: str, required: true, description: Name of the Node.}
   configuration: {type: dict, required: true, description: The KubeletConfiguration in O(config).}
+  schedulable: {type: bool, default: true, description: Whether a control plane node registers without its taint.}
+  pod_network: {type: dict, description: As in M(quorum.kube.kubeadm). Removed before a Node registers again.}
   files: {type: list, elements: path, required: true, description: Files that the kubelet reads.}
   config:
     description: Files to write, as in M(quorum.kube.config_files).
@@ -57,9 +60,11 @@ import json
 from typing import Any
 
 from ..module_utils._cluster.allocatable import reservation_problems
+from ..module_utils._cluster.membership import control_plane_node
 from ..module_utils._host import control_plane
 from ..module_utils._host.config_files import FILE_OPTIONS, write_config_files
 from ..module_utils._host.host import Host
+from ..module_utils._host.kubeadm import remove_pod_network
 from ..module_utils._host.services import Service, fingerprint_files
 from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._module import Params, Result, run
@@ -69,6 +74,8 @@ from ..module_utils._net.unit_state import required_verbs
 ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},
     "configuration": {"type": "dict", "required": True},
+    "schedulable": {"type": "bool", "default": True},
+    "pod_network": {"type": "dict"},
     "files": {"type": "list", "elements": "path", "required": True},
     "config": {"type": "list", "elements": "dict", "required": True, "options": FILE_OPTIONS},
 }
@@ -79,20 +86,45 @@ SETTLE_SECONDS = 10  # a kubelet rejects some settings only after its first hear
 def work(host: Host, params: Params) -> Result:
     kubelet, files = Service(host, "kubelet"), params["files"]
     outdated = [file["path"] for file in params["config"] if host.read(file["path"]) != file["content"]]
-    if not outdated and fingerprint_files(host, files) == kubelet.loaded_fingerprint():
+    deleted = is_deleted(host, params["node_name"])
+    if not (outdated or deleted) and fingerprint_files(host, files) == kubelet.loaded_fingerprint():
         return {"current": is_current(host, kubelet, params)} if host.check_mode else {}
-    has_api = check_reservations(host, kubelet, params)
+    has_api = deleted or check_reservations(host, kubelet, params)
     if host.check_mode:
         return {"changed": True, "pending": dict(params)}
     has_manifest = f"/etc/kubernetes/manifests/{CONTROLLER_MANAGER}.yaml" in outdated
     replaced = control_plane.component_processes(host, CONTROLLER_MANAGER) if has_manifest else set()
     kubelet.save_fingerprint("")
     diff = write_config_files(host, params["config"])["diff"]
+    if deleted:
+        prepare_registration(host, params)
     restart(host, kubelet, params["node_name"], has_api)
     if replaced:
         control_plane.wait_for_component(host, CONTROLLER_MANAGER, replaced)
     kubelet.save_fingerprint(fingerprint_files(host, files), files)
     return {"changed": True, "diff": diff}
+
+
+def is_deleted(host: Host, name: str) -> bool:
+    """Return whether the API responds and has no such Node."""
+    try:
+        control_plane.kubectl(host, "get", f"--raw=/api/v1/nodes/{name}", "--request-timeout=2s", user="kubelet")
+    except OSError as error:
+        return f'nodes "{name}" not found' in str(error.strerror)
+    return False
+
+
+def prepare_registration(host: Host, params: Params) -> None:
+    """Remove what belongs to the old pod subnet. Kubernetes deletes the pods of a deleted Node too, but later."""
+    name = params["node_name"]
+    host.warn(f"the Node {name} was deleted, and registers again without the labels and taints that were set by hand")
+    pods = ("pods", "--all-namespaces", f"--field-selector=spec.nodeName={name}")
+    control_plane.kubectl(host, "delete", *pods, "--ignore-not-found", "--wait=false", user="kubelet")
+    if error := remove_pod_network(host, params["pod_network"]):
+        raise OSError(error)
+    if control_plane.local_api_server(host):  # A kubelet may not set the label, and pods must not precede the taint.
+        node = control_plane_node(name, schedulable=params["schedulable"])
+        control_plane.kubectl(host, "create", "--filename=-", stdin=json.dumps(node))
 
 
 def is_current(host: Host, kubelet: Service, params: Params) -> bool:

@@ -43,7 +43,8 @@ def plan_renewal(states: States, topology: Mapping[str, Any]) -> Plan:
     node comes before the healthy ones even if nothing is due on it, so a repeated run stops where the last one failed.
     """
     etcd = [name for name, state in states.items() if state["etcd_due"] and topology["etcd_mode"] == "external"]
-    renewals = {name: state["renewal"] for name, state in states.items() if topology["bootstrap"] == "kubeadm"}
+    nodes = {*topology["control_plane"], *topology["nodes"]} if topology["bootstrap"] == "kubeadm" else set()
+    renewals = {name: state["renewal"] for name, state in states.items() if name in nodes}
     pending = [name for name, renewal in renewals.items() if renewal["due"] or renewal["restart"]]
     control_plane = [name for name in pending if name in topology["control_plane"]]
     workers = [name for name in pending if name not in control_plane]

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
 from ..module_utils._cluster.versions import PAUSE_VERSIONS
@@ -14,7 +14,7 @@ from ..module_utils._kube.api.errors import InputError, Problem
 from ..module_utils._net.external_lb import plan
 from ..module_utils._net.urls import url
 from .inventory.findings import ERROR
-from .inventory.hostvars import read_inventory
+from .inventory.hostvars import cluster_hosts, read_inventory
 from .inventory.topology import API_PORT, ClusterHost, Topology
 from .preflight import check_inventory
 from .preflight.probes import api_endpoint, external_lb_options
@@ -66,9 +66,18 @@ def topology(
         for finding in findings
         if finding.severity == ERROR
     ]
+    problems += [problem for name in cluster_hosts(groups) for problem in _fact_problems(name, hostvars[name])]
     if problems:
         raise InputError(problems)
     return _as_dict(parsed)
+
+
+def _fact_problems(host: str, variables: Mapping[str, Any]) -> Iterator[Problem]:
+    """Find the variables of the collection that a host has set as facts, in another play or through a fact cache."""
+    for name in variables.get("ansible_facts", ()):
+        if (name.startswith(("kube_", "__")) or name in role_options()) and name in variables:
+            expected = "a variable of the inventory; examine the host, and run with --flush-cache"
+            yield Problem(f"{host}: {name}", "a fact that the host has returned", expected)
 
 
 def _as_dict(topology: Topology) -> dict[str, Any]:

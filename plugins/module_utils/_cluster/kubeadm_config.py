@@ -8,6 +8,7 @@ Kubernetes 1.33 to 1.37 read kubeadm.k8s.io/v1beta4 (kubernetes/kubernetes cmd/k
 
 from __future__ import annotations
 
+import base64
 import copy
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -92,6 +93,24 @@ def with_secrets(config: Config, token: str, ca_cert_hash: str) -> list[dict[str
         elif document["kind"] == "InitConfiguration":
             document["bootstrapTokens"] = [{"token": token, "ttl": "1m0s"}]
     return result
+
+
+def with_discovery_file(config: Config, path: str) -> list[dict[str, Any]]:
+    """Return the documents of a join that takes the CA and its credentials from a kubeconfig instead of a token."""
+    return [{**document, "discovery": {"file": {"kubeConfigPath": path}}} for document in config]
+
+
+def kubeconfig(cluster: str, server: str, user: str, ca: str, certificate: str, key: str) -> dict[str, Any]:
+    """Return a kubeconfig that embeds the three texts in PEM, with the names that kubeadm would choose."""
+    ca, certificate, key = (base64.b64encode(pem.encode()).decode() for pem in (ca, certificate, key))
+    return {
+        "apiVersion": "v1",
+        "kind": "Config",
+        "clusters": [{"name": cluster, "cluster": {"server": server, "certificate-authority-data": ca}}],
+        "users": [{"name": user, "user": {"client-certificate-data": certificate, "client-key-data": key}}],
+        "contexts": [{"name": f"{user}@{cluster}", "context": {"cluster": cluster, "user": user}}],
+        "current-context": f"{user}@{cluster}",
+    }
 
 
 def proxy_mode(requested: str, kernel: str) -> str:

@@ -14,6 +14,7 @@ from .._etcd.urls import peer_url
 from .._kube.api.errors import InputError, Problem
 from .drain import Object, blockers, has_managed_cordon, is_ready, pods_to_evict
 
+CONTROL_PLANE_ROLE = "node-role.kubernetes.io/control-plane"
 _ETCD_SERVERS = re.compile(r"^( *- --etcd-servers=)(\S+)$", re.MULTILINE)
 
 
@@ -21,7 +22,7 @@ class NodeState(NamedTuple):
     """A Node, and the problems that would block its drain."""
 
     name: str
-    addresses: Sequence[str] = ()
+    addresses: Sequence[str] = ()  # only of a control plane node
     ready: bool = True
     sends_heartbeats: bool = True
     has_managed_cordon: bool = False
@@ -66,15 +67,24 @@ def node_state(node: Object, pods: Sequence[Object], budgets: Sequence[Object]) 
     """Return the state of a Node object with these pods. `budgets` are all PodDisruptionBudgets."""
     name, status = node["metadata"]["name"], node.get("status", {})
     conditions = {entry["type"]: entry["status"] for entry in status.get("conditions", [])}
+    # A kubelet can report any address, but cannot set this label.
+    is_control_plane = CONTROL_PLANE_ROLE in node["metadata"].get("labels", {})
     return NodeState(
         name=name,
-        addresses=[entry["address"] for entry in status.get("addresses", [])],
+        addresses=[entry["address"] for entry in status.get("addresses", []) if is_control_plane],
         ready=is_ready(node),
         sends_heartbeats=conditions.get("Ready") in ("True", "False"),
         has_managed_cordon=has_managed_cordon(node),
         pod_count=len(pods_to_evict(pods)),
         drain_problems=tuple(blocker.problem(name) for blocker in blockers(pods, budgets) if blocker.permanent),
     )
+
+
+def control_plane_node(name: str, *, schedulable: bool) -> dict[str, Any]:
+    """Return a Node with the labels and the taint of kubeadm's phase mark-control-plane (1.33 to 1.37)."""
+    labels = {CONTROL_PLANE_ROLE: "", "node.kubernetes.io/exclude-from-external-load-balancers": ""}
+    taints = [] if schedulable else [{"key": CONTROL_PLANE_ROLE, "effect": "NoSchedule"}]
+    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels}, "spec": {"taints": taints}}
 
 
 def member_states(cluster: EtcdCluster) -> tuple[MemberState, ...]:

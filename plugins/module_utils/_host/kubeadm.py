@@ -108,8 +108,12 @@ def reset_host(host: Host, binary: str, pod_network: Optional[Mapping[str, Any]]
     if host.which(binary) and (error := host.run([binary, "reset", "--force", "--cleanup-tmp-dir", *flags]).error):
         return error[-400:]
     _remove_kube_proxy_rules(host)
-    files = new_cni_files(host)
-    # A node that joins again gets another pod subnet. A pod that starts early must not get an address of the old one.
+    return remove_pod_network(host, pod_network, new_cni_files(host))
+
+
+def remove_pod_network(host: Host, pod_network: Optional[Mapping[str, Any]], cni_files: Sequence[str] = ()) -> str:
+    """Return the error, or "". A new Node gets another pod subnet, and no pod must get an address of the old one."""
+    files = list(cni_files)
     if pod_network:
         host.run(["systemctl", "stop", pod_network["service"]])
         host.run(["ip", "link", "delete", pod_network["bridge"]])

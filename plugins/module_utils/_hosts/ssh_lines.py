@@ -81,6 +81,24 @@ def parse_identities(items: Iterable[Mapping[str, Any]]) -> dict[str, Identity]:
     return identities
 
 
+def named_identities(results: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the identity in each host's result. A host can neither choose its name nor make the others fail."""
+
+    def keys(lines: Any) -> list[str]:
+        return [str(key) for line in lines if (key := parse_key(str(line)))] if isinstance(lines, list) else []
+
+    return [
+        {
+            "name": name,
+            "public_keys": keys(identity.get("public_keys")),
+            "host_keys": keys(identity.get("host_keys")),
+            "port": identity["port"] if identity.get("port") in range(1, 65536) else None,
+        }
+        for name, result in results.items()
+        if isinstance(identity := result.get("identity"), Mapping)
+    ]
+
+
 def check_options(options: Sequence[str]) -> None:
     """Raise InputError for malformed key options (sshd(8), AUTHORIZED_KEYS FILE FORMAT)."""
     problems = [

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from ...module_utils._net.external_lb import plan
 from ...module_utils._net.urls import host_port
+from ..inventory.addresses import parse_address
 from ..inventory.findings import INVENTORY, PreflightFinding, abbreviate
 from ..inventory.topology import API_PORT, Topology
 from .context import Findings, HostInfo, PreflightContext
@@ -45,19 +46,23 @@ def plan_change(context: PreflightContext) -> EndpointChange | None:
         reasons.append(f"{topology.vip} leaves {abbreviate(leaving)}")
     if not (nodes and reasons):
         return None
-    ports = {topology.port, *(urlsplit(server).port or 443 for name in nodes for server in states[name]["servers"])}
+    control_plane = [name for name in nodes if name in topology.control_plane]
+    servers = (server for name in control_plane for server in states[name]["servers"])
+    ports = {topology.port, *(urlsplit(server).port or 443 for server in servers)}
+    # These get into the firewall rules of other hosts.
+    vips = {str(vip) for state in states.values() for text in state["vrids"] if (vip := parse_address(text))}
     addresses = topology.primary_addresses()
     peers = [*topology.load_balancers, *leaving] if topology.uses_keepalived else []
     binds = {name: _binds(topology, name, context.host_info[name], ports) for name in peers or nodes if name in states}
     return EndpointChange(
         reasons=reasons,
         nodes={name: api_endpoint(topology, name) or {} for name in nodes},
-        control_plane=[name for name in nodes if name in topology.control_plane],
+        control_plane=control_plane,
         binds={name: entries for name, entries in binds.items() if entries},
         routers=routers,
         leaving=leaving,
         peers=[{"name": name, "address": address} for name, address in addresses.items() if name in peers],
-        previous_vips=sorted({vip for state in states.values() for vip in state["vrids"]} - {topology.vip}),
+        previous_vips=sorted(vips - {topology.vip}),
     )
 
 

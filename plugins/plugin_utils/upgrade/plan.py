@@ -71,9 +71,11 @@ class Hop(NamedTuple):
 
 
 def upgrade_path(context: UpgradeContext) -> list[Version]:
-    """Return a version for each minor version up to the target. Prefer one that a host already runs."""
+    """Return a version for each minor version up to the target. Prefer one that the control plane already has."""
     tested = [bundle.kubernetes for bundle in BUNDLES.values()]
-    candidates = [*map(version_of, tested + context.topology["upgrade_via"]), *sorted(context.versions())]
+    control_plane = {host: node for host, node in context.nodes.items() if host in context.topology["control_plane"]}
+    present = context._replace(nodes=control_plane).versions()
+    candidates = [*map(version_of, tested + context.topology["upgrade_via"]), *sorted(present)]
     by_minor = {version.minor: version for version in candidates}
     return [*(by_minor[minor] for minor in range(context.oldest.minor + 1, context.target.minor)), context.target]
 

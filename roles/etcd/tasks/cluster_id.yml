@@ -5,7 +5,9 @@
     content: "{{ etcd_cluster.cluster_id }}\n"
     dest: "{{ __etcd_id_file }}"
     mode: "0644"
-  when: etcd_cluster.reachable and __etcd_known_id != etcd_cluster.cluster_id
+  when:
+    - etcd_cluster.reachable and __etcd_known_id != etcd_cluster.cluster_id
+    - etcd_cluster.cluster_id is match('[0-9a-f]+$')
   throttle: 1
   delegate_to: localhost
   become: false

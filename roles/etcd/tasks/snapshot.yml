@@ -31,9 +31,13 @@
 
     - name: Download the snapshot and its metadata
       ansible.builtin.fetch:
-        src: "{{ (__etcd_snapshot.stdout | from_json).path | splitext | first }}{{ item }}"
-        dest: "{{ etcd_backup_copy_dir }}/"
+        src: "{{ __etcd_stem }}{{ item }}"
+        # The member chooses only the time and the revision in the name.
+        dest: "{{ etcd_backup_copy_dir }}/etcd-{{ etcd_cluster_name }}-{{ __etcd_time_and_revision }}{{ item }}"
         flat: true
+      vars:
+        __etcd_stem: "{{ (__etcd_snapshot.stdout | from_json).path | splitext | first }}"
+        __etcd_time_and_revision: "{{ __etcd_stem | regex_findall('[0-9]{8}T[0-9]{6}Z-r[0-9]+') | last }}"
       loop: [.db, .db.json]
 
     - name: Delete old snapshots on the controller

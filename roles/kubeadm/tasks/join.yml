@@ -8,6 +8,7 @@
   ansible.builtin.assert:
     that:
       - kubeadm_state.next_step == 'join' or ansible_check_mode
+      - kubeadm_state.next_step != 'join' or __kubeadm_join_host | length > 0
       - kubeadm_state.problems | length == 0
     fail_msg: >-
       {{ kubeadm_hostname }} cannot join: {{ kubeadm_state.problems | join('; ') or 'it ' ~ kubeadm_state.reason }}

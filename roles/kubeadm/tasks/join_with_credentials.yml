@@ -1,4 +1,5 @@
 ---
+# A bootstrap token can get the certificate of any node, so a worker node gets only a certificate for its own name.
 - name: Join the cluster and revoke the bootstrap token
   block:
     - name: Create the join credentials
@@ -6,11 +7,11 @@
         name: "{{ kubeadm_node_name }}"
         control_plane: "{{ __kubeadm_is_control_plane }}"
         cert_sans: "{{ kubeadm_cert_sans if __kubeadm_is_control_plane else [] }}"
-        address: "{{ kubeadm_address if __kubeadm_is_control_plane else omit }}"
+        address: "{{ kubeadm_address }}"
         api_servers: "{{ kubeadm_control_plane }}"
         delete_node: "{{ kubeadm_state.state == 'incomplete' }}"
         bin_dir: "{{ __kubeadm_bin_dir }}"
-      delegate_to: "{{ kubeadm_state.control_plane_host }}"
+      delegate_to: "{{ __kubeadm_join_host }}"
       register: __kubeadm_credentials
       changed_when: false
       failed_when: false
@@ -19,9 +20,9 @@
     # no_log hides the error of the previous task.
     - name: Fail if the join credentials are missing
       ansible.builtin.assert:
-        that: __kubeadm_credentials.token is defined
+        that: __kubeadm_credentials.ca_cert_hash is defined
         fail_msg: >-
-          {{ kubeadm_state.control_plane_host }} cannot create join credentials for {{ kubeadm_hostname }}:
+          {{ __kubeadm_join_host }} cannot create join credentials for {{ kubeadm_hostname }}:
           {{ __kubeadm_credentials.msg | default('unknown error') }}
         quiet: true
 
@@ -30,7 +31,8 @@
         command: join
         config: "{{ __kubeadm_settings | quorum.kube.kubeadm_config(__kubeadm_node_role) }}"
         ca_cert_hash: "{{ __kubeadm_credentials.ca_cert_hash }}"
-        token: "{{ __kubeadm_credentials.token }}"
+        token: "{{ __kubeadm_credentials.token | default(omit) }}"
+        kubelet_credentials: "{{ __kubeadm_credentials.kubelet_credentials | default(omit) }}"
         shared_certs: "{{ __kubeadm_credentials.shared_certs }}"
         cluster_name: "{{ kubeadm_cluster_name }}"
         endpoint: "{{ kubeadm_endpoint }}"
@@ -49,15 +51,16 @@
         name: "{{ kubeadm_node_name }}"
         state: absent
         bin_dir: "{{ __kubeadm_bin_dir }}"
-      delegate_to: "{{ kubeadm_state.control_plane_host }}"
+      delegate_to: "{{ __kubeadm_join_host }}"
       changed_when: false
       failed_when: false
       ignore_unreachable: true
       register: __kubeadm_revocation
+      when: __kubeadm_is_control_plane
 
     - name: Warn about a bootstrap token that is still valid
       ansible.builtin.debug:
         msg: >-
-          {{ kubeadm_state.control_plane_host }} cannot revoke the bootstrap token of {{ kubeadm_hostname }},
+          {{ __kubeadm_join_host }} cannot revoke the bootstrap token of {{ kubeadm_hostname }},
           which expires within 30 minutes: {{ __kubeadm_revocation.msg }}
-      when: __kubeadm_revocation.msg is defined
+      when: __kubeadm_is_control_plane and __kubeadm_revocation.msg is defined

@@ -29,7 +29,7 @@
     file: init.yml
     apply:
       tags: [kubeadm, kubeadm_join]
-  when: kubeadm_state.next_step == 'init'
+  when: kubeadm_state.next_step == 'init' and __kubeadm_is_control_plane
   tags: [kubeadm, kubeadm_join]
 
 - name: Join the cluster

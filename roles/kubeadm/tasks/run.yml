@@ -10,6 +10,7 @@
   quorum.kube.kubelet_update:
     node_name: "{{ kubeadm_node_name }}"
     configuration: "{{ kubeadm_state.kubelet_drop_in }}"
+    schedulable: "{{ kubeadm_schedulable }}"
     config: &config >-
       {{ ([] if kubeadm_source == 'packages' else __kubeadm_unit_files) + __kubeadm_kubelet_files
          + kubeadm_state.manifests }}
@@ -37,6 +38,8 @@
   quorum.kube.kubelet_update:
     node_name: "{{ hostvars[item].__kubeadm_kubelet.pending.node_name }}"
     configuration: "{{ hostvars[item].__kubeadm_kubelet.pending.configuration }}"
+    schedulable: "{{ hostvars[item].__kubeadm_kubelet.pending.schedulable }}"
+    pod_network: "{{ __kubeadm_pod_network }}"
     config: "{{ hostvars[item].__kubeadm_kubelet.pending.config }}"
     files: *files
   loop: >-

@@ -9,9 +9,12 @@
 
 - name: Save super-admin.conf on the controller
   ansible.builtin.copy:
-    content: "{{ __kubeadm_super_admin.content | b64decode }}"
+    content: "{{ __kubeadm_super_admin.content | b64decode | quorum.kube.plain_kubeconfig(__kubeadm_server_url) }}"
     dest: "{{ kubeadm_super_admin_kubeconfig }}"
     mode: "0600"
+  vars:
+    __kubeadm_server_url: >-
+      https://{{ '[' ~ kubeadm_endpoint ~ ']' if ':' in kubeadm_endpoint else kubeadm_endpoint }}:{{ kubeadm_endpoint_port }}
   delegate_to: localhost
   become: false
   diff: false

@@ -52,8 +52,7 @@ __kubeadm_cache: /run/quorum-kube-kubectl
 # For the entry points kubeconfig and network.
 __kubeadm_excluded_nodes: >-
   {{ kubeadm_excluded_hosts | selectattr('node_name', 'in', kubeadm_nodes | map(attribute='name')) }}
-__kubeadm_admin_kubeconfig: >-
-  {{ __kubeadm_admin.content | b64decode | regex_replace('server: .*', 'server: ' ~ kubeadm_api_url) }}
+__kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | quorum.kube.plain_kubeconfig(kubeadm_api_url) }}"
 
 __kubeadm_is_control_plane: "{{ kubeadm_hostname in kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_api_is_down: "{{ kubeadm_state.state == 'joined' and kubeadm_state.api_servers | length == 0 }}"
@@ -61,6 +60,9 @@ __kubeadm_node_role: "{{ 'control_plane' if __kubeadm_is_control_plane else 'wor
 __kubeadm_missing_binaries: >-
   {{ kubeadm_state.binaries | dict2items | rejectattr('value', 'equalto', kubeadm_version) | map(attribute='key')
      | select('in', __kubeadm_binaries) }}
+# The host knows which API servers it reaches, but only the inventory says which hosts may be asked for credentials.
+__kubeadm_join_host: >-
+  {{ __kubeadm_control_plane_hosts | select('equalto', kubeadm_state.control_plane_host) | first | default('') }}
 
 # For security.yml.
 __kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name') }}"

@@ -15,7 +15,7 @@
         dest: "{{ __offline_bundle_host_dir }}/{{ (item | dirname ~ '/').lstrip('/') }}"
         mode: "0644"
         directory_mode: "0755"
-      loop: "{{ __offline_bundle_before.missing }}"
+      loop: "{{ __offline_bundle_options.index.checksums | default([]) | select('in', __offline_bundle_before.missing) }}"
       diff: false
 
     - name: Verify the copies and add the apt source

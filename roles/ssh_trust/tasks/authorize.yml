@@ -2,9 +2,11 @@
 # A host that is down or excluded has no identity, and keeps its lines on the other hosts.
 - name: Get the public keys of all hosts
   ansible.builtin.set_fact:
-    __ssh_trust_identities: >-
-      {{ ssh_trust_hosts | map(attribute='name') | map('extract', hostvars)
-      | selectattr('__ssh_trust_key.identity', 'defined') | map(attribute='__ssh_trust_key.identity') }}
+    __ssh_trust_identities: "{{ dict(__ssh_trust_names | zip(__ssh_trust_results)) | quorum.kube.ssh_identities }}"
+  vars:
+    __ssh_trust_names: "{{ ssh_trust_hosts | map(attribute='name') }}"
+    __ssh_trust_results: >-
+      {{ __ssh_trust_names | map('extract', hostvars) | map(attribute='__ssh_trust_key', default={}) }}
   run_once: true
 
 - name: Update the revoked keys

@@ -39,6 +39,7 @@ def test_running_kubelets_change_in_order_until_one_fails(tmp_path):
     tasks = yaml.safe_load((TASKS / "run.yml").read_text(encoding="utf-8").replace("quorum.kube.", ""))[1:4]
     variables = {
         **dict.fromkeys(("__kubeadm_kubelet_config", "__kubeadm_config_drop_in", "__kubeadm_drop_in"), "file"),
+        **dict.fromkeys(("__kubeadm_pod_network", "kubeadm_schedulable")),
         "__kubeadm_kubelet_files": ["{{ inventory_hostname }}.conf"],
         "kubeadm_node_name": "{{ inventory_hostname }}",
         "kubeadm_result": {"changed": "{{ inventory_hostname == 'new' }}"},

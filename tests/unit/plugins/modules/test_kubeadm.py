@@ -104,6 +104,19 @@ def test_join_uses_the_ca_hash_and_writes_the_shared_certs(host: FakeHost) -> No
     assert "sa.key" == host.read("/etc/kubernetes/pki/sa.key")
 
 
+def test_s3_03_a_worker_joins_with_its_certificate_instead_of_a_token(host: FakeHost) -> None:
+    credentials = {"ca_cert": "ca", "pem": "pem"}
+
+    assert run(host, command="join", ca_cert_hash="sha256:0f", kubelet_credentials=credentials)["changed"]
+
+    path = f"{host.tmpdir()}/discovery.conf"
+    assert {"file": {"kubeConfigPath": host.path(path)}} == json.loads(host.read("/given.yaml"))["discovery"]
+    given = json.loads(host.read(path))
+    assert {"server": "https://127.0.0.1:1", "certificate-authority-data": "Y2E="} == given["clusters"][0]["cluster"]
+    assert {"client-certificate-data": "cGVt", "client-key-data": "cGVt"} == given["users"][0]["user"]
+    assert 0o600 == stat.S_IMODE(host.file(path).stat().st_mode)
+
+
 def test_a_repeated_init_ignores_only_its_leftovers(host: FakeHost) -> None:
     write_record(host, "init")
     host.write(
@@ -199,10 +212,10 @@ def test_check_mode_changes_nothing(host: FakeHost) -> None:
     assert ({"changed": True, "repaired": False}, [], None) == (result, host.calls, record(host))
 
 
-def test_join_requires_a_token_and_a_ca_hash(host: FakeHost) -> None:
-    expected = "command is join but all of the following are missing: token, ca_cert_hash"
+def test_join_requires_credentials(host: FakeHost) -> None:
+    expected = "command is join but any of the following are missing: token, kubelet_credentials"
 
-    assert (expected, []) == (run(host, command="join")["msg"], host.calls)
+    assert (expected, []) == (run(host, command="join", ca_cert_hash="sha256:0f")["msg"], host.calls)
 
 
 def test_reset_is_idempotent(host: FakeHost) -> None:

@@ -38,7 +38,7 @@ TOKENS = """\
 
 
 def run(host: FakeHost, **options: object) -> dict:
-    return host.run_module(kubeadm_join_credentials, bin_dir="/usr/sbin", **options)
+    return host.run_module(kubeadm_join_credentials, bin_dir="/usr/sbin", address="10.0.0.4", **options)
 
 
 @pytest.fixture(autouse=True)
@@ -47,11 +47,27 @@ def binaries(host: FakeHost) -> None:
     host.add_script("kubeadm", "echo 'W1130 21:00:00.000000    1 a warning of kubeadm'", f"echo {TOKEN}")
 
 
-def test_a_worker_gets_a_token_and_the_ca_hash_but_no_keys(host: FakeHost) -> None:
+def test_s3_03_a_worker_gets_a_certificate_for_its_name_but_no_token(host: FakeHost) -> None:
     ca_hash = add_certificate(host, "/etc/kubernetes/pki/ca")
+    host.add_script("kubeadm", "echo client-certificate-data: Y2VydCs=", "echo client-key-data: a2V5")
 
-    assert {"changed": True, "token": TOKEN, "ca_cert_hash": ca_hash, "shared_certs": []} == run(host, name="node-1")
-    assert [CREATED] == host.calls
+    result = run(host, name="node-1")
+
+    credentials = {"ca_cert": host.read("/etc/kubernetes/pki/ca.crt"), "pem": "cert+key"}
+    assert {"changed": True, "ca_cert_hash": ca_hash, "kubelet_credentials": credentials, "shared_certs": []} == result
+    assert host.calls[-1].startswith("kubeadm kubeconfig user --client-name=system:node:node-1 --org=system:nodes ")
+    assert not any("token" in call.split() for call in host.calls)
+
+
+@pytest.mark.parametrize(
+    ("taints", "deleted"), [("", True), ("node.kubernetes.io/not-ready", True), ("node.kubernetes.io/x dmz", False)]
+)
+def test_s3_03_a_worker_cannot_shed_a_taint(host: FakeHost, taints: str, deleted: bool) -> None:
+    host.add_script("kubectl", f"echo {taints}")
+
+    run(host, name="node-1", delete_node=True)
+
+    assert deleted == any(call.startswith("kubectl delete node") for call in host.calls)
 
 
 def test_a_control_plane_node_gets_the_shared_certs(host: FakeHost) -> None:
@@ -83,8 +99,7 @@ def test_the_ca_of_a_stacked_etcd_is_shared(host: FakeHost) -> None:
 
 
 def test_delete_node_runs_before_the_token_is_created(host: FakeHost) -> None:
-    run(host, name="node-1", delete_node=True)
-
+    assert TOKEN == run(host, name="node-1", control_plane=True, delete_node=True)["token"]
     assert [f"kubectl delete node node-1 --ignore-not-found --wait=false {ADMIN}", CREATED] == host.calls
 
 
@@ -114,7 +129,7 @@ def test_check_mode_creates_no_token(host: FakeHost) -> None:
 def test_a_failure_includes_the_error_of_kubeadm(host: FakeHost) -> None:
     host.add_script("kubeadm", "echo 'dial tcp 172.19.170.100:8443: connect: no route to host' >&2", "exit 1")
 
-    result = run(host, name="node-1")
+    result = run(host, name="node-1", control_plane=True)
 
     expected = (
         "kubeadm token create: dial tcp 172.19.170.100:8443: connect: no route to host "

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 from ansible_collections.quorum.kube.plugins.modules import kubelet_update, service_config
@@ -87,3 +88,25 @@ def test_without_an_api_only_a_stopped_kubelet_changes(host):
     host.write("/unit", "ActiveState=inactive")
     host.write("/restarted", RUNNING)
     assert update(host)["changed"]
+
+
+@pytest.mark.parametrize("is_control_plane", [False, True])
+def test_g5_a_deleted_node_registers_again(host, is_control_plane):
+    update(host)
+    not_found = """echo 'Error from server (NotFound): nodes "n" not found' >&2; exit 1"""
+    cases = f"*/leases/*) cat lease;; */nodes/*) {not_found};; *create*) cat >created;;"
+    host.add_script("kubectl", f'case "$*" in {cases} esac')
+    host.add_script("ip")
+    if is_control_plane:
+        manifest = "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint: 10.0.0.1:6443\n"
+        host.write("/etc/kubernetes/manifests/kube-apiserver.yaml", manifest)
+    pending, before = update(host, check_mode=True)["pending"], len(host.calls)
+    network = {"service": "routes", "bridge": "cni0", "files": []}
+
+    assert host.run_module(kubelet_update, **{**pending, "schedulable": False, "pod_network": network})["changed"]
+
+    steps = re.findall(r"delete pods|link delete|create|restart", "\n".join(host.calls[before:]))
+    assert ["delete pods", "link delete", *["create"] * is_control_plane, "restart"] == steps
+    if is_control_plane:
+        taint = {"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}
+        assert {"taints": [taint]} == json.loads(host.read("/created"))["spec"]
