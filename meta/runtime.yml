@@ -13,6 +13,8 @@ plugin_routing:
     bundle_source: *module
     certificate_timer: *module
     cluster_backup_info: *module
+    cluster_identity:
+      action_plugin: quorum.kube.host_info
     cluster_restore: *module
     config_files: *module
     container_images: *module
@@ -94,6 +96,8 @@ action_groups:
     - certificate_plan
     - certificate_timer
     - cluster_backup_info
+    - cluster_identity
+    - cluster_lock
     - cluster_restore
     - config_files
     - container_images
@@ -156,6 +160,7 @@ action_groups:
     - registry_mirrors
     - release_binaries
     - remove_files
+    - run_plan
     - schedule_info
     - service_config
     - snapshot

@@ -1,6 +1,10 @@
 ---
 # Saves the whole cluster in one file on the controller, encrypted with the vault password of the run.
 # One healthy control plane node and one etcd member are enough. See docs/backup.md.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: backup, __lock: false}
+
 - name: Back up the cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
   gather_facts: false

@@ -1,5 +1,9 @@
 ---
 # Shows when each certificate expires, and renews those that are due, even if the API is down. See docs/certificates.md.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: certificates}
+
 - name: Renew the certificates
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane', 'kube_node']) }}"
   gather_facts: false
@@ -83,3 +87,6 @@
       vars:
         __renew_all: false
       when: __renewal.etcd | length > 0 or __renewal.steps | length > 0
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

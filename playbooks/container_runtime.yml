@@ -2,6 +2,10 @@
 # Installs containerd, the CNI plugins and images. See docs/container_runtime.md.
 # New hosts are set up in parallel, and one that fails does not stop the others.
 # Nodes of a running cluster change in the second play, which stops at the first failure.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: container_runtime}
+
 - name: Set up the container runtime
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false
@@ -46,9 +50,15 @@
        + [1, '25%'] }}
   vars_files: [steps/container_runtime_values.yml]
   tasks:
+    - name: Renew the lock
+      ansible.builtin.import_tasks: steps/lock.yml
+
     - name: Update containerd
       ansible.builtin.include_role:
         name: quorum.kube.container_runtime
         apply:
           tags: container_runtime
       tags: always
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

@@ -3,6 +3,10 @@
 # Does nothing with kube_etcd: stacked, or with kube_bootstrap: none and no group etcd.
 # A problem on one host stops all hosts before anything changes. A host that is down only prevents restarts.
 # The first play exists because `serial` can read inventory variables only after a play has run.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: etcd}
+
 - name: Load the topology for etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -50,3 +54,6 @@
           tags: etcd
       when: __topology.etcd_mode == 'external'
       tags: always
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

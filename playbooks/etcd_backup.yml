@@ -1,5 +1,9 @@
 ---
 # Saves and verifies an etcd snapshot, copies it to the controller, and installs a backup timer on each member.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: etcd_backup, __lock: false}
+
 - name: Set up etcd backups
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
   gather_facts: false

@@ -1,5 +1,9 @@
 ---
 # Defragments one etcd member at a time, the leader last, and makes a full cluster writable again.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: etcd_maintenance}
+
 - name: Run etcd maintenance
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -18,3 +22,6 @@
         apply:
           tags: [etcd, etcd_maintenance]
       tags: always
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

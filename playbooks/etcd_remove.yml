@@ -1,6 +1,10 @@
 ---
 # Removes running or dead etcd members by name, peer URL or ID: -e kube_etcd_remove=master-3
 # Fails if the cluster would lose its quorum. Then deletes the keys on these hosts and moves their data aside.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: etcd_remove}
+
 - name: Remove etcd members
   hosts: >-
     {{ groups | quorum.kube.cluster_hosts(['etcd'])
@@ -72,3 +76,6 @@
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: decommission
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

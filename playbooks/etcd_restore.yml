@@ -3,6 +3,10 @@
 #   etcd_restore_snapshot  path of the snapshot on the controller
 #   etcd_restore_confirm   the value of kube_cluster_name
 # Nothing stops until all checks have passed and the restored data is staged on every member.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: etcd_restore}
+
 - name: Check the snapshot and the members
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -81,3 +85,6 @@
       ansible.builtin.include_role:
         name: quorum.kube.etcd
         tasks_from: start_api_servers
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

@@ -1,6 +1,10 @@
 ---
 # Rotates the etcd CA in three phases: trust both CAs, issue certificates with the new one, trust only the new one.
 # Members restart twice, one at a time, and API servers once. You can repeat an interrupted run.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: etcd_rotate_ca}
+
 - name: Create the new etcd CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -33,6 +37,7 @@
 
 - name: Configure the members to trust both CAs
   ansible.builtin.import_playbook: etcd.yml
+  vars: {__nested: true}
 
 - name: Restart the API servers to trust both CAs
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
@@ -63,6 +68,7 @@
 
 - name: Issue certificates with the new CA
   ansible.builtin.import_playbook: etcd.yml
+  vars: {__nested: true}
 
 - name: Remove the old etcd CA
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
@@ -80,3 +86,7 @@
 
 - name: Configure the members to trust only the new CA
   ansible.builtin.import_playbook: etcd.yml
+  vars: {__nested: true}
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

@@ -1,6 +1,10 @@
 ---
 # Saves a snapshot, then updates one etcd member at a time to etcd_version, the leader last.
 # etcd supports only steps of one minor version, from a recent patch version.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: etcd_upgrade}
+
 - name: Run the etcd upgrade
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
@@ -21,3 +25,6 @@
         apply:
           tags: [etcd, etcd_upgrade]
       tags: always
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

@@ -1,5 +1,9 @@
 ---
 # Sets up access to the API if kube_ha_mode is external. In both modes, uninstalls the roles that a host does not need.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: external_lb}
+
 - name: Set up access to the external load balancer
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
@@ -27,3 +31,6 @@
       ansible.builtin.include_tasks: steps/external_lb.yml
       when: __external or __obsolete | length > 0
       tags: always
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

@@ -1,5 +1,9 @@
 ---
 # Forces a failover of the VIP, measures the downtime, and restarts what it stopped. Variables: docs/variables.md.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: failover_test}
+
 - name: Test the failover of the VIP
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   gather_facts: false
@@ -132,3 +136,6 @@
           and {{ __failover_result.failed_count }} of {{ __failover_result.connections }} connections failed
       run_once: true
       when: not ansible_check_mode
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

@@ -1,6 +1,10 @@
 ---
 # Sets up haproxy on the hosts of kube_load_balancer if kube_ha_mode is keepalived.
 # The first play is separate, because `serial` can read hostvars only after a play has run.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: haproxy}
+
 - name: Load the topology for haproxy
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"
   gather_facts: false
@@ -38,3 +42,6 @@
         haproxy_bind_port: "{{ __topology.port }}"
       when: __topology.mode == 'keepalived'
       tags: always
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

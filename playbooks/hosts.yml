@@ -1,6 +1,10 @@
 ---
 # Writes the names of all hosts and of the API endpoint into every /etc/hosts. See docs/hosts.md.
 # The entries come from the inventory, so they include hosts that are down.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: hosts, __lock: false}
+
 - name: Set up /etc/hosts
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false

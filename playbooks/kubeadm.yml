@@ -1,6 +1,10 @@
 ---
 # With kube_bootstrap: kubeadm, the first control plane node initializes the cluster. The others join one at a time,
 # the worker nodes in parallel. An unreachable host does not stop the rest, and you can repeat an interrupted run.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: kubeadm}
+
 - name: Set up the Kubernetes cluster
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node']) }}"
   gather_facts: false
@@ -63,6 +67,9 @@
       vars:
         __roles: [kubeadm]
 
+    - name: Renew the lock
+      ansible.builtin.import_tasks: steps/lock.yml
+
     - name: Check the API endpoint
       ansible.builtin.import_tasks: steps/same_endpoint.yml
 
@@ -97,3 +104,6 @@
           tags: kubeadm
       when: __topology.bootstrap == 'kubeadm' and kubeadm_state is defined and kubeadm_control_plane_host | length > 0
       tags: always
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

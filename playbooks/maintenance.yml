@@ -1,5 +1,9 @@
 ---
 # Updates OS packages and containerd, and reboots, one drained host at a time. See docs/maintenance.md.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: maintenance}
+
 - name: Plan the maintenance
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
@@ -36,6 +40,11 @@
       loop: "{{ [] if ansible_check_mode else __plan.hosts }}"
       changed_when: false
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: status.yml
+  vars: {__before: true}
+  when: groups.get('__maintenance', []) | length > 0
+
 # A batch of one host that fails or becomes unreachable ends the run.
 - name: Maintain one host at a time
   hosts: "{{ groups.get('__maintenance', '!all') }}"
@@ -47,6 +56,9 @@
   vars:
     __node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
   tasks:
+    - name: Renew the lock
+      ansible.builtin.import_tasks: steps/lock.yml
+
     - name: Start what an interrupted run has stopped
       quorum.kube.node_services: &started
         state: started
@@ -81,6 +93,9 @@
         __topology.maintenance_reboot == 'always'
         or __topology.maintenance_reboot == 'if_required' and __updates.reboot_required
       block:
+        - name: Renew the lock
+          ansible.builtin.import_tasks: steps/lock.yml
+
         - name: Verify that the control plane is still healthy
           quorum.kube.membership_info: &healthy
             api_servers: "{{ __topology.api_servers }}"
@@ -116,3 +131,15 @@
         state: schedulable
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.nodes
+
+    - name: Wait for the evicted workloads
+      quorum.kube.node_drain:
+        name: "{{ __node_name }}"
+        state: recovered
+        timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
+        force: "{{ __plan.drain_force }}"
+      delegate_to: "{{ __plan.coordinator }}"
+      when: inventory_hostname in __plan.nodes
+
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

@@ -1,5 +1,9 @@
 ---
 # Brings the images and packages that the playbook bundle has downloaded to the hosts. See docs/offline_bundle.md.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: offline_bundle, __lock: false}
+
 - name: Set up the offline bundle
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false

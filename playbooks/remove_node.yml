@@ -1,6 +1,10 @@
 ---
 # Removes running or dead hosts from the cluster: -e kube_remove_node=node-1. See docs/nodes.md.
 # To resume an interrupted run, repeat it.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: remove_node}
+
 - name: Plan the removal
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false
@@ -34,6 +38,11 @@
           {{ hostvars | quorum.kube.topology(groups, ['external_lb', 'haproxy', 'hosts', 'keepalived', 'ssh_trust']) }}
       run_once: true
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: status.yml
+  vars: {__before: true}
+  when: not ansible_check_mode
+
 - name: Move pods, clients and etcd away from the hosts
   hosts: &coordinator "{{ '!all' if ansible_check_mode else groups.get('__coordinator', '!all') }}"
   gather_facts: false
@@ -47,15 +56,19 @@
         state: out_of_service
       loop: "{{ __plan.dead_nodes }}"
 
-    - name: Drain the running nodes
+    - name: Drain each running node, and wait for its workloads
       quorum.kube.node_drain:
-        name: "{{ item }}"
+        name: "{{ item.0 }}"
+        state: "{{ item.1 }}"
         timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
         force: "{{ __plan.drain_force }}"
-      loop: "{{ __plan.drained_nodes }}"
+      loop: "{{ __plan.drained_nodes | product(['drained', 'recovered']) }}"
       loop_control: &stop_at_failure
         break_when: __step is failed or __step is unreachable
       register: __step
+
+    - name: Renew the lock
+      ansible.builtin.import_tasks: steps/lock.yml
 
     - name: Remove the hosts from the other API servers
       quorum.kube.api_server_update:
@@ -93,8 +106,8 @@
   ansible.builtin.import_playbook: reset.yml
   tags: always
   vars:
+    __nested: true
     __reset_hosts: "{{ '!all' if ansible_check_mode else groups.get('__reset', '!all') }}"
-    kube_reset_confirm: true
     etcd_remove: "{{ __plan.hosts }}"
 
 - name: Delete the nodes
@@ -156,14 +169,17 @@
 
 - name: Remove the hosts from the load balancers
   ansible.builtin.import_playbook: load_balancer.yml
+  vars: {__nested: true}
   when: not ansible_check_mode
 
 - name: Remove the hosts from /etc/hosts
   ansible.builtin.import_playbook: hosts.yml
+  vars: {__nested: true}
   when: not ansible_check_mode
 
 - name: Remove the hosts from the SSH trust
   ansible.builtin.import_playbook: ssh_trust.yml
+  vars: {__nested: true}
   when: not ansible_check_mode
 
 - name: Complete the removal
@@ -176,3 +192,6 @@
         msg: >-
           Delete {{ __plan.hosts | join(', ') }} from the inventory. quorum.kube.site joins every host that it lists.
       when: __plan.hosts | length > 0
+
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

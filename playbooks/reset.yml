@@ -2,6 +2,10 @@
 # Uninstalls everything that site has set up, in reverse order.
 # It must work with an inventory that preflight rejects, so it does not load the topology.
 # remove_node sets __reset_hosts, and must not release the volumes of a node whose reset has failed.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: reset}
+
 - name: Reset the hosts
   hosts: "{{ __reset_hosts | default(groups | quorum.kube.cluster_hosts or '!all') }}"
   gather_facts: false
@@ -11,14 +15,19 @@
     __cluster_name: "{{ kube_cluster_name | default('kubernetes') }}"
     __source: "{{ kube_source | default('urls') }}"
   tasks:
-    - name: Fail if the reset is not confirmed
+    - name: Fail if the cluster of the host is unknown
       ansible.builtin.assert:
-        that: kube_reset_confirm | default(false) | bool
-        fail_msg: >-
-          reset removes the cluster with its encryption keys, etcd, the endpoint, the SSH trust and the hosts entries
-          from these hosts; to keep the Secrets, run quorum.kube.backup first; then run it with -e kube_reset_confirm=true
+        that: inventory_hostname in __run.checked
+        fail_msg: "{{ inventory_hostname }} is not reset: {{ __identity.msg | default('no response') }}"
         quiet: true
       tags: always
+
+    - name: Save the last copy of the cluster's keys
+      quorum.kube.cluster_identity:
+        save_keys: true
+      when: inventory_hostname in __run.last_keys
+      any_errors_fatal: true
+      tags: kubeadm
 
     # The Node objects of a managed cluster disappear with it.
     - name: Reset the nodes of an unmanaged cluster
@@ -129,3 +138,13 @@
         apply:
           tags: hosts
       tags: hosts
+
+    # After a reset of some parts, the host still belongs to the cluster.
+    - name: Remove the record of the cluster
+      quorum.kube.remove_files:
+        files: [/var/lib/quorum.kube/cluster.json]
+        directories: [/var/lib/quorum.kube]
+      when: ansible_skip_tags | length == 0
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml

@@ -4,6 +4,10 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
 
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: site}
+
 # First, so that a damaged archive leaves no host half installed.
 - name: Download the release archives
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
@@ -34,15 +38,19 @@
 
 - name: Set up /etc/hosts
   ansible.builtin.import_playbook: hosts.yml
+  vars: {__nested: true}
 
 - name: Set up SSH trust
   ansible.builtin.import_playbook: ssh_trust.yml
+  vars: {__nested: true}
 
 - name: Set up the offline bundle
   ansible.builtin.import_playbook: offline_bundle.yml
+  vars: {__nested: true}
 
 - name: Set up etcd
   ansible.builtin.import_playbook: etcd.yml
+  vars: {__nested: true}
 
 # Before the plays that need the API. The plays of etcd and kubeadm do the rest of the playbook certificates.
 - name: Renew the certificates of the nodes
@@ -71,25 +79,30 @@
 # Check mode cannot preview the plays that need the new endpoint and its certificates.
 - name: Set up the API endpoint
   ansible.builtin.import_playbook: load_balancer.yml
+  vars: {__nested: true}
   when: &endpoint_exists not (ansible_check_mode and __preflight.endpoint_change | default(none) is mapping)
 
 - name: Set up the container runtime
   ansible.builtin.import_playbook: container_runtime.yml
+  vars: {__nested: true}
 
 - name: Set up the cluster
   ansible.builtin.import_playbook: kubeadm.yml
+  vars: {__nested: true}
   when: *endpoint_exists
 
 # haproxy needs the cluster CA to verify the API servers, and a node has it only after it has joined.
 # Other load balancers copy it once the first control plane node has created it.
 - name: Enable certificate verification on the load balancers
   ansible.builtin.import_playbook: haproxy.yml
+  vars: {__nested: true}
   when: &has_new_ca >-
     kubeadm_result | default({}) is changed
     or kubeadm_state is not defined and hostvars[groups.kube_control_plane[0]].kubeadm_result | default({}) is changed
 
 - name: Enable certificate verification on the local proxies of an external load balancer
   ansible.builtin.import_playbook: external_lb.yml
+  vars: {__nested: true}
   when: *has_new_ca
 
 - name: Set up node labels, annotations and taints
@@ -99,8 +112,12 @@
 - name: Set up etcd backups
   ansible.builtin.import_playbook: etcd_backup.yml
   vars:
+    __nested: true
     etcd_backup_now: false
     __etcd_has_timer: "{{ __topology.etcd_mode == 'external' }}"
+
+- name: End the run
+  ansible.builtin.import_playbook: plays/end.yml
 
 # A restore shows it later, when the pods have started.
 - name: Show the state of the cluster

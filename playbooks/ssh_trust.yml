@@ -1,6 +1,10 @@
 ---
 # Sets up and tests SSH logins from the control plane nodes to the other hosts. See docs/ssh_trust.md.
 # Do not set serial: the hosts exchange their keys within one batch.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: ssh_trust, __lock: false}
+
 - name: Set up SSH trust
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
   gather_facts: false

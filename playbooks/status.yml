@@ -92,4 +92,13 @@
         etcd: [__status_etcd]
         backup: [__status_backup, __etcd_backup]
         logins: [ssh_trust_logins, __status_logins]
+        baseline: "{{ __before | default(false) }}"
+        compare_with: "{{ __baseline if __baseline | default(none) is mapping else omit }}"
       run_once: true
+      register: __status
+
+    - name: Save the problems from before the run
+      ansible.builtin.set_fact:
+        __baseline: "{{ __status.baseline }}"
+      run_once: true
+      when: __before is defined

@@ -1,6 +1,10 @@
 ---
 # Upgrades the cluster to kube_version. --check shows the plan, and you can repeat an interrupted run.
 # See docs/upgrade.md.
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: upgrade}
+
 - name: Plan and stage the upgrade
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane', 'kube_node', 'etcd']) }}"
   gather_facts: false
@@ -53,6 +57,13 @@
         etcd: __upgrade_etcd
       run_once: true
       register: __upgrade
+      failed_when: false
+
+    - name: Stop if the plan has errors
+      ansible.builtin.include_tasks: steps/stop.yml
+      vars:
+        __reason: "{{ __upgrade.msg }}"
+      when: __upgrade.hops is not defined
 
     - name: Stop in check mode
       ansible.builtin.meta: end_play
@@ -120,6 +131,11 @@
         __upgrade_hops: "{{ __upgrade.hops }}"
       run_once: true
 
+- name: Check the cluster before the first change
+  ansible.builtin.import_playbook: status.yml
+  vars: {__before: true}
+  when: not ansible_check_mode
+
 # Ansible cannot loop over plays. The longest path leads from the oldest supported minor version to the newest.
 - name: Upgrade to the first version of the path
   ansible.builtin.import_playbook: steps/upgrade_hop.yml
@@ -169,3 +185,6 @@
           {{ ansible_play_hosts | length }} nodes run Kubernetes {{ __topology.version }}.
           Keep this kube_version in the inventory.
       run_once: true
+
+- name: Verify the result, and end the run
+  ansible.builtin.import_playbook: plays/verify.yml

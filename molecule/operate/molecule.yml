@@ -16,6 +16,7 @@ scenario:
     - create
     - prepare
     - converge
+    - side_effect safeguards.yml
     - side_effect upgrade.yml
     - side_effect certificates.yml
     - side_effect nodes.yml

@@ -6,5 +6,6 @@ scenario:
     - create
     - check
     - converge
+    - verify runs.yml
     - verify
     - destroy

@@ -3,6 +3,10 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: ../preflight.yml
 
+- name: Begin the run
+  ansible.builtin.import_playbook: begin.yml
+  vars: {__playbook: restore}
+
 - name: Stage the backup
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
   gather_facts: false
@@ -34,6 +38,7 @@
 
 - name: Set up the cluster
   ansible.builtin.import_playbook: ../site.yml
+  vars: {__nested: true}
 
 - name: Complete the restore
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
@@ -58,6 +63,9 @@
     - name: Remove the staged backup
       quorum.kube.remove_files:
         files: [/var/lib/quorum.kube/restore]
+
+- name: End the run
+  ansible.builtin.import_playbook: end.yml
 
 - name: Show the state of the cluster
   ansible.builtin.import_playbook: ../status.yml

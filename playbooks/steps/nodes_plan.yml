@@ -17,5 +17,11 @@
     playbook: "{{ __playbook }}"
     probes: "{{ __membership.results }}"
   run_once: true
-  any_errors_fatal: true
   register: __plan
+  failed_when: false
+
+- name: Stop if the plan has errors
+  ansible.builtin.include_tasks: stop.yml
+  vars:
+    __reason: "{{ __plan.msg }}"
+  when: __plan.hosts is not defined

@@ -1,4 +1,7 @@
 ---
+- name: Renew the lock
+  ansible.builtin.import_tasks: lock.yml
+
 # The kubelet of a control plane node uses its own API server, so every step can make the node NotReady for a moment.
 - name: Run one step on a drained node
   when: inventory_hostname == __turn.host
@@ -21,3 +24,12 @@
         state: schedulable
         timeout_seconds: 180
       delegate_to: "{{ __api_host }}"
+
+- name: Wait for the evicted workloads
+  quorum.kube.node_drain:
+    name: "{{ __node_name }}"
+    state: recovered
+    timeout_seconds: "{{ __topology.upgrade_drain_timeout_seconds }}"
+    force: "{{ __topology.upgrade_force_drain }}"
+  delegate_to: "{{ __api_host }}"
+  when: inventory_hostname == __turn.host

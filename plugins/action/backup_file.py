@@ -164,8 +164,9 @@ class ActionModule(ActionBase):
         etcd_version = str(member.get("etcd_version", role_options()["etcd_version"].spec["default"]))
         plan = plan_restore(backup, topology, states, etcd_version)
         self._display.display(describe_restore(backup, topology, plan))
-        if not (topology["restore_confirm"] or self._task.check_mode):
-            raise InputError([Problem("kube_restore_confirm", "false", "true, to carry out the plan above")])
+        if topology["restore_confirm"] != topology["cluster_name"] and not self._task.check_mode:
+            expected = f"{topology['cluster_name']}, the name of the cluster, to carry out the plan above"
+            raise InputError([Problem("kube_restore_confirm", topology["restore_confirm"] or "not set", expected)])
         return {"plan": plan._asdict()}
 
     def _upload(self, options: Values, variables: Values) -> Values:

@@ -15,10 +15,11 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.backup.archive import newest_backup_age
+from ..plugin_utils.inventory.hostvars import REMOVED_GROUP
 from ..plugin_utils.inventory.nodes import declared_nodes
 from ..plugin_utils.plain import plain
 from ..plugin_utils.status.certificates import read_admin_certificate
-from ..plugin_utils.status.cluster import as_dict, render
+from ..plugin_utils.status.cluster import as_dict, new_problems, problems_by_check, render
 from ..plugin_utils.status.context import StatusContext, host_status
 from ..plugin_utils.topology_fact import topology
 
@@ -35,7 +36,9 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result: dict[str, Any] = super().run(tmp, task_vars)
         string_list = {"type": "list", "elements": "str", "default": []}
-        dummy, options = self.validate_argument_spec(dict.fromkeys(OPTIONS, string_list))
+        comparison = {"baseline": {"type": "bool", "default": False}, "compare_with": {"type": "dict"}}
+        dummy, options = self.validate_argument_spec({**dict.fromkeys(OPTIONS, string_list), **comparison})
+        is_baseline, before = options.pop("baseline"), options.pop("compare_with")
         variables = task_vars or {}
         hostvars = variables["hostvars"]
         cluster = topology(hostvars, variables["groups"])
@@ -46,12 +49,17 @@ class ActionModule(ActionBase):
         admin = read_admin_certificate(cluster["kubeconfig"], now)
         age = newest_backup_age(Path(cluster["backup_dir"]), cluster["cluster_name"], now)
         context = StatusContext(cluster, hosts, now, admin, declared_nodes(hostvars, variables["groups"]), age)
+        if is_baseline:
+            return {**result, "changed": False, "baseline": problems_by_check(context)}
         report = as_dict(context)
         color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
         self._display.display(render(context), color=color)
         if cluster["status_json"]:
             self._write(Path(cluster["status_json"]).expanduser(), report)
-        if report["state"] in FAILING_STATES[cluster["status_fail_on"]]:
+        if before is not None:
+            removed = variables["groups"].get(REMOVED_GROUP, ())
+            result["new_problems"] = new_problems(plain(before), problems_by_check(context), removed)
+        elif report["state"] in FAILING_STATES[cluster["status_fail_on"]]:
             result.update(failed=True, msg=f"the cluster has a {report['state']}; see above")
         return {**result, "changed": False, "problems": report["problems"]}
 

@@ -42,6 +42,7 @@ from ..module_utils._cluster.health import HostHealth, as_data
 from ..module_utils._host import connections, health, info, next_start, resilience, swap
 from ..module_utils._host.endpoint_usage import read_change_record
 from ..module_utils._host.host import Host
+from ..module_utils._host.identity import read_identity
 from ..module_utils._host.services import keepalived_stands_by, keepalived_state
 from ..module_utils._module import Params, Result, run
 
@@ -89,6 +90,7 @@ def work(host: Host, params: Params) -> Result:
         kernel_losses=tuple(resilience.kernel_losses(host)),
         service_error=resilience.service_error(host, params["service_subnet"]),
         missing_protections=tuple(resilience.missing_protections(host, managed)),
+        identity=read_identity(host),
         cluster=cluster,
     )
     return {"health": as_data(state), "clock": {"started": started, "ended": host.clock.time()}}

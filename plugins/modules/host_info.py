@@ -190,6 +190,7 @@ sshd:
   returned: success
   type: dict
   sample: {permit_root_login: "no", pubkey_authentication: true, ports: [22], allow_users: [], deny_users: []}
+identity: {type: dict, returned: success, description: The cluster to which the host belongs.}
 restoring: {type: bool, returned: success, description: Whether a restore of the cluster is incomplete.}
 control_plane_stopped:
   description: Whether C(/etc/kubernetes/quorum.kube.stopped) contains static pod manifests.
@@ -232,6 +233,7 @@ from ..module_utils._host import info, network_probe
 from ..module_utils._host.endpoint_usage import endpoint_state
 from ..module_utils._host.health import certificates
 from ..module_utils._host.host import Host
+from ..module_utils._host.identity import read_identity
 from ..module_utils._host.packages import wait_for_cloud_init
 from ..module_utils._host.role_checks import check_role
 from ..module_utils._host.services import keepalived_stands_by
@@ -296,6 +298,7 @@ def work(host: Host, params: Params) -> Result:
         "interfaces": interfaces,
         "listening": info.listening(host),
         "resolution": {"hostname": resolved[hostname], "localhost": resolved["localhost"]},
+        "identity": read_identity(host)._asdict(),
         "restoring": host.exists(RESTORE_DIR),
         "control_plane_stopped": info.control_plane_stopped(host),
         "installed_roles": info.installed_roles(host),

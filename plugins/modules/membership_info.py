@@ -40,6 +40,7 @@ etcd_tls: {type: list, elements: str, returned: with an API, description: "Paths
 from ..module_utils._cluster.health import as_data
 from ..module_utils._cluster.membership import Membership, member_states
 from ..module_utils._host.control_plane import api_error, local_api_server, wait_for
+from ..module_utils._host.health import admission_error
 from ..module_utils._host.host import Host
 from ..module_utils._host.membership import etcd_client, read_nodes
 from ..module_utils._host.services import Service
@@ -69,7 +70,7 @@ def work(host: Host, params: Params) -> Result:
     if error := api_error(host, *local, "kubernetes", timeout=10):
         return {**result, "msg": f"kube-apiserver: {error}"}
     try:
-        cluster = read_control_plane()._replace(nodes=read_nodes(host))
+        cluster = read_control_plane()._replace(nodes=read_nodes(host), admission_error=admission_error(host))
     except (InputError, OSError) as failure:
         return {**result, "msg": getattr(failure, "strerror", None) or str(failure)}
     return {**result, "cluster": as_data(cluster), "etcd_tls": client.tls_files}

@@ -50,6 +50,13 @@ options:
     type: list
     elements: str
     default: []
+  baseline:
+    description: Whether to show nothing, and return RV(baseline).
+    type: bool
+    default: false
+  compare_with:
+    description: RV(baseline) from the start of the run. With it, C(kube_status_fail_on) does not apply.
+    type: dict
 """
 
 EXAMPLES = r"""
@@ -61,9 +68,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+baseline: {type: dict, returned: with O(baseline=true), description: The problems of each check.}
+new_problems: {type: list, elements: str, returned: with O(compare_with), description: What has become worse.}
 problems:
   description: One line for each problem.
-  returned: success
+  returned: unless O(baseline=true)
   type: list
   elements: str
   sample: ["node-2 is unreachable: Failed to connect to the host via ssh"]

@@ -37,7 +37,14 @@ import shutil
 from typing import Any
 
 from ..module_utils._cluster.drain import has_managed_cordon, is_ready
-from ..module_utils._cluster.static_pods import API_SERVER, COMPONENTS, edited_flags, manifest_path, manifest_tag
+from ..module_utils._cluster.static_pods import (
+    API_SERVER,
+    COMPONENTS,
+    defined_component,
+    edited_flags,
+    manifest_path,
+    manifest_tag,
+)
 from ..module_utils._cluster.upgrade_state import NodeState
 from ..module_utils._host import health
 from ..module_utils._host.control_plane import cluster_configuration, kubectl
@@ -80,18 +87,21 @@ def read_objects(host: Host) -> list[Any]:
     return [*get(RESOURCES, "--all-namespaces"), *config_maps]
 
 
-def read_edited_flags(host: Host, params: Params, version: str) -> dict[str, list[str]]:
-    """Compare the manifests with those that the installed kubeadm generates from the cluster's configuration."""
+def generate_manifests(host: Host, params: Params, version: str) -> dict[str, str]:
+    """Return the manifests that the installed kubeadm generates from the cluster's configuration."""
     if manifest_tag(host.read(manifest_path(API_SERVER))) != f"v{version}":
         return {}  # An interrupted upgrade has just generated them.
     cluster = {**cluster_configuration(host), "kubernetesVersion": f"v{version}"}
     flag = config_flag(host, [node_configuration(host, params["node_name"]), cluster])
     argv = [f"{params['bin_dir']}/kubeadm", "init", "phase", "control-plane", "all", "--dry-run", flag]
     host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(host.tmpdir())}, check=True)
-    return {
-        name: edited_flags(host.read(manifest_path(name)), host.read(f"{host.tmpdir()}/{name}.yaml"))
-        for name in COMPONENTS
-    }
+    return {name: host.read(f"{host.tmpdir()}/{name}.yaml") for name in COMPONENTS}
+
+
+def read_stray_manifests(host: Host) -> dict[str, str]:
+    """Return the other files that the kubelet reads: all whose name does not start with a dot, whatever the suffix."""
+    paths = (path for path in host.glob(manifest_path("*").removesuffix(".yaml")) if path not in FILES)
+    return {path: defined_component(text) for path in paths if (text := host.read(path))}
 
 
 def read_deprecated_apis(host: Host) -> list[dict[str, str]]:
@@ -106,16 +116,20 @@ def work(host: Host, params: Params) -> Result:
     has_api = errors.get(API_SERVER) == ""
     disks = filter(host.exists, ("/var/lib", "/var/lib/containerd"))
     disk = min((shutil.disk_usage(host.path(path)) for path in disks), key=lambda usage: usage.free)
+    generated = generate_manifests(host, params, binaries["kubeadm"]) if has_api else {}
     node = NodeState(
         binaries=binaries,
         files={path: host.read(path) for pattern in FILES for path in host.glob(pattern)},
-        edited_flags=read_edited_flags(host, params, binaries["kubeadm"]) if has_api else {},
+        edited_flags={name: edited_flags(host.read(manifest_path(name)), text) for name, text in generated.items()},
         errors=errors,
         deprecated_apis=read_deprecated_apis(host) if has_api else [],
         containerd=read_version(host, f"{params['bin_dir']}/containerd", "--version"),
         has_cgroup_v2=host.exists("/sys/fs/cgroup/cgroup.controllers"),
         free_bytes=disk.free,
         disk_bytes=disk.total,
+        admission_error=health.admission_error(host) if has_api and params["objects"] else "",
+        generated_manifests=generated,
+        stray_manifests=read_stray_manifests(host),
     )
     # As text, because Ansible would inspect each of millions of values.
     return {"node": node._asdict(), "objects": json.dumps(read_objects(host) if has_api and params["objects"] else [])}

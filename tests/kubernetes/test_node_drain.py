@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._host.health import admission_error
 from ansible_collections.quorum.kube.plugins.modules import node_drain
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
@@ -18,6 +19,8 @@ from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHos
 
 BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
 PODS = "/api/v1/namespaces/default/pods"
+SETS = "/apis/apps/v1/namespaces/default/replicasets"
+WEBHOOKS = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations"
 MERGE = "application/merge-patch+json"
 
 
@@ -30,14 +33,25 @@ class Cluster:
         self.host.add_script("kubectl", f'exec {kubectl} "$@" --kubeconfig={plane.kubeconfig} --cache-dir=cache')
         status = {"conditions": [{"type": "Ready", "status": "True"}]}
         must(self.request("POST", "/api/v1/nodes", {"metadata": {"name": "n1"}, "status": status}))
+        self.uid = "1"
 
     def add_pod(self, name: str, node: str = "n1", *, ready: bool = True, owner: str = "Database") -> None:
-        reference = {"apiVersion": "v1", "kind": owner, "name": "db", "uid": "1", "controller": True}
+        reference = {"apiVersion": "v1", "kind": owner, "name": "db", "uid": self.uid, "controller": True}
         metadata = {"name": name, "ownerReferences": [reference] if owner else []}
         spec = {"nodeName": node, "terminationGracePeriodSeconds": 0, "containers": [{"name": "c", "image": "i"}]}
         must(self.request("POST", PODS, {"metadata": metadata, "spec": spec}))
         status = {"phase": "Running", "conditions": [{"type": "Ready", "status": str(ready)}]}
         must(self.request("PATCH", f"{PODS}/{name}/status", {"status": status}, MERGE))
+
+    def add_replica_set(self) -> None:
+        """Add a workload with a pod on n1 and one on n2. No controller replaces them."""
+        labels = {"app": "db"}
+        template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
+        spec = {"replicas": 2, "selector": {"matchLabels": labels}, "template": template}
+        self.uid = must(self.request("POST", SETS, {"metadata": {"name": "db"}, "spec": spec}))["metadata"]["uid"]
+        must(self.request("POST", "/api/v1/nodes", {"metadata": {"name": "n2"}}))
+        self.add_pod("a", owner="ReplicaSet")
+        self.add_pod("b", "n2", owner="ReplicaSet")
 
     def add_budget(self, name: str, healthy: int) -> None:
         """Require one of all pods, and wait until the controller has counted them."""
@@ -65,7 +79,7 @@ def plane(binaries: Binaries) -> Iterator[ControlPlane]:
 
 @pytest.fixture
 def cluster(plane: ControlPlane, tmp_path: Path) -> Cluster:
-    for path in (BUDGETS, PODS, "/api/v1/nodes"):
+    for path in (WEBHOOKS, BUDGETS, SETS, PODS, "/api/v1/nodes"):
         must(plane.client.request("DELETE", path))
     return Cluster(plane, tmp_path)
 
@@ -132,3 +146,58 @@ def test_o19_a_dead_node_loses_only_its_own_pods(cluster: Cluster) -> None:
     assert ({"taints": [taint]}, ["b"]) == cluster.state()
     assert [{"changed": True}, {"changed": False}] == [cluster.run(state="absent"), cluster.run(state="absent")]
     assert (None, ["b"]) == cluster.state()
+
+
+SHORTFALL = (
+    "n1: its evicted workloads have not recovered within 1 s (expected a repair before the next drain, or a forced one)"
+    "\nReplicaSet default/db: 1 ready: see its events (expected 2, as before)"
+)
+
+
+def test_g7_the_next_drain_waits_for_the_evicted_workloads_also_in_a_repeated_run(cluster: Cluster) -> None:
+    cluster.add_replica_set()
+    cluster.run()
+    cluster.add_pod("c", "n3", ready=False, owner="ReplicaSet")
+
+    assert SHORTFALL == cluster.run(state="recovered", timeout_seconds=1)["msg"]
+    assert SHORTFALL == cluster.run(name="n2", timeout_seconds=1)["msg"]
+    assert ({}, ["b", "c"]) == cluster.state()
+    cluster.add_pod("d", "n3", owner="ReplicaSet")
+    assert {"changed": True, "pods": ["default/b"]} == cluster.run(name="n2", timeout_seconds=30)
+    assert "annotations" not in must(cluster.request("GET", "/api/v1/nodes/n1"))["metadata"]
+
+
+def test_g7_a_workload_that_is_scaled_down_has_recovered(cluster: Cluster) -> None:
+    cluster.add_replica_set()
+    cluster.run()
+    must(cluster.request("PATCH", f"{SETS}/db", {"spec": {"replicas": 1}}, MERGE))
+
+    assert {"changed": False} == cluster.run(state="recovered")
+
+
+def test_g7_force_only_warns_about_a_workload(cluster: Cluster) -> None:
+    cluster.add_replica_set()
+    cluster.run()
+
+    assert {"changed": False} == cluster.run(state="recovered", timeout_seconds=1, force=True)
+    assert SHORTFALL.splitlines()[1:] == cluster.host.warnings
+
+
+def test_g7_no_drain_starts_while_a_webhook_is_dead(cluster: Cluster) -> None:
+    cluster.add_pod("a")
+    webhook = {
+        "name": "dead.example.com",
+        "admissionReviewVersions": ["v1"],
+        "sideEffects": "None",
+        "clientConfig": {"url": "https://127.0.0.1:1"},
+        "rules": [{"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"]}],
+    }
+    must(cluster.request("POST", WEBHOOKS, {"metadata": {"name": "dead"}, "webhooks": [webhook]}))
+    assert cluster.host.poll(lambda: admission_error(cluster.host), bool, timeout=300, interval=1)
+
+    message = cluster.run(timeout_seconds=1)["msg"]
+
+    assert message.startswith("namespace default: the API cannot create pods: ")
+    assert 'failed calling webhook "dead.example.com"' in message
+    assert ({}, ["a"]) == cluster.state()
+    assert {"changed": True, "pods": ["default/a"]} == cluster.run(force=True)

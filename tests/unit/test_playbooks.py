@@ -19,9 +19,14 @@ from ansible.template import Templar, trust_as_template
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
 
 PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
+IMPORT = "ansible.builtin.import_playbook"
 
 
 def plays(name):
+    return [entry for entry in entries(name) if not entry.get(IMPORT, "").startswith("plays/")]
+
+
+def entries(name):
     return yaml.safe_load((PLAYBOOKS / f"{name}.yml").read_text(encoding="utf-8"))
 
 
@@ -136,6 +141,7 @@ def run_etcd_remove(directory, down, *arguments):
     for name in hosts.keys() - down:
         hosts[name].update(ansible_connection="local", ansible_python_interpreter=sys.executable)
     site = {"ansible_become": False, "kube_ha_address": "10.77.0.100", "kube_ha_name": "api.example.com"}
+    arguments += ("-e", "__nested=true")  # The lock and the record would be written on this machine.
     (directory / "hosts.yml").write_text(yaml.safe_dump({"kube_control_plane": {"hosts": hosts, "vars": site}}))
     argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts.yml", PLAYBOOKS / "etcd_remove.yml"]
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
@@ -191,3 +197,31 @@ def test_m4_o13_a_run_ends_when_a_host_is_lost(tmp_path, playbook, index):
     output = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
 
     assert (True, []) == ("[m1]: UNREACHABLE" in output, re.findall(r'"changed (\w+)"', output)), output
+
+
+WITHOUT_CHANGES_ON_HOSTS = [
+    "bundle",
+    "etcd_status",
+    "eviction",
+    "gate",
+    "node_labels",
+    "policy_test",
+    "preflight",
+    "snapshot",
+    "status",
+]
+WITHOUT_DISRUPTION = ["backup", "etcd_backup", "hosts", "offline_bundle", "ssh_trust"]
+
+
+@pytest.mark.parametrize("name", sorted({path.stem for path in PLAYBOOKS.glob("*.yml")} - {*WITHOUT_CHANGES_ON_HOSTS}))
+def test_g1_g6_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
+    steps = entries("plays/restore" if name == "restore" else name)
+    imports = [(Path(step.get(IMPORT, "play")).stem, step.get("vars", {})) for step in steps]
+    first, *others = (entry for entry in imports if entry[0] not in WITHOUT_CHANGES_ON_HOSTS)
+
+    if name in WITHOUT_DISRUPTION:
+        assert ("begin", {"__playbook": name, "__lock": False}) == first
+    else:
+        assert ("begin", {"__playbook": name}) == first
+        assert ("verify" if name in ("maintenance", "remove_node", "upgrade") else "end") == others.pop()[0]
+    assert [] == [each for each, values in others if (PLAYBOOKS / f"{each}.yml").exists() and "__nested" not in values]

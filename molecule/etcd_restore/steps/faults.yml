@@ -53,9 +53,24 @@
     - the control plane on master-3 is stopped
     - error +master-3 +/etc/kubernetes +manifests in
 
+- name: "S3-07: reset keeps one of the two members that still run"
+  ansible.builtin.command:
+    argv: "{{ run + ['quorum.kube.reset', '--tags=etcd', '--limit=master-1', '-e', 'kube_reset_confirm=guide'] }}"
+  delegate_to: localhost
+  become: false
+  register: rejected
+  changed_when: false
+  failed_when: rejected.rc == 0 or 'etcd would lose its quorum' not in rejected.stdout ~ rejected.stderr
+
+- name: Stop the second member
+  ansible.builtin.systemd_service:
+    name: etcd
+    state: stopped
+  delegate_to: master-2
+
 - name: "M6: uninstall removes the held packages"
   ansible.builtin.command:
-    argv: "{{ run + ['quorum.kube.reset', '--tags=etcd', '--limit=master-1', '-e', 'kube_reset_confirm=true'] }}"
+    argv: "{{ run + ['quorum.kube.reset', '--tags=etcd', '--limit=master-1', '-e', 'kube_reset_confirm=guide'] }}"
   delegate_to: localhost
   become: false
   changed_when: true

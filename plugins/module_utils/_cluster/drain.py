@@ -34,6 +34,12 @@ class Blocker(NamedTuple):
         return Problem(f"pod {self.namespace}/{self.name} on {node_name}", self.found, self.expected)
 
 
+def admission_problem(namespace: str, error: str) -> Problem:
+    """Return the problem of an API that fails to create any pod, so that no evicted pod would come back."""
+    expected = "new pods in place of the evicted ones; repair or delete the webhook, or force the drain"
+    return Problem(f"namespace {namespace}", f"the API cannot create pods: {error}", expected)
+
+
 def has_managed_cordon(node: Object) -> bool:
     """Return whether the collection has cordoned the Node."""
     return CORDON_ANNOTATION in node["metadata"].get("annotations", {})

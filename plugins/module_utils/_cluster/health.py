@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple, Optional
 
+from .identity import Identity
+
 DAY = 86400
 YEAR = 365 * DAY
 
@@ -132,6 +134,7 @@ class HostHealth(NamedTuple):
     kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
     service_error: str = ""  # of a connection to the Service kubernetes
     missing_protections: tuple[str, ...] = ()
+    identity: Identity = Identity()
     cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig
 
 

@@ -47,6 +47,7 @@ class Membership(NamedTuple):
     nodes: Sequence[NodeState]
     members: Sequence[MemberState]
     api_errors: Mapping[str, str]
+    admission_error: str = ""  # of a dry run that creates a pod
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Membership:
@@ -55,7 +56,8 @@ class Membership(NamedTuple):
             NodeState(**{**node, "drain_problems": [Problem(**problem) for problem in node["drain_problems"]]})
             for node in data["nodes"]
         ]
-        return cls(nodes, [MemberState(**member) for member in data["members"]], data["api_errors"])
+        members = [MemberState(**member) for member in data["members"]]
+        return cls(nodes, members, data["api_errors"], data["admission_error"])
 
     def failures(self) -> list[str]:
         """Return a line for each API server and etcd member that is down."""

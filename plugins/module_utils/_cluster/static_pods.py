@@ -35,3 +35,10 @@ def edited_flags(manifest: str, generated: str) -> list[str]:
 def _flags(manifest: str) -> set[tuple[str, frozenset[str]]]:
     found = re.findall(r"""^ *- ["']?(--[\w-]+)=?(.*?)["']?$""", manifest, re.MULTILINE)
     return {(name, frozenset(value.split(","))) for name, value in found}
+
+
+def defined_component(manifest: str) -> str:
+    """Return the component whose static pod a manifest defines, or ""."""
+    names = "|".join((*COMPONENTS, "etcd"))
+    match = re.search(rf"""^  name: ["']?({names})["']?$""", manifest, re.MULTILINE)
+    return match[1] if match else ""

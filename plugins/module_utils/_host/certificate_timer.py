@@ -12,6 +12,7 @@ from collections.abc import Callable
 from .._cluster.renewal import Settings
 from .._kube.api.errors import InputError
 from . import certificate_renewal, kubelet_csrs
+from .cluster_lock import read_lease
 from .cluster_state import host_lock
 from .control_plane import local_api_server
 from .health import TIMER_SETTINGS
@@ -27,6 +28,8 @@ def renew(host: Host) -> str:
         renewal = certificate_renewal.inspect(host, settings)
         if not (local_api_server(host) and (renewal.due or renewal.restart)):
             return ""
+        if read_lease(host):
+            return "the renewal waits, because a playbook has locked the cluster"
         certificate_renewal.issue(host, settings, renewal)
         certificate_renewal.activate(host, settings, renewal)
     return f"renewed: {', '.join(renewal.due or renewal.restart)}"

@@ -164,7 +164,7 @@ def cluster(host: Host, is_managed: bool = False) -> Optional[ClusterHealth]:
     )
     if not is_managed:
         return state
-    return state._replace(denied=_denied(host, objects), admission_error=_admission_error(host))
+    return state._replace(denied=_denied(host, objects), admission_error=admission_error(host))
 
 
 def _pending_pods(host: Host) -> list[api_requests.Object]:
@@ -184,9 +184,10 @@ def _denied(host: Host, objects: Iterable[api_requests.Object]) -> tuple[str, ..
     return () if result.rc else tuple(api_requests.denied(reviews, result.stdout.split()))
 
 
-def _admission_error(host: Host) -> str:
+def admission_error(host: Host, namespace: str = "default") -> str:
+    """Create a pod as a dry run, and return why the server cannot decide about it, or ""."""
     # The server gives up before kubectl does, and so can name a webhook that hangs.
     query = f"dryRun=All&timeout={scaled(15):.0f}s"
-    create = ("create", "--request-timeout=0", f"--raw=/api/v1/namespaces/default/pods?{query}")
+    create = ("create", "--request-timeout=0", f"--raw=/api/v1/namespaces/{namespace}/pods?{query}")
     result = kubectl(host, ADMIN_CONF, *create, "--filename=-", stdin=json.dumps(api_requests.DRY_RUN_POD))
     return api_requests.admission_failure(result.error)

@@ -6,12 +6,24 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from .._clients.timeouts import duration
-from .._cluster.drain import CORDON_ANNOTATION, Blocker, Object, blockers, has_managed_cordon, is_ready, pods_to_evict
+from .._cluster.availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
+from .._cluster.drain import (
+    CORDON_ANNOTATION,
+    Blocker,
+    Object,
+    admission_problem,
+    blockers,
+    has_managed_cordon,
+    is_ready,
+    pods_to_evict,
+)
 from .._kube.api.errors import InputError, Problem
 from .control_plane import WAIT_SECONDS, kubectl, wait_for
+from .health import admission_error
 from .host import Host
 
 BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
@@ -35,6 +47,12 @@ def _wait_for_controllers(host: Host) -> None:
         wait_for(host, "kube-controller-manager", "a leader", lambda: "none is active" if renewed() == first else "")
 
 
+def _workload_objects(host: Host, namespaces: Iterable[str]) -> list[Object]:
+    query = ("get", "pods,replicasets.apps,replicationcontrollers,statefulsets.apps", "--output=json")
+    lists = (json.loads(kubectl(host, *query, f"--namespace={namespace}")) for namespace in sorted(set(namespaces)))
+    return [item for each in lists for item in each["items"]]
+
+
 class Node(NamedTuple):
     """A Node by its name. The methods honor check mode, take timeouts in seconds, and raise OSError without an API."""
 
@@ -56,7 +74,7 @@ class Node(NamedTuple):
     def drain(self, timeout: int, *, force: bool) -> tuple[bool, list[str]]:
         """Cordon the node and evict its pods. Return whether anything changed, and the pods as `namespace/name`.
 
-        Raise InputError with the pods that stay. `force` deletes them instead.
+        Raise InputError with the pods that stay, or if no pod could come back. `force` deletes them instead.
         """
         schedulable, pods = not self.read()["spec"].get("unschedulable"), self.pods()
         permanent = [blocker for blocker in self.blockers(pods) if blocker.permanent]
@@ -65,8 +83,11 @@ class Node(NamedTuple):
         if not self.host.check_mode:
             if pods:
                 _wait_for_controllers(self.host)
+                if not force:
+                    self._check_replacements(pods, timeout)
             if schedulable:
                 self._set_cordon(True)
+            self._record_workloads(pods)
             for pod in permanent:
                 flags = (f"--namespace={pod.namespace}", "--ignore-not-found", "--wait=false")
                 kubectl(self.host, "delete", "pod", pod.name, *flags)
@@ -93,6 +114,30 @@ class Node(NamedTuple):
             raise InputError([Problem(self.name, found, expected)])
         return self._uncordon()
 
+    def wait_for_workloads(self, timeout: int, *, force: bool) -> None:
+        """Wait until the evicted workloads have as many ready pods as before the drain.
+
+        Otherwise lift a managed cordon, because they may need this node, and raise InputError. `force` only warns.
+        """
+        before = recorded_pods(self.read())
+        if not before or self.host.check_mode:
+            return
+
+        def read() -> list[Problem]:
+            try:
+                return list(shortfalls(before, _workload_objects(self.host, (key.split("/")[0] for key in before))))
+            except OSError as failure:
+                return [Problem("kube-apiserver", str(failure.strerror), "a response")]
+
+        problems = self.host.poll(read, lambda found: not found, timeout, interval=2)
+        if problems and not force:
+            self._uncordon()
+            found = f"its evicted workloads have not recovered within {duration(timeout)}"
+            raise InputError([Problem(self.name, found, "a repair before the next drain, or a forced one"), *problems])
+        for problem in problems:
+            self.host.warn(str(problem))
+        self._annotate({})
+
     def set_out_of_service(self) -> bool:
         """Let the pods and volumes of a host that runs no containers move at once. Return whether that is new."""
         tainted = any(taint["key"] == _OUT_OF_SERVICE for taint in self.read()["spec"].get("taints", []))
@@ -112,6 +157,34 @@ class Node(NamedTuple):
             kubectl(self.host, "delete", "node", self.name)
             self._delete_pods()  # DaemonSets that tolerate the taint have created new ones
         return exists
+
+    def _check_replacements(self, pods: list[Object], timeout: int) -> None:
+        """Raise InputError if the API cannot create pods, or if the workloads of an earlier drain do not recover."""
+        for node in get(self.host, "/api/v1/nodes")["items"]:
+            # A cordoned node is in the same batch, or it is the one that an interrupted run resumes.
+            if recorded_pods(node) and not node["spec"].get("unschedulable"):
+                Node(self.host, node["metadata"]["name"]).wait_for_workloads(timeout, force=False)
+
+        def problem() -> list[Problem]:
+            for namespace in sorted({pod["metadata"]["namespace"] for pod in pods}):
+                if error := admission_error(self.host, namespace):
+                    return [admission_problem(namespace, error)]
+            return []
+
+        # The pod of a webhook can be on its way to another node.
+        if problems := self.host.poll(problem, lambda found: not found, min(timeout, WAIT_SECONDS), interval=2):
+            raise InputError(problems)
+
+    def _record_workloads(self, pods: list[Object]) -> None:
+        """Keep the numbers of an interrupted drain, which has evicted some of the pods already."""
+        objects = _workload_objects(self.host, (pod["metadata"]["namespace"] for pod in pods))
+        if ready := ready_pods(pods, objects):
+            earlier = recorded_pods(self.read())
+            self._annotate({key: max(ready.get(key, 0), earlier.get(key, 0)) for key in {*ready, *earlier}})
+
+    def _annotate(self, ready: ReadyPods) -> None:
+        patch = {"metadata": {"annotations": {EVICTED_ANNOTATION: json.dumps(ready) if ready else None}}}
+        kubectl(self.host, "patch", "node", self.name, "--type=merge", f"--patch={json.dumps(patch)}")
 
     def _attachments(self) -> list[str]:
         items = get(self.host, "/apis/storage.k8s.io/v1/volumeattachments")["items"]

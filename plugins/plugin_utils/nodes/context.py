@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ...module_utils._cluster.drain import admission_problem
 from ...module_utils._cluster.membership import Membership, MemberState, NodeState
 from ...module_utils._etcd.urls import peer_url
 from ...module_utils._kube.api.errors import InputError, Problem
@@ -45,7 +46,10 @@ class NodesContext(NamedTuple):
     def drain_problems(self, names: Iterable[str]) -> Iterator[Problem]:
         """Yield what would block the drain of these hosts forever."""
         if not self.topology.settings["kube_drain_force"]:
-            yield from (problem for node in map(self.node, names) if node for problem in node.drain_problems)
+            nodes = [node for node in map(self.node, names) if node]
+            yield from (problem for node in nodes for problem in node.drain_problems)
+            if self.cluster.admission_error and any(node.pod_count for node in nodes):
+                yield admission_problem("default", self.cluster.admission_error)
 
     def vip_problems(self, leaving: Collection[str]) -> Iterator[Problem]:
         """Yield a problem if no load balancer can hold the VIP without these hosts."""

@@ -63,6 +63,7 @@ INVENTORY_CHECKS = (
 HOST_CHECKS = (
     connection.unreachable_hosts,
     connection.failed_hosts,
+    cluster.identities,
     addresses.unassigned_addresses,
     addresses.default_in_another_network,
     vip.interface,

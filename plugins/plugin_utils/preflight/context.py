@@ -27,6 +27,7 @@ IGNORABLE_CHECKS = (
     "memory",
     "network-policy",
     "nftables",
+    "other-cluster",
     "pipelining",
     "port-blocked",
     "port-taken",

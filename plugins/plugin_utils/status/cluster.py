@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ...module_utils._cluster.expiry import describe
@@ -18,6 +18,7 @@ from .context import EXCLUDED, HostStatus, StatusContext
 
 CHECKS = (
     hosts.unchecked,
+    hosts.identities,
     hosts.resources,
     hosts.swap,
     hosts.clock_skew,
@@ -63,6 +64,27 @@ WARNING_CHECKS = (
 def problems(context: StatusContext) -> list[str]:
     """Return the lines of all checks."""
     return [line for check in CHECKS for line in check(context)]
+
+
+def problems_by_check(context: StatusContext) -> dict[str, list[str]]:
+    """Return the lines of each check that has found any."""
+    found = {f"{check.__module__.rpartition('.')[2]}.{check.__name__}": list(check(context)) for check in CHECKS}
+    return {name: lines for name, lines in found.items() if lines}
+
+
+def new_problems(
+    before: Mapping[str, Sequence[str]], after: Mapping[str, Sequence[str]], removed: Collection[str] = ()
+) -> list[str]:
+    """Return the new lines of the checks that find more than before. A line alone can change with a number in it.
+
+    The earlier problems of `removed` hosts leave with them, and so excuse no others.
+    """
+
+    def count(check: str) -> int:
+        return sum(set(re.findall(r"[\w.-]*\w", line)).isdisjoint(removed) for line in before.get(check, ()))
+
+    worse = [check for check, lines in after.items() if len(lines) > count(check)]
+    return [line for check in worse for line in after[check] if line not in before.get(check, ())]
 
 
 def warnings(context: StatusContext) -> list[str]:

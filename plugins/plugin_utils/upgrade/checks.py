@@ -40,6 +40,7 @@ def check_upgrade(context: UpgradeContext) -> tuple[list[Hop], list[PreflightFin
             *_drains(context, hops),
             *settings.removed_settings(context),
             *settings.edited_manifests(context),
+            *settings.stray_manifests(context),
             *objects.gate_findings(context),
             *objects.removed_apis(context),
         ]
@@ -173,6 +174,11 @@ def _usable_bytes(node: NodeState, kubelet: Mapping[str, Any]) -> int:
 
 def _drains(context: UpgradeContext, hops: list[Hop]) -> Findings:
     pods, budgets = context.of_kind("Pod"), context.of_kind("PodDisruptionBudget")
+    for host in context.topology["control_plane"]:
+        if error := context.nodes[host].admission_error:
+            severity = WARNING if context.topology["upgrade_force_drain"] else ERROR
+            found, expected = f"the API cannot create pods: {error}", "new pods in place of the evicted ones"
+            yield PreflightFinding(CHECK, CLUSTER, "Pod", found, expected, "repair or delete the webhook", severity)
     for host, name in context.node_names.items():
         is_drained = any(host in hop.hosts for hop in hops)
         for blocker in blockers([pod for pod in pods if is_drained and pod["spec"].get("nodeName") == name], budgets):

@@ -15,7 +15,7 @@ from ...module_utils._kube.api.feature_gates import GATES
 from ...module_utils._kube.api.versions import parse_feature_gates
 from ...module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ...module_utils._kube.validation.objects.served_apis import has_api_version
-from ..inventory.findings import PreflightFinding
+from ..inventory.findings import WARNING, PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping
 
 CHECK = "upgrade"
@@ -63,14 +63,48 @@ def removed_settings(context: UpgradeContext) -> Findings:
 
 
 def edited_manifests(context: UpgradeContext) -> Findings:
-    """Report the flags that would be lost, because kubeadm generates the manifests again."""
+    """Report the flags and fields that would be lost, because kubeadm generates the manifests again."""
     for host, node in context.nodes.items():
+        for component, generated in node.generated_manifests.items():
+            current = load_mapping(node.files.get(manifest_path(component), ""))
+            if fields := ", ".join(_edited_fields(current, load_mapping(generated), "")):
+                found, fix = f"the upgrade drops or changes {fields}", "repeat the edit afterward, if you need it"
+                expected = "the manifest that kubeadm generates"
+                yield PreflightFinding("upgrade-manifests", host, f"{component}.yaml", found, expected, fix, WARNING)
         for component, flags in node.edited_flags.items():
             if flags:
                 found = f"the upgrade would drop or change {', '.join(flags)}"
                 fix = "set the same in both places: kubectl edit configmap kubeadm-config -n kube-system"
                 expected = f"the flags of the {_KUBEADM_CONFIG}"
                 yield PreflightFinding("upgrade-manifests", host, f"{component}.yaml", found, expected, fix)
+
+
+def stray_manifests(context: UpgradeContext) -> Findings:
+    """Report other files in the manifest directory. A second copy can keep the old version running."""
+    for host, node in context.nodes.items():
+        for path, component in node.stray_manifests.items():
+            if component:
+                found, fix = f"a second manifest of {component}", "move it out of the directory"
+                yield PreflightFinding("upgrade-manifests", host, path, found, "one", fix)
+            else:
+                found, fix = "the kubelet reads it as a static pod", "upgrade it yourself, or move it away"
+                yield PreflightFinding("upgrade-manifests", host, path, found, "only kubeadm's files", fix, WARNING)
+
+
+def _edited_fields(current: Any, generated: Any, path: str) -> Iterator[str]:
+    """Yield the paths at which `current` has a value that `generated` lacks. The flags have their own check."""
+    if isinstance(current, list) and isinstance(generated, list):
+        current, generated = _by_name(current), _by_name(generated)
+    if isinstance(current, dict) and isinstance(generated, dict):
+        for key, value in current.items():
+            if key != "command":
+                yield from _edited_fields(value, generated.get(key), f"{path}.{key}".lstrip("."))
+    elif current != generated and current not in (None, {}, []):
+        yield path
+
+
+def _by_name(items: list[Any]) -> dict[str, Any]:
+    return {str(item.get("name", index) if isinstance(item, dict) else index): item for index, item in enumerate(items)}
 
 
 def extra_args(section: Mapping[str, Any] | None) -> list[tuple[str, str]]:

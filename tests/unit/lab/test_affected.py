@@ -23,7 +23,7 @@ def chosen(name):
         ("molecule/hosts/deleted.yml", {"hosts"}),
         ("molecule/site/verify.yml", {"site", "chaos", "ip6"}),
         ("molecule/etcd/writer.py", {"etcd", "etcd_upgrade", "operate"}),
-        ("playbooks/maintenance.yml", {"operate"}),
+        ("playbooks/maintenance.yml", {"operate", "preflight"}),
         ("plugins/module_utils/_host/upgrade/steps.py", {"operate"}),
         ("molecule/lab/lab.py", SCENARIOS),
     ],

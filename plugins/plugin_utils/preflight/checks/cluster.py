@@ -16,6 +16,7 @@ from ....module_utils._kube.nodes.declarations import DeclarationParser
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
 from ...inventory.topology import ClusterHost, Topology
+from ...runs.identity import foreign_hosts, parse_identity, pending_rollbacks
 from ..context import Findings, PreflightContext
 
 POD_SUBNET, SERVICE_SUBNET = "kube_pod_subnet", "kube_service_subnet"
@@ -74,6 +75,14 @@ def certificates(context: PreflightContext) -> Findings:
         for found, fix, blocks_site in expiring(entries, before_days, context.topology.uses_kubeadm):
             severity = ERROR if blocks_site else WARNING
             yield PreflightFinding("certificates", host.name, "certificates", found, "a timely renewal", fix, severity)
+
+
+def identities(context: PreflightContext) -> Findings:
+    """Report the hosts of another cluster, and those in the middle of an upgrade step."""
+    found = {host.name: parse_identity(info.get("identity")) for host, info in context.inspected_hosts()}
+    if name := context.topology.settings["kube_cluster_name"]:
+        yield from foreign_hosts(name, context.topology.control_plane, found)
+    yield from pending_rollbacks(found)
 
 
 def subnets(topology: Topology) -> Findings:

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from ....module_utils._cluster import clocks
 from ....module_utils._cluster.expiry import RENEW, describe, expiring, is_due
 from ....module_utils._cluster.health import YEAR
+from ...runs.identity import as_line, foreign_hosts, parse_identity, pending_rollbacks
 from ..context import EXCLUDED, StatusContext, group_by_error
 
 MAX_DISK_PERCENT = 85
@@ -63,6 +64,13 @@ def _required_units(context: StatusContext, name: str) -> Iterator[str]:
             yield "quorum-kube-routes"
         if topology["network_policy"]:
             yield "quorum-kube-network-policy"
+
+
+def identities(context: StatusContext) -> Iterator[str]:
+    """Report the hosts of another cluster, and those in the middle of an upgrade step."""
+    found = {host.name: parse_identity(host.health.identity._asdict()) for host in context.inspected_hosts()}
+    yield from map(as_line, foreign_hosts(context.topology["cluster_name"], context.topology["control_plane"], found))
+    yield from map(as_line, pending_rollbacks(found))
 
 
 def resources(context: StatusContext) -> Iterator[str]:

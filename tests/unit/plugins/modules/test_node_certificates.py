@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import json
 import subprocess
 import sys
 import time
@@ -19,9 +20,10 @@ from ansible_collections.quorum.kube.plugins.module_utils._cluster.expiry import
 )
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import DAY, YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._cluster.renewal import Settings, timer_settings
+from ansible_collections.quorum.kube.plugins.module_utils._host.certificate_timer import renew
 from ansible_collections.quorum.kube.plugins.module_utils._host.cluster_state import PKI, RECORD
-from ansible_collections.quorum.kube.plugins.module_utils._host.health import ADMIN_CONF
-from ansible_collections.quorum.kube.plugins.modules import certificate_timer, node_certificates
+from ansible_collections.quorum.kube.plugins.module_utils._host.health import ADMIN_CONF, TIMER_SETTINGS
+from ansible_collections.quorum.kube.plugins.modules import certificate_timer, cluster_lock, node_certificates
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
@@ -116,6 +118,13 @@ def test_a_kubelet_of_another_cluster_gets_no_certificate(node):
     result = node.run_module(node_certificates, step="sign", ca_cert_hash="sha256:0", **NODE)
 
     assert f"{PKI}/ca.crt: not the CA of m1 (expected the same cluster)" == result["msg"]
+
+
+def test_g1_the_timer_renews_nothing_while_a_playbook_has_the_lock(node):
+    node.write(TIMER_SETTINGS, json.dumps(SETTINGS._asdict()))
+    node.run_module(cluster_lock, holder={"playbook": "upgrade"})
+
+    assert "the renewal waits, because a playbook has locked the cluster" == renew(node)
 
 
 def test_o14_the_timer_needs_only_python_and_leaves_no_trace(node):

@@ -209,3 +209,11 @@ def test_maintenance_announces_unavoidable_downtime():
     plan = plan_maintenance(parsed({"kube_load_balancer": ["n1"]}, {}), probes(), {"m1": REBOOT, "n1": REBOOT})
 
     assert "the cluster lacks redundancy, so the API is down during a reboot of n1" == plan.lines[-1]
+
+
+def test_G7_no_node_is_drained_while_the_api_cannot_create_pods():
+    results = probes()
+    results[0]["cluster"]["admission_error"] = "failed calling webhook"
+
+    assert ["namespace default: the API cannot create pods: failed calling webhook"] == problems(removal, "n1", results)
+    assert ["n1"] == removal("n1", results, kube_drain_force=True).drained_nodes

@@ -34,6 +34,12 @@ def node(kubelet="1.33.4", pods="1.33.4", etcd="", **fields):
     return NodeState({"kubelet": kubelet}, files, {}, {}, [], "2.4.2", True, 2**40, 2**41)._replace(**fields)
 
 
+def edited(fields, resources):
+    manifest = "spec:\n  containers:\n  - name: kube-apiserver\n    image: api:v1.33.4\n    resources: {}\n"
+    files = {**node().files, manifest_path("kube-apiserver"): manifest.format(resources) + fields}
+    return node(files=files, generated_manifests={"kube-apiserver": manifest.format("{cpu: 1, memory: 1Gi}")})
+
+
 def cluster(target="1.34.3", nodes=None, objects=(), etcd="3.6.14", **variables):
     variables.update(kube_version=target, kube_ha_address="10.0.0.100", kube_ha_name="api.example.com")
     hostvars = {name: {"ansible_host": address, **variables} for name, address in ADDRESSES.items()}
@@ -93,7 +99,9 @@ def test_the_playbook_has_room_for_the_longest_path():
     plays = yaml.safe_load((Path(__file__).resolve().parents[5] / "playbooks/upgrade.yml").read_text(encoding="utf-8"))
 
     assert list(range(OLDEST[1], NEWEST[1] + 1)) == list(BUNDLES)
-    assert list(range(len(BUNDLES) - 1)) == [play["vars"]["__index"] for play in plays if "hosts" not in play]
+    assert list(range(len(BUNDLES) - 1)) == [
+        play["vars"]["__index"] for play in plays if "__index" in play.get("vars", {})
+    ]
 
 
 def test_O13_an_interrupted_upgrade_continues_one_node_at_a_time():
@@ -157,6 +165,19 @@ CASES = {
     "edited manifest": (
         {"nodes": {"m1": node(edited_flags={"kube-apiserver": ["--v"]})}},
         "error m1: the upgrade would drop or change --v",
+    ),
+    "G7 dead webhook": (
+        {"nodes": {"m3": node(admission_error="failed calling webhook")}},
+        "error cluster: the API cannot create pods: failed calling webhook",
+    ),
+    "G9 other edits of a manifest": (
+        {"nodes": {"m1": edited("  hostAliases: [{ip: 10.0.0.9}]\n", "{cpu: 2}")}},
+        "warning m1: the upgrade drops or changes spec.containers.kube-apiserver.resources.cpu, spec.hostAliases",
+    ),
+    "G9 no edits": ({"nodes": {"m1": edited("", "{cpu: 1}")}}, ""),
+    "G9 stray files": (
+        {"nodes": {"m1": node(stray_manifests={"kube-vip.yaml": "", "etcd.yaml.bak": "etcd"})}},
+        "error m1: a second manifest of etcd\nwarning m1: the kubelet reads it as a static pod",
     ),
     "full disk": (
         {"nodes": {"n1": node(free_bytes=2**31, disk_bytes=0)}},

@@ -1,0 +1,52 @@
+---
+# Runs before the upgrade, and leaves the cluster as it is.
+- name: Test that the plans reject what would harm the cluster
+  hosts: localhost
+  gather_facts: false
+  vars:
+    on_first: "{{ operate_lab }} exec {{ groups.kube_control_plane | first }} --"
+    kubectl: "{{ on_first }} kubectl --kubeconfig=/etc/kubernetes/admin.conf --cache-dir=/run/quorum-kube-kubectl"
+    stray: /etc/kubernetes/manifests/notes.txt
+    webhook:
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingWebhookConfiguration
+      metadata: {name: dead}
+      webhooks:
+        - name: dead.example.com
+          admissionReviewVersions: [v1]
+          sideEffects: None
+          clientConfig: {service: {namespace: default, name: dead}}
+          rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
+  tasks:
+    - name: Plan an upgrade with two faults
+      block:
+        - name: Create a webhook without a backend, and a stray file among the manifests
+          ansible.builtin.command:
+            cmd: "{{ item }}"
+            stdin: "{{ webhook | to_json }}"
+          loop: ["{{ kubectl }} apply --filename=-", "{{ on_first }} cp /etc/hostname {{ stray }}"]
+          changed_when: true
+
+        - name: "G7: the upgrade does not start while no pod can be created"
+          ansible.builtin.import_tasks: steps/run.yml
+          vars:
+            arguments: [quorum.kube.upgrade, "--extra-vars=kube_version={{ operate_new_version }}"]
+            rejected: the API cannot create pods
+
+        - name: "G9: the plan shows the stray file, and no edit of a manifest"
+          ansible.builtin.assert:
+            that: stray in ran.stdout and 'drops or changes' not in ran.stdout and ran is not changed
+            fail_msg: "{{ ran.stdout }}"
+            quiet: true
+      always:
+        - name: Remove both faults
+          ansible.builtin.command:
+            cmd: "{{ item }}"
+          loop: ["{{ kubectl }} delete validatingwebhookconfiguration dead", "{{ on_first }} rm {{ stray }}"]
+          changed_when: true
+
+    - name: "S3-07: reset rejects two of the three etcd members"
+      ansible.builtin.import_tasks: steps/run.yml
+      vars:
+        arguments: [quorum.kube.reset, --check, "--limit={{ groups.kube_control_plane[:2] | join(',') }}"]
+        rejected: etcd would lose its quorum

@@ -1,0 +1,23 @@
+---
+# The first play of the playbook __playbook. It stops at a host of another cluster, and takes the cluster's lock unless
+# __lock is false. A playbook that imports another one sets __nested. See docs/concurrent_runs.md.
+- name: Begin the run
+  hosts: "{{ '!all' if __nested is defined else groups | quorum.kube.cluster_hosts or '!all' }}"
+  gather_facts: false
+  become: true
+  any_errors_fatal: false
+  tags: always
+  tasks:
+    - name: Check the cluster of each host
+      ansible.builtin.import_tasks: ../steps/identity.yml
+
+    - name: Lock the cluster, and record it on the hosts
+      when: __lock | default(true)
+      block:
+        - name: Lock the cluster
+          ansible.builtin.import_tasks: ../steps/lock.yml
+          vars:
+            __break_lock: "{{ __run.break_lock }}"
+
+        - name: Record the cluster
+          ansible.builtin.import_tasks: ../steps/record.yml

@@ -1,0 +1,28 @@
+---
+# Registers __run. A host that does not respond stays in the run, and the playbook decides what that means.
+- name: Get the cluster of the host
+  quorum.kube.cluster_identity:
+  register: __identity
+  failed_when: false
+  ignore_unreachable: true
+
+- name: Get the cluster of excluded control plane and etcd hosts
+  quorum.kube.cluster_identity:
+  loop: >-
+    {{ groups | quorum.kube.cluster_hosts(['kube_control_plane'] + ['etcd'] * (__playbook == 'reset'))
+       | reject('in', ansible_play_hosts_all) }}
+  delegate_to: "{{ item }}"
+  # With run_once, an unreachable delegate removes all hosts from the run, despite ignore_unreachable.
+  when: inventory_hostname == ansible_play_batch[0]
+  register: __excluded_identities
+  failed_when: false
+  ignore_unreachable: true
+
+- name: Check that the hosts belong to this cluster
+  quorum.kube.run_plan:
+    playbook: "{{ __playbook }}"
+    excluded: "{{ __excluded_identities.results | default([]) }}"
+    confirm: "{{ kube_reset_confirm | default('') | string }}"
+  run_once: true
+  any_errors_fatal: true
+  register: __run

@@ -1,0 +1,16 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which cluster a host belongs to."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+
+class Identity(NamedTuple):
+    """What a host reports about itself. A text is empty if the host does not know it."""
+
+    name: str = ""
+    ca_cert_hash: str = ""
+    pending_rollback: bool = False  # of an upgrade step that has not ended

@@ -1,0 +1,45 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The documentation of the action `run_plan`, which runs on the controller."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: run_plan
+short_description: "Internal: check that a playbook may change the hosts of this run"
+description:
+  - Fails if a host belongs to another cluster, or if an interrupted upgrade has to be repeated first.
+  - For the playbook reset, also shows the hosts, and checks the confirmation and the quorum of etcd.
+  - Each host must have registered the result of M(quorum.kube.cluster_identity) as C(__identity).
+options:
+  playbook: {type: str, required: true, description: Name of the playbook.}
+  excluded:
+    description: Results of a loop of M(quorum.kube.cluster_identity) over the names of excluded hosts.
+    type: list
+    elements: dict
+    default: []
+  confirm: {type: str, default: "", description: Value of C(kube_reset_confirm).}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Check the hosts
+  quorum.kube.run_plan:
+    playbook: maintenance
+  run_once: true
+"""
+
+RETURN = r"""
+holder: {type: dict, returned: success, description: "This run, for M(quorum.kube.cluster_lock)."}
+break_lock: {type: bool, returned: success, description: Value of C(kube_break_lock).}
+checked: {type: list, elements: str, returned: success, description: The hosts that have responded.}
+records: {type: dict, returned: success, description: The new record of each host whose record is missing or outdated.}
+awaits_ca: {type: bool, returned: success, description: Whether a record lacks the hash of a future CA.}
+last_keys: {type: list, elements: str, returned: success, description: The hosts on which a reset must save the keys.}
+"""

@@ -1,0 +1,76 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decide whether a reset may start, and where it must save the cluster's keys."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from ...module_utils._etcd.quorum import Voters
+from ...module_utils._kube.api.errors import Problem
+
+PARTS = (
+    "node_labels",
+    "kubeadm",
+    "container_runtime",
+    "external_lb",
+    "keepalived",
+    "haproxy",
+    "etcd",
+    "offline_bundle",
+    "ssh_trust",
+    "hosts",
+)
+"""The tags of the playbook reset, in its order."""
+
+
+def selected_parts(tags: Collection[str], skipped_tags: Collection[str]) -> list[str]:
+    """Return what the run removes. An unknown tag can be that of an import, which selects everything."""
+    is_partial = set(tags) <= set(PARTS)
+    return [part for part in PARTS if (part in tags or not is_partial) and part not in skipped_tags]
+
+
+class Reset(NamedTuple):
+    """A reset of `hosts`. `results` are those of cluster_identity, also from excluded hosts, if they have responded."""
+
+    name: str
+    hosts: Sequence[str]
+    parts: Sequence[str]
+    control_plane: Sequence[str]
+    etcd: Sequence[str]
+    results: Mapping[str, Mapping[str, Any]]
+
+    @property
+    def last_keys(self) -> list[str]:
+        """The hosts that have the keys, unless one that stays has them, too."""
+        owners = [host for host in self.control_plane if self.results.get(host, {}).get("has_keys") is True]
+        return owners if "kubeadm" in self.parts and set(owners) <= set(self.hosts) else []
+
+    def lines(self) -> Iterator[str]:
+        """Yield the plan for people."""
+        yield f"reset removes from the cluster {self.name}: {', '.join(self.parts)}"
+        for host in self.hosts:
+            note = ": has the last keys, which stay in /var/backups/quorum.kube" if host in self.last_keys else ""
+            yield f"  {host}{note if host in self.results else ': does not respond, so it is not reset'}"
+
+    def problems(self, confirm: str | None) -> Iterator[Problem]:
+        """Yield what prevents the reset. `confirm` is None if it needs no confirmation."""
+        if confirm not in (None, self.name):
+            expected = f"the name of the cluster, to carry out the plan above: -e kube_reset_confirm={self.name}"
+            yield Problem("kube_reset_confirm", confirm or "not set", expected)
+        yield from self._quorum_problems("external", self.etcd, {"etcd"})
+        yield from self._quorum_problems("stacked", self.control_plane, {"kubeadm", "container_runtime"})
+
+    def _quorum_problems(self, kind: str, members: Sequence[str], stopping_parts: set[str]) -> Iterator[Problem]:
+        running = [host for host in members if self.results.get(host, {}).get("etcd") == kind]
+        leaving = [host for host in running if host in self.hosts]
+        if stopping_parts.isdisjoint(self.parts) or set(members) <= set(self.hosts):
+            return
+        # kubeadm removes its member from the cluster. Any other member only stops.
+        removed = len(leaving) if kind == "stacked" and "kubeadm" in self.parts else 0
+        before, after = Voters(len(members), len(running)), Voters(len(members) - removed, len(running) - len(leaving))
+        if before.spare >= 0 > after.spare:
+            expected = "a quorum: start the other members, or run quorum.kube.remove_node; or reset all members at once"
+            yield Problem(", ".join(leaving), f"etcd would lose its quorum: now {before}; then {after}", expected)
