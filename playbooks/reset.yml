@@ -140,9 +140,9 @@
       tags: hosts
 
     # After a reset of some parts, the host still belongs to the cluster.
-    - name: Remove the record of the cluster
+    - name: Remove the record of the cluster, and unused downloads
       quorum.kube.remove_files:
-        files: [/var/lib/quorum.kube/cluster.json]
+        files: [/var/lib/quorum.kube/cluster.json, /var/cache/quorum.kube]
         directories: [/var/lib/quorum.kube]
       when: ansible_skip_tags | length == 0
 

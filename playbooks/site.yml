@@ -4,10 +4,6 @@
 - name: Check the inventory and the hosts
   ansible.builtin.import_playbook: preflight.yml
 
-- name: Begin the run
-  ansible.builtin.import_playbook: plays/begin.yml
-  vars: {__playbook: site}
-
 # First, so that a damaged archive leaves no host half installed.
 - name: Download the release archives
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
@@ -20,6 +16,10 @@
       quorum.kube.release_binaries:
         releases: "{{ __preflight_probe.sources.archives }}"
       when: __preflight_probe.sources.archives | default([]) | length > 0
+
+- name: Begin the run
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars: {__playbook: site}
 
 - name: Move a running cluster to another API endpoint
   hosts: "{{ groups | quorum.kube.cluster_hosts }}"
