@@ -10,7 +10,7 @@ import zlib
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from .applied_fields import APPLIED_FIELDS, LAST_APPLIED, applied_fields
+from .applied_fields import APPLIED_FIELDS, applied_fields
 from .managers import MANAGERS, managers_record
 from .objects import Object, field_at, items, mapping, mappings, text
 
@@ -52,14 +52,37 @@ _CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
 _WITH_APPLIED_FIELDS = frozenset(["CSIDriver", "Job", "PersistentVolume", "PersistentVolumeClaim", "Pod"]).union(
     ["Deployment", "PriorityClass", "ResourceClaimTemplate", "ResourceQuota", "Service", "StatefulSet", "StorageClass"]
 )
-_KEPT_ANNOTATION_DOMAINS = ("kubernetes.io", "k8s.io", "quorum.kube")
-_CHANGE_CAUSE = "kubernetes.io/change-cause"  # `kubectl --record` writes its whole command line there.
+# Those that the gate reads. Any other may contain credentials, such as the `auth-url` of ingress-nginx.
+_KEPT_ANNOTATIONS = frozenset(
+    [
+        "ingressclass.kubernetes.io/is-default-class",
+        "kubernetes.io/config.mirror",
+        "kubernetes.io/config.source",
+        "kubernetes.io/ingress.class",
+        "nginx.ingress.kubernetes.io/canary",
+        "pv.kubernetes.io/bind-completed",
+        "seccomp.security.alpha.kubernetes.io/pod",
+        "storageclass.beta.kubernetes.io/is-default-class",
+        "storageclass.kubernetes.io/is-default-class",
+        "volume.beta.kubernetes.io/storage-class",
+        "volume.kubernetes.io/selected-node",
+    ]
+)
+_KEPT_ANNOTATION_PREFIXES = (
+    "container.apparmor.security.beta.kubernetes.io/",
+    "container.seccomp.security.alpha.kubernetes.io/",
+    "snapshot.quorum.kube/",
+)
+ALB_CONDITIONS = "alb.ingress.kubernetes.io/conditions."  # The gate reads only the keys with this prefix.
 _KEPT_NODE_STATUS = ("allocatable", "capacity", "declaredFeatures", "features", "images", "runtimeHandlers")
 _DROPPED_POD_STATUS = frozenset(["hostIP", "hostIPs", "message", "podIP", "podIPs"])
 _KEPT_CONTAINER_STATUS = ("allocatedResources", "allocatedResourcesStatus", "name", "ready", "resources")
 _TEMPLATE_OWNERS = ("CronJob", "DaemonSet", "Deployment", "Job", "ReplicaSet", "ReplicationController", "StatefulSet")
-_REDACTED_FIELDS = frozenset(
-    ["annotations", "args", "command", "options", "path", "repository", "value", "volumeAttributes"]
+# What is passed to the drivers of volumes and devices.
+_DRIVER_FIELDS = frozenset(["mountOptions", "options", "parameters", "repository", "volumeAttributes"])
+_REDACTED_FIELDS = _DRIVER_FIELDS.union(["annotations", "args", "command", "path", "value"])
+_WITH_DRIVER_FIELDS = frozenset(["DeviceClass", "PersistentVolume", "ResourceClaimTemplate", "StorageClass"]).union(
+    ["VolumeAttributesClass"]
 )
 
 
@@ -75,7 +98,7 @@ def header_kinds(document: Object) -> Iterator[str]:
 
 
 def prune_object(document: Object) -> dict[str, Any]:
-    """Return the object without commands, environments, probes, mounts, addresses and third-party annotations."""
+    """Return the object without commands, environments, probes, mounts, addresses and most annotations."""
     result = _pruned(document)
     if document.get("kind") in ("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"):
         result["webhooks"] = list(map(_webhook, mappings(document.get("webhooks"))))
@@ -112,9 +135,8 @@ def _pruned(document: Object) -> dict[str, Any]:
         result.update(spec=_without_descriptions(spec), status=_short_conditions(status))
     elif kind in ("ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"):
         result.pop("subjects" if kind.endswith("Binding") else "rules", None)
-    elif kind == "Ingress":  # Snippets of proxy configuration may contain credentials.
-        annotations = result["metadata"].get("annotations", {})
-        annotations.update({name: redacted(value) for name, value in annotations.items() if name.endswith("-snippet")})
+    elif kind in _WITH_DRIVER_FIELDS:
+        result.update(_redact(_omit(result, frozenset(["metadata"])), _DRIVER_FIELDS))
     return result
 
 
@@ -160,12 +182,13 @@ def _checksum(value: str) -> str:
     return f"{zlib.crc32(value.encode(errors='replace')):08x}"
 
 
-def _redact(value: Any, is_secret: bool = False) -> Any:
+def _redact(value: Any, names: frozenset[str] = _REDACTED_FIELDS, is_secret: bool = False) -> Any:
+    """Redact the strings in the fields with these names, at any depth."""
     if isinstance(value, dict):
-        fields = {name: _redact(field, is_secret or name in _REDACTED_FIELDS) for name, field in value.items()}
+        fields = {name: _redact(field, names, is_secret or name in names) for name, field in value.items()}
         return fields if is_secret else {**fields, **_pick(value, ["tolerations"])}
     if isinstance(value, list):
-        return [_redact(item, is_secret) for item in value]
+        return [_redact(item, names, is_secret) for item in value]
     return redacted(value) if is_secret and text(value) else value
 
 
@@ -206,16 +229,16 @@ def _short_conditions(status: Object) -> dict[str, Any]:
 def _metadata(metadata: Object) -> dict[str, Any]:
     kept = _pick(metadata, _KEPT_METADATA)
     annotations = {
-        name: value for name, value in mapping(metadata.get("annotations")).items() if is_kept_annotation(name)
+        name: value if is_kept_annotation(name) else redacted_strings(value)
+        for name, value in mapping(metadata.get("annotations")).items()
+        if is_kept_annotation(name) or text(name).startswith(ALB_CONDITIONS)
     }
     return {**kept, "annotations": annotations} if annotations else kept
 
 
 def is_kept_annotation(annotation: str) -> bool:
     """Return whether a snapshot has the annotations with this key."""
-    domain, slash, _name = text(annotation).partition("/")
-    known = any(domain == each or domain.endswith(f".{each}") for each in _KEPT_ANNOTATION_DOMAINS)
-    return bool(slash) and known and annotation not in (LAST_APPLIED, _CHANGE_CAUSE)
+    return annotation in _KEPT_ANNOTATIONS or text(annotation).startswith(_KEPT_ANNOTATION_PREFIXES)
 
 
 def _pod_spec(spec: Object) -> dict[str, Any]:
@@ -224,7 +247,8 @@ def _pod_spec(spec: Object) -> dict[str, Any]:
         if spec.get(name):
             kept[name] = [_omit(each, DROPPED_CONTAINER_FIELDS) for each in mappings(spec[name])]
     if spec.get("volumes"):
-        kept["volumes"] = [each for each in mappings(spec["volumes"]) if _DROPPED_VOLUME_SOURCES.isdisjoint(each)]
+        volumes = (each for each in mappings(spec["volumes"]) if _DROPPED_VOLUME_SOURCES.isdisjoint(each))
+        kept["volumes"] = [_redact(each, _DRIVER_FIELDS) for each in volumes]
     return kept
 
 
@@ -261,26 +285,19 @@ def _resource_claim(spec: Object, status: Object) -> dict[str, Any]:
     if allocation := mapping(status.get("allocation")):
         results = _pick(mapping(allocation.get("devices")), ["results"])
         kept["allocation"] = {**_pick(allocation, ["nodeSelector"]), "devices": results}
-    return {"spec": _redact_parameters(spec), "status": kept}
+    return {"spec": _redact(spec, _DRIVER_FIELDS), "status": kept}
 
 
-def _redact_parameters(value: Any) -> Any:
-    """Redact the opaque parameters for device drivers."""
-    if isinstance(value, dict):
-        return {
-            name: redacted_strings(each) if name == "parameters" else _redact_parameters(each)
-            for name, each in value.items()
-        }
-    return list(map(_redact_parameters, value)) if isinstance(value, list) else value
+def _volume_attachment(spec: Object, status: Object) -> dict[str, Any]:
+    return {"spec": _redact(spec, _DRIVER_FIELDS), "status": _pick(status, ["attached"])}
 
 
 _PRUNED_KINDS: dict[object, Callable[[Object, Object], dict[str, Any]]] = {
-    "DeviceClass": lambda spec, _status: {"spec": _redact_parameters(spec)},
     "MutatingAdmissionPolicy": lambda spec, _status: {"spec": _pick(spec, ("matchConditions", "matchConstraints"))},
     "Node": lambda _spec, status: {"status": _pick(status, _KEPT_NODE_STATUS)},
     "NodePool": _node_pool,
     "ResourceClaim": _resource_claim,
-    "ResourceClaimTemplate": lambda spec, _status: {"spec": _redact_parameters(spec)},
+    "VolumeAttachment": _volume_attachment,
 }
 
 

@@ -9,13 +9,14 @@ from collections.abc import Iterator
 
 from ...api.findings import FRAGILE
 from ...api.objects import mapping, string_map, text
+from ...api.snapshot_fields import ALB_CONDITIONS
 from ..framework.context import CheckContext
 from ..framework.objects import Object, indexed, name_of
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 GROUP = "networking.k8s.io"
-# With these annotations, ingress-nginx and the AWS Load Balancer Controller expect a shared route.
-CANARY, CONDITIONS = "nginx.ingress.kubernetes.io/canary", "alb.ingress.kubernetes.io/conditions."
+# With this annotation, ingress-nginx expects a shared route. So does the AWS Load Balancer Controller with conditions.
+CANARY = "nginx.ingress.kubernetes.io/canary"
 Route = tuple[str, str, bool]  # class, host and path, whether the path must match exactly
 
 
@@ -43,7 +44,7 @@ def check(context: CheckContext) -> Diagnostics:
 def _routes(ingress: Object, default_class: str) -> Iterator[tuple[str, Route]]:
     """Skip rules without a host: many controllers give each Ingress an address of its own."""
     spec, annotations = mapping(ingress.get("spec")), _annotations(ingress)
-    if annotations.get(CANARY) == "true" or any(name.startswith(CONDITIONS) for name in annotations):
+    if annotations.get(CANARY) == "true" or any(name.startswith(ALB_CONDITIONS) for name in annotations):
         return
     name = text(spec.get("ingressClassName")) or annotations.get("kubernetes.io/ingress.class", default_class)
     for rule_path, rule in indexed(spec, "rules", "spec"):

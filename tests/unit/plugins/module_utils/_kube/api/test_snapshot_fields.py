@@ -74,7 +74,7 @@ def test_a_pod_keeps_scheduling_fields_and_no_secrets():
             "namespace": "shop",
             "labels": {"app": "web"},
             "ownerReferences": [{"kind": "ReplicaSet"}],
-            "annotations": {"kubernetes.io/config.mirror": "x", "scheduling.k8s.io/group-name": "g"},
+            "annotations": {"kubernetes.io/config.mirror": "x"},
         },
         "spec": {
             "nodeName": "n",
@@ -164,3 +164,29 @@ def test_a_recorded_command_line_is_dropped():
     annotations = {"kubernetes.io/change-cause": "kubectl set env deployment/web PASSWORD=hunter2 --record"}
 
     assert "hunter2" not in str(prune_object({"kind": "Deployment", "metadata": {"annotations": annotations}}))
+
+
+CSI = {"csi": {"driver": "smb", "volumeAttributes": {"password": "hunter2"}}}
+FLEX = {"flexVolume": {"driver": "smb", "options": {"password": "hunter2"}}}
+LOGIN = "https://me:hunter2@example.com"
+VOLUMES = {"volumes": [CSI, FLEX, {"gitRepo": {"repository": LOGIN}}]}
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        {"kind": "PersistentVolume", "spec": {"mountOptions": ["password=hunter2"], **CSI, **FLEX}},
+        {"kind": "StorageClass", "parameters": {"key": "hunter2"}, "mountOptions": ["password=hunter2"]},
+        {"kind": "VolumeAttributesClass", "parameters": {"key": "hunter2"}},
+        {"kind": "VolumeAttachment", "spec": {"source": {"inlineVolumeSpec": CSI}}},
+        {"kind": "VolumeAttachment", "status": {"attachmentMetadata": {"key": "hunter2"}}},
+        {"kind": "Deployment", "spec": {"template": {"spec": VOLUMES}}},
+        {"kind": "Pod", "metadata": POD["metadata"], "spec": VOLUMES},
+        {"kind": "Ingress", "metadata": {"annotations": {"nginx.ingress.kubernetes.io/auth-url": LOGIN}}},
+        {"kind": "Ingress", "metadata": {"annotations": {"alb.ingress.kubernetes.io/conditions.a": "hunter2"}}},
+        {"kind": "Service", "metadata": {"annotations": {"service.beta.kubernetes.io/key": "hunter2"}}},
+    ],
+    ids=lambda value: value["kind"],
+)
+def test_s3_13_a_snapshot_has_no_inline_credentials(value):
+    assert "hunter2" not in str(prune_object(value))
