@@ -12,7 +12,7 @@ options:
   src:
     description:
       - Files, pipes, directories and globs with manifests. A path that matches no file is an error.
-      - Directories are searched recursively for C(.yml), C(.yaml) and C(.json) files, except hidden directories.
+      - Directories are searched recursively for C(.yml), C(.yaml) and C(.json) files, except in C(.git).
     type: list
     elements: path
     default: []

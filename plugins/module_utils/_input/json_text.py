@@ -36,8 +36,9 @@ def parse_json(text: bytes) -> Iterator[ParsedDocument]:
         except json.JSONDecodeError as error:
             yield ParsedDocument(number, error.lineno, None, error.msg, invalid_json=True)
             return
-        except RecursionError:
-            yield ParsedDocument(number, line, None, "nested too deeply")
+        except (RecursionError, ValueError) as error:
+            message = "a number has too many digits" if isinstance(error, ValueError) else "nested too deeply"
+            yield ParsedDocument(number, line, None, message)
             return
         if _nests_too_deeply(value):
             errors.append(TOO_DEEP)

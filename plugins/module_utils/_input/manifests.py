@@ -264,13 +264,13 @@ def _files(src: Iterable[str]) -> list[str]:
 
 
 def files_at(path: str) -> Iterator[str]:
-    """Yield the manifest files of a path or glob, including those in subdirectories.
+    """Yield the manifest files of a path or glob, including those in hidden subdirectories, as kubectl does.
 
     Special files such as pipes count only if named explicitly. Dangling links count, so that they are reported.
     """
     if os.path.isdir(path):
         for directory, subdirectories, names in os.walk(path):
-            subdirectories[:] = sorted(name for name in subdirectories if not name.startswith("."))
+            subdirectories[:] = sorted(name for name in subdirectories if name != ".git")
             files = (os.path.join(directory, name) for name in sorted(names) if name.lower().endswith(SUFFIXES))
             yield from (file for file in files if os.path.isfile(file) or not os.path.exists(file))
     elif os.path.exists(path):

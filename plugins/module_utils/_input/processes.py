@@ -34,6 +34,14 @@ def parallel_map(function: Callable[[Item], Result], items: Sequence[Item], proc
     return results
 
 
+def limit_memory(pid: int, mebibytes: int) -> None:
+    """Make the allocations of a child fail above a limit. Only Linux can do this, and a lower limit stays."""
+    import resource
+
+    with suppress(AttributeError, OSError, ValueError):
+        resource.prlimit(pid, resource.RLIMIT_DATA, (mebibytes << 20,) * 2)
+
+
 def _start(function: Callable[[Item], Result], items: Sequence[Item]) -> tuple[int, int]:
     """Return the ID of a child, and the pipe for its results."""
     import pickle

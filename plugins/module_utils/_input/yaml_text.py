@@ -31,7 +31,8 @@ except ImportError:
     YAMLError = MappingNode = ScalarNode = SequenceNode = NotImplementedError  # type: ignore[assignment, misc]
 
 MAX_DEPTH = 200
-_MAX_EXPANDED_NODES = 400_000
+# With its aliases expanded, a document may have ten times its own size, and 4 MB more. A node counts as ten bytes.
+_MAX_GROWTH, _SPARE_BYTES, _NODE_BYTES = 10, 4_000_000, 10
 
 TOO_DEEP = f"nested deeper than {MAX_DEPTH} levels"
 _LIBYAML_SAFE_DEPTH = 2_000
@@ -195,7 +196,7 @@ class _Builder:
         for key_node, value_node in node.value:
             if isinstance(key_node, ScalarNode) and key_node.tag is None:
                 key = key_node.value
-            elif key_node.tag is MERGE:
+            elif is_merge(key_node):
                 merged.append(value_node)
                 continue
             else:
@@ -211,7 +212,7 @@ class _Builder:
         return self._with_merged(result, merged, depth) if merged else result
 
     def _duplicate(self, node: Any, key: str, second: Any) -> _UnreadableError:
-        first = next(other for other, _value in node.value if other.tag is not MERGE and _key(other) == key)
+        first = next(other for other, _value in node.value if not is_merge(other) and _key(other) == key)
         return _UnreadableError(f'duplicate key "{key}" (lines {self.line(first)} and {self.line(second)})', second)
 
     def _with_merged(self, explicit: dict[str, Any], merged: list[Any], depth: int) -> dict[str, Any]:
@@ -226,30 +227,45 @@ class _Builder:
 
 
 class _AliasBuilder(_Builder):
-    """Builds each aliased node once, but counts every use to limit the expanded size."""
+    """Builds each aliased node once, but counts every use to limit the expanded size and depth."""
 
     def __init__(self, line_offset: int, allows_duplicates: bool) -> None:
         super().__init__(line_offset, allows_duplicates)
-        self._built: dict[int, tuple[Any, int]] = {}
+        self._built: dict[int, tuple[Any, int, int]] = {}  # the value, size and height of each node
         self._open: set[int] = set()
-        self._size = 0
+        self._size = self._limit = self._deepest = 0
 
     def value(self, node: Any, depth: int) -> Any:
-        built = self._built.get(id(node))
-        if built is None:
+        self._limit = self._limit or _SPARE_BYTES + _MAX_GROWTH * (node.end_mark.index - node.start_mark.index)
+        size_before, deepest_before = self._size, self._deepest
+        if id(node) not in self._built:
             if id(node) in self._open:
                 raise _UnreadableError("an anchor's value contains itself", node)
-            size_before = self._size
             self._open.add(id(node))
-            self._size += 1
+            self._size += _own_size(node)
+            self._deepest = depth
             value = super().value(node, depth)
             self._open.discard(id(node))
-            built = self._built[id(node)] = (value, self._size - size_before)
-        else:
-            self._size += built[1]
-        if self._size > _MAX_EXPANDED_NODES:
+            self._built[id(node)] = value, self._size - size_before, self._deepest - depth
+        value, size, height = self._built[id(node)]
+        self._size, self._deepest = size_before + size, max(deepest_before, depth + height)
+        if self._size > self._limit:
             raise _UnreadableError("document contains excessive aliasing", node)
-        return built[0]
+        if self._deepest > MAX_DEPTH + 1:
+            raise _UnreadableError(TOO_DEEP, node)
+        return value
+
+
+def _own_size(node: Any) -> int:
+    """Return the size of a node without the children that `value` visits. It skips the scalars of a mapping."""
+    if isinstance(node, MappingNode):
+        return _NODE_BYTES + sum(_NODE_BYTES + len(key.value) + len(value.value) for key, value in node.value)
+    return _NODE_BYTES + len(node.value)
+
+
+def is_merge(key: Any) -> bool:
+    """Return whether a node is the key `<<`. yq writes it with its tag, as `!!merge <<`."""
+    return key.tag is MERGE or (key.tag == f"{_TAG_PREFIX}merge" and key.value == "<<")
 
 
 def _key(node: Any) -> str:

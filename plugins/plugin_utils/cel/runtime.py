@@ -1,123 +1,98 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Evaluate CEL with the library cel-expr-python, which the extra `cel` installs. It is loaded on first use.
+"""Evaluate CEL in a process of its own, which starts on first use.
 
-The library wraps cel-cpp, and Kubernetes uses cel-go. Only errors that both are known to share count as a result.
+A short expression can double a string forty times. The library has no limit for that, but a process has.
 """
 
 from __future__ import annotations
 
-import json
-import re
+import atexit
+import os
+import signal
+import sys
 from collections.abc import Mapping
-from functools import cache, lru_cache
+from contextlib import suppress
 from typing import Any
 
-from ...module_utils._kube.api.cel import NO_RUNTIME, EvaluationError, Literal, NotEvaluatedError, with_bindings
+from ...module_utils._input.processes import limit_memory
+from ...module_utils._kube.api.cel import NO_RUNTIME, EvaluationError, NotEvaluatedError
 
-_VARIABLES = ("namespaceObject", "object", "oldObject", "oldSelf", "params", "request", "self", "unknown")
-_EXTENSIONS = ("bindings", "lists", "optional", "regex", "sets", "strings", "two-var-comprehensions")
-_SHARED_ERRORS = {
-    r'Key not found in map : "(.*)"': r"no such key: \1",
-    r"Index error: index=(-?\d+) size=\d+": r"index out of bounds: \1",
-    r"cannot convert string to (int|uint|double)": r"type conversion error from 'string' to '\1'",
-    r"String to Duration conversion failed": "type conversion error from 'string' to 'google.protobuf.Duration'",
-    r"divide by zero": "division by zero",
-    r"(modulus by zero|integer overflow|optional\.none\(\) dereference)": r"\1",
-    r"kubernetes: (.*)": r"\1",
-}
+MAX_MEMORY_MIB = 512
+MAX_CPU_SECONDS = 5  # for one expression
+_MAX_RESULT_LENGTH = 64 * 1024
+_OVER_BUDGET = f"it needs more than {MAX_MEMORY_MIB} MiB or {MAX_CPU_SECONDS} seconds"
+_PROGRAM = f"import sys; sys.path[:] = sys.argv[1:]; from {__name__} import serve; serve()"
+
+_evaluators: dict[int, _Evaluator] = {}  # by the ID of their parent, because the gate forks
+_over_budget: set[str] = set()
 
 
 def evaluate(expression: str, variables: Mapping[str, Any]) -> bool | str:
     """Return the result of an expression whose variables are JSON values, in which a `Literal` may appear.
 
     Raise `EvaluationError` if it fails in the API server, too, and `NotEvaluatedError` after any other failure.
-    The library ends an expression after 10,000 iterations.
     """
+    if expression in _over_budget:
+        raise NotEvaluatedError(_OVER_BUDGET)
+    if os.getpid() not in _evaluators:
+        _evaluators[os.getpid()] = _Evaluator()
     try:
-        literals = [name for name, value in variables.items() if _has_literals(value)]
-        source = with_bindings(((name, f"dyn({_source(variables[name])})") for name in literals), expression)
-        _check_strings(source)
-        result = _compile(source).eval(data={name: variables[name] for name in variables if name not in literals})
-    except RuntimeError as error:  # also RecursionError
-        raise NotEvaluatedError(_reason(str(error))) from None
-    type_name = result.type().name()
-    if type_name not in ("BOOL", "ERROR", "STRING"):
-        raise NotEvaluatedError("its result is neither a boolean nor a string")
-    value: bool | str = result.plain_value()
-    if type_name != "ERROR":
-        return value
-    message = str(value).partition(": ")[2]
-    for pattern, replacement in _SHARED_ERRORS.items():
-        if match := re.fullmatch(pattern, message, re.DOTALL):
-            raise EvaluationError(match.expand(replacement))
-    raise NotEvaluatedError(_reason(message))
+        result = _evaluators[os.getpid()].ask(expression, variables)
+    except (BrokenPipeError, EOFError):
+        _evaluators.pop(os.getpid()).stop()
+        _over_budget.add(expression)
+        raise NotEvaluatedError(_OVER_BUDGET) from None
+    if isinstance(result, Exception):
+        raise result
+    return result
 
 
-def _reason(message: str) -> str:
-    first_line = message.partition("\n")[0]
-    return "the CEL runtime reports: " + re.sub(r"^[A-Z_]+: (ERROR: \S+ )?| \[[A-Z_]+\]$", "", first_line)
+class _Evaluator:
+    """A process that runs `serve`. It ends when its parent does."""
+
+    def __init__(self) -> None:
+        from importlib.util import find_spec
+        from subprocess import DEVNULL, PIPE, Popen
+
+        if not find_spec("cel_expr_python"):
+            raise NotEvaluatedError(NO_RUNTIME)
+        collections = __file__.rsplit(os.sep, __name__.count(".") + 1)[0]  # Ansible does not add it to sys.path.
+        command = [sys.executable, "-c", _PROGRAM, collections, *sys.path]
+        self._process: Any = Popen(command, stdin=PIPE, stdout=PIPE, stderr=DEVNULL)  # noqa: S603
+        limit_memory(self._process.pid, MAX_MEMORY_MIB)
+        atexit.register(self.stop)
+        if not self._process.stdout.read(1):
+            raise OSError(f"the CEL runtime does not start in {sys.executable}")
+
+    def ask(self, *arguments: Any) -> bool | str | Exception:
+        import pickle
+
+        self._process.stdin.write(pickle.dumps(arguments))
+        self._process.stdin.flush()
+        return pickle.load(self._process.stdout)  # type: ignore[no-any-return]  # noqa: S301 - written by `serve`
+
+    def stop(self) -> None:
+        with suppress(BrokenPipeError), self._process:
+            self._process.kill()
 
 
-def _has_literals(value: Any) -> bool:
-    literals: list[object] = []
-    _check_strings(json.dumps(value, ensure_ascii=False, default=literals.append))
-    return bool(literals)
+def serve() -> None:
+    """Answer the requests on standard input. Any failure ends the process."""
+    import pickle
 
+    from . import library
 
-def _check_strings(text: str) -> None:
-    """Reject the strings that the library would cut off, or crash on."""
-    if re.search(r"[\0\ud800-\udfff]|\\u0000", text):
-        raise NotEvaluatedError("a string has a null character or is not valid Unicode")
-
-
-def _source(value: Any) -> str:
-    if isinstance(value, Literal):
-        return value.source
-    if isinstance(value, dict):
-        return "{" + ", ".join(f"{_source(key)}: dyn({_source(item)})" for key, item in value.items()) + "}"
-    if isinstance(value, list):
-        return "[" + ", ".join(f"dyn({_source(item)})" for item in value) + "]"
-    return json.dumps(value, ensure_ascii=False, default=str)
-
-
-@lru_cache(4096)
-def _compile(source: str) -> Any:
-    if (environment := _environment()) is None:
-        raise NotEvaluatedError(NO_RUNTIME)
-    from .functions import with_renamed_calls
-
-    source = with_renamed_calls(source)
-    try:
-        return environment.compile(source)
-    except RuntimeError as error:
-        if "no matching overload" not in str(error):
-            raise
-    return environment.compile(source, disable_check=True)  # Its type checker does not compare 1 with 1.5.
-
-
-@cache
-def _environment() -> Any:
-    try:
-        from cel_expr_python import cel
-    except ImportError:
-        return None
-    from .functions import kubernetes_functions
-
-    def overload(name: str, signature: str, implementation: Any) -> Any:
-        receiver, parameters, result = re.split(r"\(|\) ", signature)
-        types = [getattr(cel.Type, each.upper()) for each in (*receiver.split(), *parameters.split())]
-        return cel.Overload(
-            f"{name} {signature}", getattr(cel.Type, result.upper()), types, bool(receiver), implementation
-        )
-
-    config = {"name": "kubernetes", "extensions": [{"name": name} for name in _EXTENSIONS]}
-    return cel.NewEnv(
-        config=cel.NewEnvConfigFromYaml(json.dumps(config)),
-        variables=dict.fromkeys(_VARIABLES, cel.Type.DYN),
-        functions=[
-            cel.FunctionDecl(name, [overload(name, *each) for each in overloads.items()])
-            for name, overloads in kubernetes_functions(evaluate).items()
-        ],
-    )
+    requests, responses = sys.stdin.buffer, sys.stdout.buffer
+    responses.write(b"\n")  # The start has succeeded.
+    while True:
+        responses.flush()
+        expression, variables = pickle.load(requests)  # noqa: S301 - written by `ask`
+        signal.setitimer(signal.ITIMER_PROF, MAX_CPU_SECONDS)
+        result: bool | str | Exception
+        try:
+            result = library.evaluate(expression, variables)
+        except (EvaluationError, NotEvaluatedError) as error:
+            result = type(error)(str(error)[:_MAX_RESULT_LENGTH])
+        pickle.dump(result[:_MAX_RESULT_LENGTH] if isinstance(result, str) else result, responses)

@@ -34,7 +34,7 @@ def build_parser() -> ArgumentParser:
     add = parser.add_argument_group("manifests").add_argument
     add("-f", "--filename", action="extend", nargs="+", metavar="PATH", help="file, directory, glob, or - for stdin")
     add("-R", "--recursive", action="store_true", help="also read the subdirectories of -f")
-    add("-k", "--kustomize", action="append", metavar="DIR", help="build a kustomization with kustomize or kubectl")
+    add("-k", "--kustomize", action="append", metavar="DIR", help="build a kustomization; fetches the URLs in it")
     add("--chart", metavar="DIR", help="render a chart with helm, for the cluster's version and APIs")
     add("--values", action="append", metavar="FILE", help="values of --chart")
     add("--exclude", action="append", metavar="GLOB", help="skip the files and releases below matching paths")

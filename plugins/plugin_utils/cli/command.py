@@ -58,6 +58,8 @@ def run(argv: Sequence[str]) -> int:
         errors = [str(_with_flags(each)) for each in error.problems]
     except OSError as error:
         errors = [str(error)]
+    except Exception as error:  # Python would end with the exit code of a rejected release.
+        errors = [_unexpected(error)]
     else:
         errors = outcome.report_failures
         if not (errors or outcome.result.unreadable):
@@ -65,6 +67,15 @@ def run(argv: Sequence[str]) -> int:
     with suppress(OSError):
         _write(sys.stderr, "".join(f"error: {one_line(each)}\n" for each in errors))
     return UNUSABLE
+
+
+def _unexpected(error: Exception) -> str:
+    """Name the place, but not the message, which may quote a Secret."""
+    from traceback import extract_tb
+
+    frame = extract_tb(error.__traceback__)[-1]
+    place = f"{os.path.basename(frame.filename)}:{frame.lineno}"
+    return f"the gate failed with {type(error).__name__} in {place}; please report this as a bug"
 
 
 def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:

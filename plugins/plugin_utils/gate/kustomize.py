@@ -24,9 +24,7 @@ from ..releases.files import KUSTOMIZATION_FILES, without_files
 
 HOW_TO_BUILD = "kube_gate_kustomize=true (task: kustomize: true), which needs kustomize or kubectl"
 INSTALL_BUILDER = "kustomize or kubectl in PATH"
-BUILD_SECONDS = 120
 _GROUP = "kustomize.config.k8s.io"
-_BUILDERS = (("kustomize", "build"), ("kubectl", "kustomize"))
 _PATCHES = ("patches", "patchesJson6902", "patchesStrategicMerge")
 _POD_LABELS = "spec.template.metadata.labels"
 # Where kustomize 5 adds common labels (api/internal/konfig/builtinpluginconsts).
@@ -72,7 +70,7 @@ def find_kustomizations(loaded: Documents) -> list[Kustomization]:
 
 def has_builder() -> bool:
     """Return whether a program that builds kustomizations is installed."""
-    return any(shutil.which(each[0]) for each in _BUILDERS)
+    return any(map(shutil.which, ("kustomize", "kubectl")))
 
 
 def build(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documents:
@@ -95,9 +93,13 @@ def build(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documen
 
 def approximate(loaded: Documents, kustomizations: Sequence[Kustomization]) -> Documents:
     """Return the manifests with their namespace and common labels, without patches and other input of kustomize."""
+    from ..releases.kustomize import file_names
+
     included = {path for each in kustomizations for path in each.resources()}
     inputs = {
-        _absolute(each.file.parent / name) for each in kustomizations for name in (each.file.name, *_words(each.value))
+        _absolute(each.file.parent / name)
+        for each in kustomizations
+        for name in (each.file.name, *file_names(each.value))
     }
     inputs -= included
     result = without_files(loaded, {file for file in _files(loaded) if _absolute(file) in inputs})
@@ -124,20 +126,17 @@ def unbuilt_findings(findings: Iterable[Finding], kustomizations: Sequence[Kusto
 
 
 def _run_builder(directory: Path) -> bytes:
-    import subprocess
+    from ..releases.kustomize import builder
+    from ..releases.model import BuildError
+    from ..releases.programs import run_program
 
-    command = next((each for each in _BUILDERS if shutil.which(each[0])), None)
-    if command is None:
+    if not has_builder():
         raise InputError([Problem("kustomize", f"no program to build {directory}", INSTALL_BUILDER)])
     try:
-        return subprocess.run(  # noqa: S603
-            [*command, _absolute(directory)], capture_output=True, check=True, timeout=BUILD_SECONDS
-        ).stdout
-    except subprocess.CalledProcessError as error:
-        reason = " ".join(error.stderr.decode(errors="replace").split())
-    except (OSError, subprocess.TimeoutExpired) as error:
-        reason = str(error)
-    raise InputError([Problem(str(directory), reason, f"a kustomization that `{' '.join(command)}` accepts")])
+        return run_program([*builder(), str(_absolute(directory))], online=True)
+    except BuildError as error:
+        expected = f"a kustomization that `{' '.join(builder())}` accepts"
+        raise InputError([Problem(str(directory), str(error), expected)]) from None
 
 
 def _transformed(document: Document, kustomization: Object) -> Document:
@@ -169,14 +168,6 @@ def _patch_targets(kustomization: Kustomization) -> Iterator[tuple[str, str]]:
         else:
             for patch in _read(kustomization.file.parent / source) or _parse(source):
                 yield text(patch.get("kind")), text(mapping(patch.get("metadata")).get("name"))
-
-
-def _words(value: object, depth: int = 4) -> Iterator[str]:
-    """Yield the strings that may be paths. The deepest are the `files` of a generator, such as `key=path`."""
-    if isinstance(value, str):
-        yield value.rpartition("=")[2]
-    for child in (*items(value), *mapping(value).values()) if depth else ():
-        yield from _words(child, depth - 1)
 
 
 def _read(path: Path) -> list[Object]:

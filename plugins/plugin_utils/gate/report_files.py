@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Sequence
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
@@ -57,14 +58,26 @@ def write_reports(reports: Iterable[ReportFile], result: GateResult) -> list[str
     """Write the reports, and return a message for each that failed."""
     failures = []
     for report in reports:
-        content = FORMATS[report.format].render(result)
+        # The names of manifest files can contain bytes that are not UTF-8.
+        content = FORMATS[report.format].render(result).encode(errors="backslashreplace")
         try:
-            # The names of manifest files can contain bytes that are not UTF-8.
-            with open(report.path, "w", encoding="utf-8", errors="backslashreplace") as file:
-                file.write(content)
+            _write(report.path, content)
         except OSError as error:
             failures.append(f"cannot write the report {report.path}: {error.strerror or error}")
     return failures
+
+
+def _write(path: str, content: bytes) -> None:
+    """Replace the file by a rename, because a checkout may have a link of that name. Only devices and pipes stay."""
+    if os.path.abspath(path).startswith("/dev/") or (Path(path).is_fifo() and not os.path.islink(path)):
+        Path(path).write_bytes(content)
+        return
+    temporary = Path(path).with_name(f".gate-{os.urandom(8).hex()}")
+    try:
+        temporary.write_bytes(content)
+        temporary.replace(path)
+    finally:
+        temporary.unlink(missing_ok=True)
 
 
 def _parse_entry(option: str, entry: Any, used: set[str]) -> ReportFile | Problem:

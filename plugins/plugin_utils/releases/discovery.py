@@ -19,6 +19,7 @@ from pathlib import Path
 
 from ...module_utils._kube.api.apply_methods import HELM
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
+from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, Finding, Place, Subject
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, kustomize
@@ -38,6 +39,7 @@ from .repository import Repository, absolute, read_mapping
 
 MAX_BUILDS_AT_ONCE = 4  # Helm needs up to 100 MiB.
 MAX_DEPTH = 10  # of releases that declare releases
+MAX_RELEASES = 5000  # Each may declare many more.
 _DECLARING_TEMPLATE = re.compile(r"^kind: *\"?(Application|HelmRelease|Kustomization)\b", re.MULTILINE)
 
 
@@ -170,6 +172,10 @@ class Discovery:
             new = [each for each in releases if self._is_new(each)]
             if not new:
                 return
+            if len(self._seen) > MAX_RELEASES:
+                raise InputError(
+                    [Problem("src", f"more than {MAX_RELEASES} releases", "fewer; check or exclude a part")]
+                )
             if depth == MAX_DEPTH:
                 new = [each._replace(source=Unavailable(f"it is declared {depth} levels deep")) for each in new]
             with ThreadPoolExecutor(min(cores + 1, MAX_BUILDS_AT_ONCE)) as pool:

@@ -73,6 +73,8 @@ class Selection:
     ) -> None:
         paths = list(map(os.path.expanduser, src))
         self.directories = [*filter(os.path.isdir, paths), *listed]
+        globs = (re.split(r"[*?\[]", each)[0] for each in paths if not os.path.exists(each))
+        self._searched = [*self.directories, *(os.path.dirname(each) or os.curdir for each in globs)]
         found = set(map(os.path.normpath, listed))
         self.named = {each for each in paths if os.path.normpath(os.path.dirname(each)) not in found}
         self.charts: list[str] = []
@@ -108,8 +110,8 @@ class Selection:
         return files
 
     def _escapes(self, link: str) -> bool:
-        is_found = any(is_below(os.path.abspath(link), os.path.abspath(each)) for each in self.directories)
-        boundary = set(map(os.path.realpath, self.directories))
+        is_found = any(is_below(os.path.abspath(link), os.path.abspath(each)) for each in self._searched)
+        boundary = set(map(os.path.realpath, self._searched))
         return is_found and link not in self.named and os.path.exists(link) and not is_inside(link, boundary)
 
     def _is_other_input(self, file: str) -> bool:

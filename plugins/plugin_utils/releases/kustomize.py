@@ -15,14 +15,13 @@ from pathlib import Path
 from typing import Any
 
 from ...module_utils._input.manifests import load
-from ...module_utils._input.yaml_text import compose, parse_yaml
+from ...module_utils._input.yaml_text import compose, is_merge, parse_yaml
 from ...module_utils._kube.api.documents import Document, Documents
 from ...module_utils._kube.api.findings import WARNING
 from ...module_utils._kube.api.objects import Object, items, mapping, mappings, text
 from ...module_utils._kube.api.urls import without_credentials
 from ...module_utils._kube.api.workloads import flatten_list
-from ...module_utils._kube.api.yaml_scalars import MERGE
-from .files import FLUX_KUSTOMIZATION, GIT_DIRECTORY, KUSTOMIZATION_FILES, identity, is_below, kind_of, parents
+from .files import FLUX_KUSTOMIZATION, KUSTOMIZATION_FILES, identity, is_below, kind_of, parents
 from .model import Build, BuildError, Kustomization, Release, Unavailable, UnavailableError
 from .programs import DEAD_PROXY, run_program
 from .repository import OUTSIDE_FIX, Repository, read_mapping
@@ -38,8 +37,17 @@ _ONLINE_FIX = "to let kustomize download it, check it with -k"
 
 def kustomization_file(directory: str) -> str:
     """Return the path of a directory's kustomization, or "" if it has none."""
-    files = filter(os.path.isfile, (os.path.join(directory, name) for name in KUSTOMIZATION_FILES))
-    return next((file for file in files if kind_of(read_mapping(file)) != FLUX_KUSTOMIZATION), "")
+    return next((file for file in _candidates(directory) if kind_of(read_mapping(file)) != FLUX_KUSTOMIZATION), "")
+
+
+def _candidates(directory: str) -> Iterator[str]:
+    return filter(os.path.isfile, (os.path.join(directory, name) for name in KUSTOMIZATION_FILES))
+
+
+def builder() -> list[str]:
+    """Return the command that builds a directory."""
+    has_only_kubectl = shutil.which("kubectl") and not shutil.which("kustomize")
+    return ["kubectl", "kustomize"] if has_only_kubectl else ["kustomize", "build"]
 
 
 class Inputs:
@@ -80,7 +88,7 @@ class Inputs:
             self.paths.add(path)
             if not os.path.isdir(path):
                 self.leaves_directory |= not is_below(os.path.realpath(path), os.path.realpath(directory))
-            for file in filter(os.path.isfile, (os.path.join(path, each) for each in KUSTOMIZATION_FILES)):
+            for file in _candidates(path):
                 self._add_layer(file)
 
     def _add_layer(self, file: str) -> None:
@@ -91,16 +99,12 @@ class Inputs:
         if file not in self.paths:
             return
         value = next(iter(self._parse(Path(file).read_bytes(), file)), {})
-        for name in filter(None, map(text, _file_names(value))):
+        for name in file_names(value):
             self._add(name, directory)
         for name in self._plugin_files(value, file):
             self._add(name, directory)
         self.layers.append(file)
-        self.has_plugins |= bool(plugins := _entries(value, *_PLUGINS))
-        # A kustomization that builds the configuration of a plugin can name any file of its directory.
-        builds_plugin = any(os.path.isdir(os.path.join(directory, text(each))) for each in plugins)
-        if builds_plugin and os.path.isdir(os.path.join(directory, GIT_DIRECTORY)):
-            self._block("its generators or transformers could read .git", "check it with -k")
+        self.has_plugins |= bool(_entries(value, *_PLUGINS))
         for chart in mappings(_entries(value, "helmCharts", "helmChartInflationGenerator")):
             if url := text(chart.get("repo")):
                 self._block(f"its chart {text(chart.get('name'))} is remote: {without_credentials(url)}")
@@ -108,12 +112,10 @@ class Inputs:
                 self._block("it needs --enable-helm, with which a repository can pass any option to helm")
 
     def _plugin_files(self, value: Object, file: str) -> Iterator[str]:
-        """Yield the files that the configurations of built-in plugins name. Each is a file, or inline text."""
+        """Yield the files that the configurations of built-in plugins name. Each is a path, or inline text."""
         for entry in map(text, _entries(value, *_PLUGINS)):
             documents = self._parse(entry.encode(errors="replace"), file)
-            path = "" if "\0" in entry else _resolved(entry, os.path.dirname(file))
-            if os.path.isfile(path) and (self._online or self._repository.contains(path)):
-                documents += self._parse(Path(path).read_bytes(), path)
+            documents += self._configurations(entry, os.path.dirname(file), set())
             for plugin in (each for document in documents for each in flatten_list(document)):
                 if "builtin" in text(plugin.get("apiVersion")):
                     as_fields = {
@@ -122,7 +124,22 @@ class Inputs:
                         "replacements": _entries(plugin, "replacements"),
                         "resources": [*_entries(plugin, "paths"), *_fields(plugin, "targetFilePath")],
                     }
-                    yield from filter(None, map(text, _file_names(as_fields)))
+                    yield from file_names(as_fields)
+
+    def _configurations(self, name: str, directory: str, seen: set[str]) -> Iterator[Object]:
+        """Yield the documents of a file, or of a kustomization that only collects files."""
+        path = "" if "\0" in name else _resolved(name, directory)
+        if not path or os.path.realpath(path) in seen or not (self._online or self._repository.contains(path)):
+            return
+        seen.add(os.path.realpath(path))
+        if os.path.isfile(path):
+            yield from self._parse(Path(path).read_bytes(), path)
+        for file in filter(self._repository.contains, _candidates(path)):
+            value = next(iter(self._parse(Path(file).read_bytes(), file)), {})
+            if value.keys() - {"apiVersion", "kind", "metadata", "resources"}:  # A patch could add any path or URL.
+                self._block("a kustomization changes the configuration of its plugins", "check it with -k")
+            for resource in map(text, items(value.get("resources"))):
+                yield from self._configurations(resource, path, seen)
 
     def _parse(self, content: bytes, file: str) -> list[Object]:
         """Return the documents, and record an error unless kustomize is certain to read the same."""
@@ -144,21 +161,15 @@ def build(release: Release, source: Kustomization, inputs: Inputs, repository: R
         raise UnavailableError(*inputs.obstacle[:3])
     if inputs.error and not source.online:
         raise inputs.error
-    # `Inputs` knows all files, unless a kustomization builds the configuration of a plugin.
     unrestricted = source.reads_any_file and inputs.leaves_directory
     if unrestricted and inputs.has_plugins:
         raise UnavailableError("its generators or transformers could read files outside the given directories")
     with tempfile.TemporaryDirectory(prefix="kubectl-gate-") as name:
         scratch = os.path.realpath(name)
         originals = _write_wrapper(scratch, source, inputs.resources)
-        program = (
-            ["kubectl", "kustomize"]
-            if shutil.which("kubectl") and not shutil.which("kustomize")
-            else ["kustomize", "build"]
-        )
         try:
             output = run_program(
-                [*program, scratch, *["--load-restrictor=LoadRestrictionsNone"] * unrestricted], source.online
+                [*builder(), scratch, *["--load-restrictor=LoadRestrictionsNone"] * unrestricted], source.online
             )
         except BuildError as error:
             raise _explained(error, originals, inputs, repository) from None
@@ -188,7 +199,7 @@ def _has_late_merge(root: Any) -> bool:
         seen.add(id(node))
         for index, child in enumerate(node.value):
             is_pair = isinstance(child, tuple)
-            if is_pair and child[0].value == "<<" and (index or child[0].tag is not MERGE):
+            if is_pair and child[0].value == "<<" and (index or not is_merge(child[0])):
                 return True
             pending.append(child[1] if is_pair else child)
     return False
@@ -203,7 +214,12 @@ def _entries(value: object, *keys: str) -> list[Any]:
     return [each for field in _fields(value, *keys) for each in items(field)]
 
 
-def _file_names(value: Object) -> Iterator[Any]:
+def file_names(kustomization: Object) -> Iterator[str]:
+    """Yield the paths and URLs that a kustomization names, and its inline patches."""
+    return filter(None, map(text, _file_fields(kustomization)))
+
+
+def _file_fields(value: Object) -> Iterator[Any]:
     yield from _entries(value, *_LISTS)
     for entry in _entries(value, "patches", "patchesJson6902", "replacements"):
         yield from [entry] if isinstance(entry, str) else _fields(entry, "path")

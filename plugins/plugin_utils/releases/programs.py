@@ -6,13 +6,20 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 import subprocess
 from collections.abc import Sequence
+from tempfile import TemporaryFile
 
+from ...module_utils._input.processes import limit_memory
 from .model import BuildError
 
 BUILD_SECONDS = 120
+MAX_MEMORY_MIB = 1024
+MAX_OUTPUT_MIB = 64
+_MAX_ERROR_BYTES = 64 * 1024
+_OUT_OF_MEMORY = re.compile(r"^(fatal error|runtime)\b.*(out of memory|cannot allocate|pthread_create)", re.MULTILINE)
 # Both programs are written in Go, which sends all requests but those for loopback to these proxies.
 DEAD_PROXY = "127.0.0.1:0"  # Port 0 accepts no connection.
 _OFFLINE = {
@@ -23,7 +30,7 @@ _OFFLINE = {
 
 
 def run_program(command: Sequence[str], online: bool = False) -> bytes:
-    """Return the output of a program from PATH. Raise `BuildError` with its message if it fails.
+    """Return the output of a program from PATH. Raise `BuildError` if it fails or exceeds a limit.
 
     Unless it is `online`, the program gets none of the caller's environment, and cannot download. It also starts
     elsewhere, because a version manager would run the program that a file such as `.tool-versions` names.
@@ -31,24 +38,43 @@ def run_program(command: Sequence[str], online: bool = False) -> bytes:
     name, *arguments = command
     if not (path := shutil.which(name)):
         raise BuildError(f"{name} is not in PATH", f"install {name}")
+    with TemporaryFile() as output, TemporaryFile() as errors:
+        try:
+            process = subprocess.Popen(  # noqa: S603
+                [os.path.abspath(path), *arguments],
+                cwd=None if online else os.sep,
+                env=None if online else _offline_environment(path),
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=errors,
+            )
+        except (OSError, ValueError) as error:
+            raise BuildError(f"{name} cannot start: {error}") from None
+        if _wait(process, name):
+            errors.seek(0)
+            raise BuildError(_reason(name, errors.read(_MAX_ERROR_BYTES).decode(errors="replace"), process.returncode))
+        if output.tell() > MAX_OUTPUT_MIB << 20:
+            raise BuildError(f"{name} writes more than {MAX_OUTPUT_MIB} MiB")
+        output.seek(0)
+        return output.read()
+
+
+def _wait(process: subprocess.Popen[bytes], name: str) -> int:
     try:
-        return subprocess.run(  # noqa: S603
-            [os.path.abspath(path), *arguments],
-            cwd=None if online else os.sep,
-            env=None if online else _offline_environment(path),
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            check=True,
-            timeout=BUILD_SECONDS,
-        ).stdout
-    except subprocess.CalledProcessError as error:
-        output = error.stderr.decode(errors="replace")
-        reason = output[max(output.find("Error: "), 0) :].removeprefix("Error: ").partition("\nUse --debug")[0]
-        raise BuildError(" ".join(reason.split()) or f"{name} fails with exit code {error.returncode}") from None
+        limit_memory(process.pid, MAX_MEMORY_MIB)
+        return process.wait(BUILD_SECONDS)
     except subprocess.TimeoutExpired:
         raise BuildError(f"{name} does not finish within {BUILD_SECONDS} seconds") from None
-    except (OSError, ValueError) as error:
-        raise BuildError(f"{name} cannot start: {error}") from None
+    finally:
+        process.kill()
+        process.wait()
+
+
+def _reason(name: str, errors: str, code: int) -> str:
+    if _OUT_OF_MEMORY.search(errors):
+        return f"{name} needs more than {MAX_MEMORY_MIB} MiB of memory"
+    reason = errors[max(errors.find("Error: "), 0) :].removeprefix("Error: ").partition("\nUse --debug")[0]
+    return " ".join(reason.split()) or f"{name} fails with exit code {code}"
 
 
 def _offline_environment(program: str) -> dict[str, str]:

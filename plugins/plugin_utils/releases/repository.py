@@ -80,7 +80,7 @@ class Repository:
     def is_deployed(self, file: str) -> bool:
         """Return whether a file in a directory of Flux or Argo CD has manifests.
 
-        They also deploy what the search passes over, such as a hidden directory, or a file beside a `Chart.yaml`.
+        They also deploy what the search passes over, such as a file beside a `Chart.yaml`.
         """
         if file in self.files or file in self._passed_over:
             return True

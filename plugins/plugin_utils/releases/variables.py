@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import re
 
-from .model import Variables
+from .model import BuildError, Variables
+from .programs import MAX_OUTPUT_MIB
 
 _DISABLED = re.compile(r"^    kustomize\.toolkit\.fluxcd\.io/substitute: disabled$", re.MULTILINE)
 _VARIABLE = re.compile(r"\$\$|\$\{([_A-Za-z]\w*)(?::?[=-]((?:[^{}]|\{[^{}]*\})*))?\}")
@@ -18,9 +19,14 @@ def substitute(output: str, variables: Variables) -> str:
 
     A variable that the cluster may define stays as it is, and so does a string function such as `${NAME/a/b}`.
     """
+    size = 0
 
     def replace(match: re.Match[str]) -> str:
+        nonlocal size
         name, default = match.groups()
+        size += len(variables.values.get(name, ""))
+        if size > MAX_OUTPUT_MIB << 20:
+            raise BuildError(f"its variables expand to more than {MAX_OUTPUT_MIB} MiB")
         if name is None:
             return "$"
         if name not in variables.values and not variables.complete:

@@ -111,7 +111,8 @@ class _Document:
         node = (source._object_at(start) or self._object_at(start)) if field or with_text else None
         span = _field_span(node, field) if node else None
         line = self.offset + (span.line if span else start) + 1
-        if not (node and span and with_text):  # Unparsable text cannot be searched for secrets, so show none.
+        # Only the secrets of an object are known, not those of unparsable text, a kubeconfig or any other file.
+        if not (node and span and with_text and _child(node, "kind") and _child(node, "metadata")):
             return Excerpt(line, line, line, [])
         first = max(start, span.line - CONTEXT_LINES)
         limit = min(span.line + MAX_LINES_AFTER, _Span.between(node, node).last_line)

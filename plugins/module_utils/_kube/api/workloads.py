@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from types import MappingProxyType
 from typing import NamedTuple, Optional, Union
 
-from .objects import Object, int_or_default, mapping
+from .objects import Object, int_or_default, mapping, mappings
 from .template_paths import Path, PathMatch, find_values
 
 TemplateSource = Union[tuple[Path, ...], Callable[[Object, str], list["PodTemplateRef"]]]
@@ -77,14 +77,17 @@ class PodTemplateRef(NamedTuple):
 
 
 def flatten_list(document: Object) -> Iterator[Object]:
-    """Yield the document or, recursively, the items of a list such as PodList. Null items are empty, as in kubectl."""
+    """Yield the document or, recursively, the items of a list such as PodList. Null items are empty, as in kubectl.
+
+    kubectl also sends the `items` of any other kind, instead of the object itself.
+    """
     kind = document.get("kind")
     items = document.get("items", document)
     items = [] if items is None else items
-    if not isinstance(kind, str) or not kind.endswith("List") or not isinstance(items, list):
+    if not (isinstance(kind, str) and isinstance(items, list) and (kind.endswith("List") or any(mappings(items)))):
         yield document
         return
-    inherited = {} if kind == "List" else {"kind": kind[:-4], "apiVersion": document.get("apiVersion")}
+    inherited = {} if kind == "List" else {"kind": kind.removesuffix("List"), "apiVersion": document.get("apiVersion")}
     for item in items:
         if isinstance(item, Mapping):
             yield from flatten_list({**inherited, **item} if inherited else item)

@@ -104,6 +104,7 @@ def _sub_path_error(container: Object, expression: str) -> str:
     sub_path = re.sub(_VARIABLE, lambda match: value_of(match[1]) if match[1] else "$", expression)
     if sub_path == expression:  # The API server has checked it.
         return ""
+    # The kubelet prints the expanded path, but the value of a variable may be secret.
     if sub_path.startswith("/"):
-        return f"error SubPath `{sub_path}` must not be an absolute path"
-    return f"unable to provision SubPath `{sub_path}`: must not contain '..'" if ".." in sub_path.split("/") else ""
+        return f"error SubPath `{expression}` must not be an absolute path"
+    return f"unable to provision SubPath `{expression}`: must not contain '..'" if ".." in sub_path.split("/") else ""

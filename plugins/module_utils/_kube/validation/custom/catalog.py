@@ -24,7 +24,7 @@ from .custom_resource import pruned_nulls, resource_warnings, validate_resource
 from .decoding import Definition, all_schemas, decode_definition, schema_of
 from .definition import definition_warnings, validate_definition
 from .keywords import structure_errors
-from .pruning import UnknownField
+from .pruning import TooManyDefaultsError, UnknownField
 from .rules import CelRule, RuleValidator, blocks_rules, cel_rules
 
 CRD = "CustomResourceDefinition"
@@ -98,6 +98,9 @@ class Catalog:
             result = self._check_resource(context, manifest, crd) if crd else self._check_crd(context, manifest)
         except RecursionError:
             context.errors.invalid("spec", OMITTED, "is nested too deeply for the gate")
+            return CustomResult(context.errors)
+        except TooManyDefaultsError:
+            context.errors.invalid("spec", OMITTED, "the defaults of the schema make it too large for the gate")
             return CustomResult(context.errors)
         if result is None:
             return None

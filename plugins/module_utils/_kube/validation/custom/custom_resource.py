@@ -34,7 +34,7 @@ def validate_resource(
     """
     errors, root = context.errors, schema_of(version)
     unknown: list[UnknownField] = []
-    resource = coerce(manifest, {**root, EMBEDDED: True}, "", unknown)
+    resource = coerce(manifest, {**root, EMBEDDED: True}, unknown)
     if "status" in version.get("subresources", ()):
         resource.pop("status", None)
     errors.extend(ValueValidator(context.gates).validate(resource, root).errors)

@@ -79,10 +79,10 @@ def _check_supported(errors: ErrorList, schema: Object, path: str) -> None:
 def _check_defaults(context: ValidationContext, schema: Object, path: str) -> None:
     if "default" in schema:
         unknown: list[UnknownField] = []
-        coerce(schema["default"], schema, "", unknown)
+        coerce(schema["default"], schema, unknown)
         if unknown:
             context.errors.invalid(f"{path}.default", schema["default"], "must not have unknown fields")
-        default = coerce(schema["default"], {}, "", [], preserve=True)  # without the defaults of its fields
+        default = coerce(schema["default"], {}, [], preserve=True)  # without the defaults of its fields
         if schema.get(EMBEDDED) and isinstance(default, dict) and not default.keys() >= {"apiVersion", "kind"}:
             context.errors.required_fields(f"{path}.default", default, "apiVersion", "kind")
         else:

@@ -4,19 +4,21 @@
 """Regular expressions in Go's syntax (RE2), for the `pattern` of a schema.
 
 Python's `re` reads `$`, `[[:alpha:]]`, Unicode classes and flags differently, and needs exponential time for patterns
-that are harmless in Go. Here, each part of a pattern maps the positions where it can start to those where it can end.
+that are harmless in Go. As there, a pattern becomes an automaton that reads each character once (Thompson, 1968).
 """
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from functools import lru_cache, reduce
-from typing import Callable, Optional, Union
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import lru_cache, partial, reduce
+from typing import Callable, NamedTuple, Optional, Union
 
-Step = Callable[[str, "set[int]"], "set[int]"]
 CharacterTest = Callable[[str], object]
 
+_MAX_STATES = 50_000  # Go allows 3 million. Real patterns have a few thousand.
 _MAX_REPEAT = 1000
 _REPEAT = r"(?:([*+?])|\{(0|[1-9][0-9]{0,8})(,(0|[1-9][0-9]{0,8})?)?\})\??"
 _CONTROLS = dict(zip("afnrtv", "\a\f\n\r\t\v"))
@@ -48,14 +50,58 @@ class PatternError(ValueError):
         super().__init__(f"error parsing regexp: {problem}: `{part}`")
 
 
+@dataclass(eq=False)
+class _State:
+    """It leads to the `following` states if it `reads` the next character, or else if its condition `holds`."""
+
+    following: list[_State]
+    reads: Optional[CharacterTest] = None
+    holds: Optional[Callable[[str, int], object]] = None
+
+
+class _Part(NamedTuple):
+    """A part of a pattern. `before` builds its states in front of a given one, and returns the first."""
+
+    before: Callable[[_State], _State]
+    states: int = 1
+    copies: int = 1  # of its most repeated piece
+
+
+_MATCH = _State([])
+
+
 @lru_cache(maxsize=1024)
 def compile_pattern(pattern: str) -> Callable[[str], bool]:
     """Return a test for whether the pattern occurs in a string, or raise `PatternError`."""
     parser = _Parser(pattern)
-    step = parser.alternatives(set())
+    whole = parser.alternatives(set())
     if parser.take(r"\)"):
         raise PatternError("unexpected )", pattern)
-    return lambda text: bool(step(text, set(range(len(text) + 1))))
+    if whole.states > _MAX_STATES:
+        raise PatternError("expression too large", pattern)
+    return partial(_occurs, whole)
+
+
+@lru_cache(maxsize=32)
+def _first_state(whole: _Part) -> _State:
+    return whole.before(_MATCH)
+
+
+def _occurs(whole: _Part, text: str) -> bool:
+    first = _first_state(whole)
+    advanced: list[_State] = []
+    for at in range(len(text) + 1):
+        pending, advanced, seen = [first, *advanced], [], set()
+        while pending:
+            if (state := pending.pop()) is _MATCH:
+                return True
+            if state not in seen:
+                seen.add(state)
+                if state.reads:
+                    advanced += state.following if at < len(text) and state.reads(text[at]) else ()
+                elif not state.holds or state.holds(text, at):
+                    pending += state.following
+    return False
 
 
 class _Parser:
@@ -67,8 +113,8 @@ class _Parser:
         self._rest = self._rest[match.end() if match else 0 :]
         return match
 
-    def alternatives(self, flags: set[str]) -> Step:
-        branches: list[list[Step]] = [[]]
+    def alternatives(self, flags: set[str]) -> _Part:
+        branches: list[list[_Part]] = [[]]
         while self._rest[:1] not in ("", ")"):
             if self.take(r"\|"):
                 branches.append([])
@@ -84,16 +130,19 @@ class _Parser:
                 branches[-1].append(_repeated(branches[-1].pop(), match))
             else:
                 branches[-1].append(self._atom(flags))
-        return lambda text, starts: {
-            end for steps in branches for end in reduce(lambda at, step: at and step(text, at), steps, starts)
-        }
+        parts = [part for branch in branches for part in branch]
+        return _Part(
+            lambda following: _State([_in_sequence(branch, following) for branch in branches]),
+            len(branches) + sum(part.states for part in parts),
+            max((part.copies for part in parts), default=1),
+        )
 
-    def _atom(self, flags: set[str]) -> Step:
+    def _atom(self, flags: set[str]) -> _Part:
         if match := self.take(r"\((?:\?([imsU]*)-?([imsU]*):|\?P?<\w+>|(?!\?))"):
-            step = self.alternatives(flags.union(match[1] or "").difference(match[2] or ""))
+            group = self.alternatives(flags.union(match[1] or "").difference(match[2] or ""))
             if not self.take(r"\)"):
                 raise PatternError("missing closing )", self._pattern)
-            return step
+            return group
         if match := self.take(r"\(\?P?<[^>]*>?"):
             raise PatternError("invalid named capture", match[0])
         if match := self.take(r"\(\?.?"):
@@ -101,7 +150,7 @@ class _Parser:
         if match := self.take(r"[$^]|\\[AbBz]"):
             anchor = match[0].replace("z", "Z")
             holds = re.compile(f"(?am){anchor}" if "m" in flags else "(?a)" + anchor.replace("$", r"\Z")).match
-            return lambda text, starts: {at for at in starts if holds(text, at)}
+            return _Part(lambda following: _State([following], holds=holds))
         if self.take(r"\."):
             return _character([] if "s" in flags else ["\n".__eq__], flags, negated=True)
         if match := self.take(r"\[(\^?)"):
@@ -154,29 +203,34 @@ def _in_unicode_class(character: str, name: str) -> bool:
     return name == "Any" or unicodedata.name(character, "").startswith("CJK" if name == "Han" else name.upper())
 
 
-def _character(tests: list[CharacterTest], flags: set[str], negated: bool = False) -> Step:
+def _character(tests: list[CharacterTest], flags: set[str], negated: bool = False) -> _Part:
     @lru_cache(maxsize=256)
     def matches(character: str) -> bool:
         forms = character + character.swapcase() if "i" in flags else character
         return any(test(form) for test in tests for form in forms) != negated
 
-    return lambda text, starts: {at + 1 for at in starts if at < len(text) and matches(text[at])}
+    return _Part(lambda following: _State([following], reads=matches))
 
 
-def _repeated(step: Step, operator: re.Match[str]) -> Step:
+def _in_sequence(parts: Sequence[_Part], following: _State) -> _State:
+    return reduce(lambda state, part: part.before(state), reversed(parts), following)
+
+
+def _repeated(part: _Part, operator: re.Match[str]) -> _Part:
     sign, first, comma, last = operator.groups()
     least = int(first or sign == "+")
     is_unbounded = sign in ("*", "+") or (comma and not last)
-    most = int(last or first or 1)
-    if not least <= most <= _MAX_REPEAT:
+    most = max(least, 1) if is_unbounded else int(last or first or 1)
+    if not least <= most <= _MAX_REPEAT or most * part.copies > _MAX_REPEAT:  # Go also limits nested repeats.
         raise PatternError("invalid repeat count", operator[0])
 
-    def repeat(text: str, starts: set[int]) -> set[int]:
-        new = reduce(lambda at, _count: at and step(text, at), range(least), starts)
-        ends, count = set(new), least
-        while new and (is_unbounded or count < most):
-            new, count = step(text, new) - ends, count + 1
-            ends |= new
-        return ends
+    def loop(following: _State) -> _State:
+        again = _State([following])
+        again.following.append(body := part.before(again))
+        return _in_sequence([part] * (least - 1), body) if least else again
 
-    return repeat
+    def limited(following: _State) -> _State:
+        optional = reduce(lambda state, _count: _State([part.before(state), following]), range(most - least), following)
+        return _in_sequence([part] * least, optional)
+
+    return _Part(loop if is_unbounded else limited, 1 + most * (part.states + 1), most * part.copies)

@@ -14,6 +14,8 @@ from typing import Any, NamedTuple, Optional
 from ...api.objects import Object, mapping
 from .decoding import EMBEDDED, META_FIELDS, PRESERVE
 
+_SPARE_VALUES, _VALUES_PER_CHARACTER = 10_000, 10
+
 
 class UnknownField(NamedTuple):
     """A field that the API server drops, and the names that it knows in that place."""
@@ -22,28 +24,39 @@ class UnknownField(NamedTuple):
     known: tuple[str, ...] = ()
 
 
-def coerce(value: Any, schema: Object, path: str, unknown: list[UnknownField], preserve: bool = False) -> Any:
+class TooManyDefaultsError(Exception):
+    """Defaults within defaults multiply the size of a value."""
+
+
+def coerce(value: Any, schema: Object, unknown: list[UnknownField], preserve: bool = False) -> Any:
     """Return a copy with defaults, and without forbidden nulls and unknown fields. Add the latter to `unknown`."""
-    preserve = preserve or schema.get(PRESERVE, False)
-    if value is None and not schema.get("nullable"):
-        value = schema.get("default")
-    if isinstance(value, list):
-        items = mapping(schema.get("items"))
-        return [coerce(item, items, f"{path}[{index}]", unknown, preserve) for index, item in enumerate(value)]
-    if not isinstance(value, dict):
-        return int(value) if isinstance(value, float) and value.is_integer() else value  # kubectl sends 1.0 as 1
-    properties, result = schema.get("properties", {}), {}
-    defaults = {name: field["default"] for name, field in properties.items() if "default" in field}
-    for key, item in {**defaults, **value}.items():
-        name = str(key)
-        field = field_schema(schema, name)
-        if (schema.get(EMBEDDED) and name in META_FIELDS) or (field is None and preserve):
-            result[name] = item
-        elif field is None:
-            unknown.append(UnknownField(child_path(path, name), tuple(properties)))
-        elif item is not None or not field or field.get("nullable") or "default" in field:
-            result[name] = coerce(item, field, child_path(path, name), unknown)
-    return result
+    budget = iter(range(_SPARE_VALUES + _VALUES_PER_CHARACTER * len(repr(value))))
+
+    def visit(value: Any, schema: Object, path: str, preserve: bool) -> Any:
+        if next(budget, None) is None:
+            raise TooManyDefaultsError
+        preserve = preserve or schema.get(PRESERVE, False)
+        if value is None and not schema.get("nullable"):
+            value = schema.get("default")
+        if isinstance(value, list):
+            items = mapping(schema.get("items"))
+            return [visit(item, items, f"{path}[{index}]", preserve) for index, item in enumerate(value)]
+        if not isinstance(value, dict):
+            return int(value) if isinstance(value, float) and value.is_integer() else value  # kubectl sends 1.0 as 1
+        properties, result = schema.get("properties", {}), {}
+        defaults = {name: field["default"] for name, field in properties.items() if "default" in field}
+        for key, item in {**defaults, **value}.items():
+            name = str(key)
+            field = field_schema(schema, name)
+            if (schema.get(EMBEDDED) and name in META_FIELDS) or (field is None and preserve):
+                result[name] = item
+            elif field is None:
+                unknown.append(UnknownField(child_path(path, name), tuple(properties)))
+            elif item is not None or not field or field.get("nullable") or "default" in field:
+                result[name] = visit(item, field, child_path(path, name), preserve=False)
+        return result
+
+    return visit(value, schema, "", preserve)
 
 
 def field_schema(schema: Object, name: str) -> Optional[Object]:

@@ -240,7 +240,7 @@ def test_excluded_kinds_are_counted():
 
 
 def test_files_directories_and_globs(tmp_path):
-    for name in ("b/two.yaml", "b/.hidden/x.yml", "b/c/three.json", "a.yml", "notes.txt"):
+    for name in ("b/two.yaml", "b/.hidden/x.yml", ".git/x.yml", "b/c/three.json", "a.yml", "notes.txt"):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text('{"kind": "Pod"}')
 
@@ -249,7 +249,7 @@ def test_files_directories_and_globs(tmp_path):
             each.file[len(str(tmp_path)) + 1 :] for each in load(src=[str(tmp_path / path) for path in src]).documents
         ]
 
-    assert ["a.yml", "b/two.yaml", "b/c/three.json"] == found("")
+    assert ["a.yml", "b/two.yaml", "b/.hidden/x.yml", "b/c/three.json"] == found("")
     assert ["b/two.yaml", "a.yml"] == found("b/*.yaml", "a.yml", "b/two.yaml")
     assert ["b/c/three.json"] == found("**/*.json")
     assert ["notes.txt"] == found("notes.txt")
@@ -427,3 +427,11 @@ def test_odd_text_never_ends_in_a_traceback(seed):
         found = load(definition=text)
 
         assert all(each["message"] and each["file"] == "definition" for each in found.unreadable)
+
+
+def test_a_merge_key_may_have_its_tag():
+    text = "kind: Pod\na: &a {b: 1, c: 2}\nd: {!!merge <<: *a, c: 3}\ne: {'<<': 1}"
+
+    value = load(definition=text).documents[0].value
+
+    assert ({"b": 1, "c": 3}, {"<<": 1}) == (value["d"], value["e"])

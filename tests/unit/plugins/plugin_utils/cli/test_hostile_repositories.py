@@ -13,6 +13,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
+from ansible_collections.quorum.kube.plugins.plugin_utils.releases import discovery, programs
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import (
     BROKEN,
@@ -54,7 +55,7 @@ def archive(files):
 
 
 @pytest.mark.parametrize("target", ["../out/a.yaml", ".git/config"])
-def test_a_manifest_cannot_link_to_another_place(attack, target):
+def test_s3_12_a_manifest_cannot_link_to_another_place(attack, target):
     output = attack({}, {"a.yaml": target})
 
     assert (False, True) == (SECRET in output, "the link leads out" in output)
@@ -117,7 +118,53 @@ def test_a_plugin_cannot_read_the_credentials_of_git(attack):
     generator = manifest("builtin", "ConfigMapGenerator", "a", files=[".git/config"])
     files = {"kustomization.yaml": "generators: [a]", "a/kustomization.yaml": "resources: [a]", "a/a": generator}
 
-    assert "could read .git" in attack(files)
+    assert ".git/config is outside the given directories" in attack(files)
+
+
+@pytest.mark.parametrize("is_patched", [False, True])
+def test_a_plugin_cannot_send_a_request(attack, web_server, is_patched):
+    generator = manifest("builtin", "ConfigMapGenerator", "a", files=["b" if is_patched else f"{web_server.url}/a"])
+    patch = json.dumps([{"op": "replace", "path": "/files/0", "value": f"{web_server.url}/a"}])
+    inner = {"resources": ["a"], **({"patches": [{"target": {"name": "a"}, "patch": patch}]} if is_patched else {})}
+    files = {"kustomization.yaml": "generators: [a]", "a/kustomization.yaml": json.dumps(inner), "a/a": generator}
+
+    output = attack({f"app/{name}": content for name, content in files.items()})
+
+    assert (True, []) == ("not checked" in output, web_server.requests)
+
+
+def test_a_directory_may_collect_the_configurations_of_plugins(attack):
+    generator = manifest("builtin", "ConfigMapGenerator", SECRET, files=["b"])
+    files = {"kustomization.yaml": "generators: [a]", "a/kustomization.yaml": "resources: [a]", "a/a": generator}
+
+    assert f"ConfigMap default/{SECRET}" in attack({**files, "b": "c"})
+
+
+@pytest.mark.parametrize(
+    ("expected", "template"),
+    [
+        ("needs more than 1024 MiB", '{{ $a := "a" }}{{ range until 32 }}{{ $a = print $a $a }}{{ end }}'),
+        ("writes more than 1 MiB", 'a: {{ repeat 2000000 "a" }}'),
+    ],
+    ids=["memory", "output"],
+)
+def test_s3_14_a_template_has_a_budget(attack, monkeypatch, expected, template):
+    monkeypatch.setattr(programs, "MAX_OUTPUT_MIB", 1)
+
+    assert f"helm {expected}" in attack({"app/Chart.yaml": METADATA, "app/templates/a.yaml": template})
+
+
+def test_s3_14_the_variables_of_flux_have_a_budget(attack):
+    declaration = flux("a", "app", postBuild={"substitute": {"A": "a" * 100_000}})
+    files = {"a.yaml": declaration, "app/a.yaml": manifest("v1", "ConfigMap", "a", data={"a": "${A}" * 1000})}
+
+    assert "its variables expand to more than 64 MiB" in attack(files)
+
+
+def test_s3_14_the_number_of_releases_is_limited(attack, monkeypatch):
+    monkeypatch.setattr(discovery, "MAX_RELEASES", 1)
+
+    assert "more than 1 releases" in attack({"a.yaml": flux("a", "a") + flux("b", "b")})
 
 
 @pytest.mark.parametrize("place", ["escaped", "archive", "link"])

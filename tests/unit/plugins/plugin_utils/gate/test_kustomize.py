@@ -108,3 +108,12 @@ def test_a_build_ignores_the_subdirectories_that_the_kustomization_omits(tmp_pat
     (tmp_path / "kustomization.yaml").write_text("resources: [base]")
 
     assert [] == findings(".", kustomize=True)
+
+
+def test_s3_16_only_the_fields_that_kustomize_reads_hide_a_file(tmp_path):
+    (tmp_path / "base/kustomization.yaml").write_text(
+        FILES["base/kustomization.yaml"].rstrip() + "\n        x: bad.yaml"
+    )
+    (tmp_path / "base/bad.yaml").write_text("{apiVersion: v1, kind: ConfigMap, metadata: {name: BAD}}")
+
+    assert ("error", "invalid", "metadata.name") in findings("base")

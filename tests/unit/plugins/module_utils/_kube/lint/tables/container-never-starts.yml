@@ -58,7 +58,7 @@
       certainty: impossible
       object: Pod default/web
       field: spec.containers[0].volumeMounts[0].subPathExpr
-      message: 'the pod never starts: CreateContainerConfigError: error SubPath `/logs`
+      message: 'the pod never starts: CreateContainerConfigError: error SubPath `$(A)`
         must not be an absolute path'
       fix: define the variables in the container's env, so that they form a relative path
     - severity: error

@@ -1,0 +1,12 @@
+---
+security_fixes:
+  - manifest - reports show no excerpt of a document that is no Kubernetes object, and no value of a variable in ``subPathExpr``.
+    A report replaces a link instead of writing to its target.
+  - manifest - helm, kustomize, CEL expressions, YAML aliases, and the patterns and defaults of CRDs have limits for time and memory.
+    The configuration of a kustomize plugin can no longer send a request to loopback.
+  - manifest - like kubectl, all modules read hidden directories except ``.git``, and the ``items`` of any kind. Use ``exclude`` to skip a directory.
+  - snapshot - the file has only checksums of the parameters and options for volume drivers, and only the annotations that the gate reads.
+    Save your snapshots again, and replace the credentials that an earlier one has exposed.
+bugfixes:
+  - manifest - a YAML merge key may have its tag, as in ``!!merge <<``.
+  - kubectl-gate - an unexpected exception prints one line, and the exit code is 2.
