@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, TextIO
 
 from ...module_utils._clients.api_reader import ApiReader
 from ...module_utils._input.manifests import StandardInput, files_at
+from ...module_utils._input.processes import usable_cores
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
@@ -97,11 +98,10 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
         pod_template_paths=dict(flags.pod_template_paths or ()),
         live=flags.live or flags.context is not None or flags.kubeconfig is not None or None,
     )
-    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     options = GateOptions.from_params(params)._replace(
         infers_namespace=flags.namespace is None,
         listed_directories=[path for path in paths if os.path.isdir(path) and path not in src],
-        processes=min(cores, MAX_PROCESSES),
+        processes=min(usable_cores(), MAX_PROCESSES),
     )
     return _with_context(options, flags, problems) if options.cluster.live else options
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from itertools import zip_longest
 
 from ...module_utils._kube.api.findings import Finding, Subject
@@ -37,10 +37,7 @@ def with_advice(request: Request, result: GateResult, check: Check) -> GateResul
     workloads = {each.subject: each for each in result.workloads if each.subject in rules and each.placements}
     if not workloads:
         return result
-    models, capacity = node_models(request, result), {}
-    if request.options.schedule.sequence:  # Otherwise the checks do not count the replicas.
-        demands = {subject: demand for subject, each in workloads.items() if (demand := demand_of(each))}
-        capacity = CapacityPlanner(request, result, models, Trials(request, result, check), is_advised).fixes(demands)
+    models, capacity = node_models(request, result), _capacity_fixes(request, result, check, workloads, is_advised)
 
     trials, tried = Trials(request, result, check), {subject: list[Fix]() for subject in workloads}
     candidates = [_candidates(request, each, rules[subject], models) for subject, each in workloads.items()]
@@ -58,6 +55,26 @@ def with_advice(request: Request, result: GateResult, check: Check) -> GateResul
     ]
     reports = [_with_tried(each, tried[each.subject]) if each.subject in tried else each for each in result.workloads]
     return result._replace(findings=findings, workloads=reports)
+
+
+def _capacity_fixes(
+    request: Request,
+    result: GateResult,
+    check: Check,
+    subjects: Container[Subject],
+    is_advised: Callable[[Finding], bool],
+) -> dict[Shortage, str]:
+    """Count the nodes that all replicas need, even if the user has asked about each pod alone."""
+    if not (schedule := request.options.schedule).sequence:
+        request = request._replace(options=request.options._replace(schedule=schedule._replace(sequence=True)))
+        if not (trial := Trials(request, result, check).run(request)):
+            return {}
+        result = trial
+    demands = {
+        each.subject: demand for each in result.workloads if each.subject in subjects and (demand := demand_of(each))
+    }
+    planner = CapacityPlanner(request, result, node_models(request, result), Trials(request, result, check), is_advised)
+    return planner.fixes(demands)
 
 
 def _candidates(request: Request, workload: WorkloadReport, rules: set[str], models: NodeModels) -> Iterator[Fix]:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from datetime import date
 
 from ...module_utils._kube.api.documents import Document
+from ...module_utils._kube.api.edits import EditingFix
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.api.operator_pods import with_operator_pods
@@ -68,6 +69,10 @@ def _check_release(request: Request, today: date, ask_server: AskServer | None) 
         from .advice import with_advice
 
         result = with_advice(request, result, check)
+    if any(isinstance(each.fix, EditingFix) for each in result.findings):
+        from .edits import with_tried_edits
+
+        result = with_tried_edits(request, result, check)
     if ask_server:
         result = ask_server(request, result)
     if request.is_built:
@@ -80,8 +85,7 @@ def _checks_of_input(request: Request) -> GateResult:
     loaded, namespace = request.manifests.documents, request.manifests.namespace
 
     def check(documents: list[Document]) -> GateResult:
-        manifests = request.manifests._replace(documents=loaded._replace(documents=documents))
-        return _checks_with_autoscalers(request._replace(manifests=manifests))
+        return _checks_with_autoscalers(request.with_documents(documents))
 
     if request.options.state == GATED:
         result = check_with_unknown_values(loaded.documents, check, request.is_substituted)

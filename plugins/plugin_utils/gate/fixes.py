@@ -10,6 +10,7 @@ from difflib import get_close_matches
 from typing import Any, NamedTuple
 
 from ...module_utils._kube.api.objects import HOSTNAME, Object, mapping, mappings
+from ...module_utils._kube.lint.support.rollouts import NO_DAEMON_SURGE, allow_unavailable
 from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS, is_state_taint
 from ...module_utils._kube.scheduling.cluster.node_set import NodeSet, node_names
@@ -20,7 +21,7 @@ from ...module_utils._kube.scheduling.scaling.instance_types import INSTANCE_TYP
 from ...module_utils._kube.scheduling.scaling.new_nodes import NodeModels, healthy
 from ...module_utils._kube.scheduling.scaling.node_kinds import required_labels
 from .request import Request
-from .trials import with_cluster_objects, with_part
+from .trials import with_cluster_objects, with_edits, with_part
 
 _FACTS = frozenset([HOSTNAME, INSTANCE_TYPE, *CONTROL_PLANE_KEYS, *PLATFORM_LABELS])  # A label does not change them.
 _TYPO_SIMILARITY = 0.8
@@ -49,16 +50,11 @@ def pod_fixes(request: Request, workload: WorkloadReport, models: NodeModels) ->
 
 def rollout_fixes(request: Request, workload: WorkloadReport) -> Iterator[Fix]:
     """Yield the fix for a rollout that has no room for a surge pod."""
-    owner = workload.template.owner
-    if workload.subject.kind == "Deployment":
-        outage = ", which stops the only pod during each rollout" if workload.template.replicas == 1 else ""
-        changed = patched(owner, ("spec", "strategy", "rollingUpdate", "maxUnavailable"), 1)
-        text = f"set spec.strategy.rollingUpdate.maxUnavailable to 1{outage}"
-        yield Fix(text, with_part(request, owner, owner, changed))
-    elif workload.subject.kind == "DaemonSet":
-        changed = patched(owner, ("spec", "updateStrategy", "rollingUpdate"), {"maxSurge": 0, "maxUnavailable": 1})
-        text = "set maxSurge to 0 and maxUnavailable to 1 in spec.updateStrategy.rollingUpdate"
-        yield Fix(text, with_part(request, owner, owner, changed))
+    subject = workload.subject
+    if edit := {"DaemonSet": NO_DAEMON_SURGE, "Deployment": allow_unavailable(1)}.get(subject.kind):
+        is_only_pod = subject.kind == "Deployment" and workload.template.replicas == 1
+        outage = ", which stops the only pod during each rollout" if is_only_pod else ""
+        yield Fix(edit.text + outage, with_edits(request, [(subject, edit.changes)]))
 
 
 def _suggested(

@@ -11,13 +11,13 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ...module_utils._kube.api.applied_fields import LAST_APPLIED
 from ...module_utils._kube.api.objects import mapping
 from ...module_utils._kube.results.apply import ApiError, ObjectResult
 
 _HIDDEN = "(hidden)"
 _BODY = re.compile(r"""(?P<text>{.*})|(?P<literal>b'.*'|b".*")""", re.DOTALL)
 _UNKNOWN_KIND = re.compile(r"Failed to find exact match for (.+)\.([^.]+) by ")
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 class ModuleFailedError(Exception):
@@ -66,8 +66,8 @@ def hide_secrets(value: Mapping[str, Any]) -> Mapping[str, Any]:
         return value
     hidden = {key: dict.fromkeys(value[key], _HIDDEN) for key in ("data", "stringData") if mapping(value.get(key))}
     metadata: Any = value.get("metadata")
-    if _LAST_APPLIED in mapping(mapping(metadata).get("annotations")):
-        metadata = {**metadata, "annotations": {**metadata["annotations"], _LAST_APPLIED: _HIDDEN}}
+    if LAST_APPLIED in mapping(mapping(metadata).get("annotations")):
+        metadata = {**metadata, "annotations": {**metadata["annotations"], LAST_APPLIED: _HIDDEN}}
     return {**value, **hidden, "metadata": metadata}
 
 

@@ -77,6 +77,11 @@ class Request(NamedTuple):
     def snapshot(self) -> Snapshot:
         return self.cluster.snapshot if self.cluster else Snapshot(())
 
+    def with_documents(self, documents: list[Document]) -> Request:
+        """Return the request with other manifests."""
+        loaded = self.manifests.documents._replace(documents=documents)
+        return self._replace(manifests=self.manifests._replace(documents=loaded))
+
     def is_final(self, file: str) -> bool:
         """Return whether no unknown kustomization can complete the manifests of a file."""
         is_complete = self.options.state != GATED or self.options.kustomize or self.is_built
@@ -129,8 +134,7 @@ def as_one_release(request: Request) -> Request:
     if cluster:
         objects = (document.value for document in documents)
         cluster = cluster._replace(snapshot=without_replaced_pods(cluster.snapshot, objects, manifests.namespace))
-    manifests = manifests._replace(documents=manifests.documents._replace(documents=documents))
-    return request._replace(manifests=manifests, cluster=cluster)
+    return request._replace(manifests=manifests, cluster=cluster).with_documents(documents)
 
 
 def _with_builds(request: Request) -> Request:

@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+import re
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ...module_utils._kube.api.edits import with_changes
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import Finding, Subject
 from ...module_utils._kube.api.objects import Object
@@ -16,6 +19,7 @@ from ...module_utils._kube.results.gate import GateResult
 from ...module_utils._kube.results.schedule import NO
 from ...module_utils._kube.results.workload import WorkloadReport
 from ...module_utils._kube.scheduling.scaling.new_nodes import Demand, NodeModels
+from .helm_output import document_key
 from .request import Request
 
 Check = Callable[[Request], GateResult]
@@ -49,8 +53,10 @@ class Trials:
         return not _errors(result.findings) <= self._errors
 
 
-def _errors(findings: Iterable[Finding]) -> set[tuple[str, Subject, str]]:
-    return {(each.rule, each.object, each.field) for each in findings if each.is_blocking}
+def _errors(findings: Iterable[Finding]) -> Counter[tuple[str, Subject, str]]:
+    """Count the errors by their field without indexes, which change when a fix removes an item."""
+    errors = {(each.rule, each.object, each.field) for each in findings if each.is_blocking}
+    return Counter((rule, subject, re.sub(r"\[\d+\]", "[]", field)) for rule, subject, field in errors)
 
 
 def with_cluster_objects(request: Request, objects: Sequence[Object], is_future: bool = False) -> Request:
@@ -63,11 +69,22 @@ def with_cluster_objects(request: Request, objects: Sequence[Object], is_future:
 
 def with_part(request: Request, owner: Object, old: Object, new: Object) -> Request:
     """Return the request with `new` in place of `old`, which is the manifest `owner` or a part of it."""
-    loaded = request.manifests.documents
+    documents = request.manifests.documents.documents
+    return request.with_documents(
+        [each._replace(value=_swap(owner, old, new)) if each.value is owner else each for each in documents]
+    )
+
+
+def with_edits(request: Request, edits: Iterable[tuple[Subject, Mapping[str, Any]]]) -> Request:
+    """Return the request with changed fields in the manifests of these objects."""
+    changes: dict[object, dict[str, Any]] = {}
+    for subject, fields in edits:
+        changes.setdefault(document_key(subject), {}).update(fields)
     documents = [
-        each._replace(value=_swap(owner, old, new)) if each.value is owner else each for each in loaded.documents
+        each._replace(value=with_changes(each.value, own)) if (own := changes.get(document_key(each))) else each
+        for each in request.manifests.documents.documents
     ]
-    return request._replace(manifests=request.manifests._replace(documents=loaded._replace(documents=documents)))
+    return request.with_documents(documents)
 
 
 def _swap(value: Any, old: Object, new: Object) -> Any:

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from ...module_utils._kube.api.documents import Document
+from ...module_utils._kube.api.edits import REMOVE, value_at, with_changes
 from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject
 from ...module_utils._kube.api.objects import items, mapping, text
 from ...module_utils._kube.results.gate import GateResult
@@ -18,7 +19,6 @@ from ..policy.model import UNKNOWN_VALUE
 from .helm_output import document_key
 
 _PLACEHOLDER = re.compile(r"\$\{[_A-Za-z][^{}]*\}|ENC\[AES256_GCM")
-_SEGMENT = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
 Check = Callable[[list[Document]], GateResult]
 
 
@@ -56,11 +56,12 @@ def _hidden_errors(result: GateResult, unknown: set[tuple[Subject, str]], check:
     for each in result.objects:
         fields = {field for subject, field in unknown if subject == each.subject}
         if fields and not each.decoded and each.subject.kind != "Secret":
-            documents = [_without(each.document, fields)]
+            known = with_changes(each.document.value, dict.fromkeys(filter(None, fields), REMOVE))
+            documents = [each.document._replace(value=known)]
             errors = [finding for finding in check(documents).findings if finding.rule == "invalid"]
             others = _about_placeholders(errors, documents)
             for error in errors:
-                is_written = error.field and _value_at(each.document.value, error.field) is not None
+                is_written = error.field and value_at(each.document.value, error.field) is not None
                 is_near = any(field.startswith(error.field) for field in fields)
                 if is_written and not is_near and error not in others:
                     yield error
@@ -81,7 +82,7 @@ def _about_placeholders(findings: Sequence[Finding], documents: Sequence[Documen
     found = {}
     for finding in relevant:
         value = values.get(document_key(finding.object), {})
-        field = _value_at(value, finding.field)
+        field = value_at(value, finding.field)
         # The API server does not quote every value, and never that of a Secret.
         texts = [finding.message, *map(text, [field, *items(field)] if finding.rule == "invalid" else ())]
         if finding.object.kind == "Secret" and finding.field.partition("[")[0] in ("", "data", "stringData") and field:
@@ -104,28 +105,3 @@ def _finding(by_placeholder: dict[str, Finding], is_substituted: bool) -> Findin
             UNKNOWN_VALUE, WARNING, first.object, message, "check the manifest after the substitution", first.field
         )
     return Finding(UNKNOWN_VALUE, NOTE, first.object, f"not checked: {', '.join(names)}", field=first.field)
-
-
-def _value_at(value: Any, field: str) -> Any:
-    for index, key in _SEGMENT.findall(field):
-        is_item = index.isdigit() and int(index) < len(items(value))
-        value = value[int(index)] if is_item else mapping(value).get(index or key)
-    return value
-
-
-def _without(document: Document, fields: set[str]) -> Document:
-    def remove(value: Any, keys: Sequence[str]) -> Any:
-        key, *rest = keys
-        if isinstance(value, list) and rest:
-            return [remove(each, rest) if str(index) == key else each for index, each in enumerate(value)]
-        if isinstance(value, dict):
-            return {
-                name: remove(each, rest) if name == key else each for name, each in value.items() if rest or name != key
-            }
-        return value
-
-    for field in filter(None, fields):
-        document = document._replace(
-            value=remove(document.value, [index or key for index, key in _SEGMENT.findall(field)])
-        )
-    return document

@@ -8,7 +8,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Mapping
-from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +17,7 @@ from .model import Unavailable, UnavailableError
 from .repository import Repository, read_mapping
 
 MAX_APPLICATIONS = 1000
+_MAX_INSERTED = 100_000
 _ACTION = re.compile(r"\{\{-?\s*(.*?)\s*-?\}\}")
 _INDEX = re.compile(r"index \.path\.segments (\d+)")
 Parameters = Mapping[str, str]
@@ -34,7 +34,9 @@ def applications(document: Document, repository: Repository) -> list[Document]:
     generated = (
         each for entry in mappings(spec.get("generators")) for each in _generate(entry, {}, document, repository)
     )
-    for parameters in islice(generated, MAX_APPLICATIONS):
+    for parameters in generated:
+        if len(found) == MAX_APPLICATIONS:
+            raise UnavailableError(f"it generates more than {MAX_APPLICATIONS} Applications")
         template = mapping(field_at(spec, "template.spec"))
         used = {key: template.get(key) for key in ("source", "sources", "syncPolicy")}
         used["destination"] = {"namespace": field_at(template, "destination.namespace")}
@@ -104,10 +106,15 @@ def _flattened(value: Object, prefix: str = "") -> Iterator[tuple[str, str]]:
 def _render(value: Any, parameters: Parameters) -> Any:
     """Insert the parameters, which a template may write as `{{path.basename}}` or, in Go's syntax, with a dot."""
 
+    size = 0
+
     def replace(match: re.Match[str]) -> str:
+        nonlocal size
         name = _INDEX.sub(r"path[\1]", match[1]).removeprefix(".")
         if name not in parameters:
             raise UnavailableError(f"the gate does not evaluate {match[0]} in its template")
+        if (size := size + len(parameters[name])) > _MAX_INSERTED:
+            raise UnavailableError(f"its parameters add more than {_MAX_INSERTED} characters to a value")
         return parameters[name]
 
     if isinstance(value, dict):

@@ -15,7 +15,6 @@ from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
-from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.apply_methods import ARGO_CD, ARGO_CD_SERVER_SIDE, FLUX, FLUX_HELM
 from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.findings import Subject
@@ -33,7 +32,7 @@ from .files import (
 )
 from .kustomize import kustomization_file
 from .model import Chart, Files, Kustomization, Release, Unavailable, UnavailableError, Variables
-from .repository import Repository, read_mapping
+from .repository import Repository, parse_mapping, read_mapping
 
 Source = Files | Kustomization | Chart | Unavailable
 _OVERRIDES = ("components", "images", "namePrefix", "nameSuffix", "patches")
@@ -300,5 +299,4 @@ def _matches(name: str, patterns: str) -> bool:
 
 
 def _parse_values(content: object) -> Object:
-    documents = parse_yaml(text(content).encode(errors="replace"), allows_duplicates=True)
-    return mapping(next((each.value for each in documents), None))
+    return parse_mapping(text(content).encode(errors="replace"))

@@ -17,6 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 from pathlib import Path
 
+from ...module_utils._input.processes import usable_cores
 from ...module_utils._kube.api.apply_methods import HELM
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
 from ...module_utils._kube.api.errors import InputError, Problem
@@ -64,8 +65,8 @@ class Discovery:
 
     def run(self, named: Chart | None) -> list[Build]:
         """Return the builds sorted by name, and record the files that no release uses as skipped."""
-        written = self._declared(self._written)
-        written = [each for each in written if each.source.path]
+        written = [each for each in self._declared(self._written) if each.source.path]
+        declaring = {absolute(each.file) for each in self._written if kind_of(each.value) in DECLARATIONS} - self._named
         targets = {each.source.path for each in written}
         # `flux bootstrap` and an "app of apps" write a release into the directory that it deploys.
         self._build_all([each for each in written if self._deploys_itself(each)])
@@ -76,11 +77,9 @@ class Discovery:
                 for each in self._undeclared()
                 if deferred.isdisjoint([each.source.path, *parents(each.source.path)])
             )
-            files = [
-                each for each in self._plain_files() if deferred.isdisjoint(parents(each)) and each not in self._named
-            ]
+            files = (each for each in self._plain_files() if each in declaring and deferred.isdisjoint(parents(each)))
             self._build_all(
-                [*filter(self._declares, candidates), *self._declared(self._repository.documents(files).documents)]
+                [*filter(self._declares, candidates), *self._declared(self._repository.documents([*files]).documents)]
             )
         self._build_all(list(self._undeclared()))
         self._retry_with_values()
@@ -167,7 +166,6 @@ class Discovery:
 
     def _build_all(self, releases: Sequence[Release]) -> None:
         """Build the releases that are new, then those that they declare, and so on."""
-        cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
         for depth in range(MAX_DEPTH + 1):
             new = [each for each in releases if self._is_new(each)]
             if not new:
@@ -178,7 +176,7 @@ class Discovery:
                 )
             if depth == MAX_DEPTH:
                 new = [each._replace(source=Unavailable(f"it is declared {depth} levels deep")) for each in new]
-            with ThreadPoolExecutor(min(cores + 1, MAX_BUILDS_AT_ONCE)) as pool:
+            with ThreadPoolExecutor(min(usable_cores() + 1, MAX_BUILDS_AT_ONCE)) as pool:
                 outcomes = list(pool.map(self._build, new))
             releases = []
             for build, paths in outcomes:

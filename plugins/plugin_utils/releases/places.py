@@ -15,13 +15,13 @@ from typing import Any, NamedTuple
 import yaml
 
 from ...module_utils._kube.api.documents import Document
+from ...module_utils._kube.api.edits import field_keys, value_at
 from ...module_utils._kube.api.findings import Place
-from ...module_utils._kube.api.objects import Object, items, mapping, text
+from ...module_utils._kube.api.objects import Object, mapping, text
 from .files import identity
 from .model import Build, Chart, Kustomization
 from .repository import Repository
 
-_SEGMENT = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
 _Loader: Any = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 
 
@@ -95,7 +95,9 @@ class Places:
             if _scalar(entry, "name") in identity(value)[2]:
                 yield layer.place(_get(entry, "count") or entry)
         for entry in _items(_get(layer.node, "images")) if keys[-1] == "image" else ():
-            if text(_value_at(value, steps)).startswith(_scalar(entry, "newName") or _scalar(entry, "name")):
+            if text(value_at(value, "".join(f"[{key}]" for key in keys))).startswith(
+                _scalar(entry, "newName") or _scalar(entry, "name")
+            ):
                 yield layer.place(entry)
 
     def _patches(self, layer: _Text, entry: Any) -> Iterator[_Text]:
@@ -146,17 +148,10 @@ def _children(lines: Sequence[str], start: int, parent_indent: int, key: str) ->
 
 def _steps(value: Any, field: str) -> list[_Step]:
     steps = []
-    for index, key in _SEGMENT.findall(field):
-        value = _value_at(value, [_Step(index or key)])
-        steps.append(_Step(index or key, text(mapping(value).get("name")) if index.isdigit() else ""))
+    for key in field_keys(field):
+        value = value_at(value, f"[{key}]")
+        steps.append(_Step(key, text(mapping(value).get("name")) if key.isdigit() else ""))
     return steps
-
-
-def _value_at(value: Any, steps: Sequence[_Step]) -> Any:
-    for step in steps:
-        is_item = step.key.isdigit() and int(step.key) < len(items(value))
-        value = value[int(step.key)] if is_item else mapping(value).get(step.key)
-    return value
 
 
 def _descend(node: Any, steps: Sequence[_Step]) -> tuple[int, Any]:

@@ -164,9 +164,13 @@ def absolute(file: str) -> str:
 def read_mapping(file: str) -> Object:
     """Return the first document of a YAML file, or nothing if it is unreadable. Its program will report that."""
     try:
-        content = Path(file).read_bytes() if os.path.isfile(file) else b""
+        return parse_mapping(Path(file).read_bytes()) if os.path.isfile(file) else {}
     except OSError:
         return {}
+
+
+def parse_mapping(content: bytes) -> Object:
+    """Return the first document of a YAML text that is not empty, or nothing."""
     return mapping(next((each.value for each in parse_yaml(content, allows_duplicates=True) if each.value), None))
 
 

@@ -19,6 +19,8 @@ from typing import Any, NamedTuple
 import yaml
 
 from ...module_utils._input.processes import parallel_map
+from ...module_utils._kube.api.applied_fields import LAST_APPLIED
+from ...module_utils._kube.api.edits import field_keys
 from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.api.urls import without_credentials
 from ...module_utils._kube.results.gate import Excerpt
@@ -29,8 +31,6 @@ MAX_WIDTH = 160
 FINDINGS_PER_PROCESS = 200
 REDACTED = "(left out)"
 
-_PATH_SEGMENT = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _PUBLIC_FIELDS = ("apiVersion", "immutable", "kind", "type")
 _PUBLIC_METADATA = ("annotations", "finalizers", "generateName", "labels", "name", "namespace", "ownerReferences")
 _Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
@@ -169,8 +169,8 @@ class _Document:
 def _field_span(node: yaml.Node, field: str) -> _Span:
     """Return the span of the field, or of its closest parent if it is missing."""
     key = node
-    for index, name in _PATH_SEGMENT.findall(field):
-        child = _child(node, index or name)
+    for name in field_keys(field):
+        child = _child(node, name)
         if child is None:
             break
         key, node = child
@@ -204,7 +204,7 @@ def _secret_values(node: yaml.MappingNode) -> Iterator[yaml.Node]:
     for key, value in node.value:  # A key may repeat.
         if key.value == "items" and "SecretList" in kinds:
             yield from (each for item in _values(value) for each in _secret_content(item))
-        elif key.value == _LAST_APPLIED or _has_credentials(key, value):
+        elif key.value == LAST_APPLIED or _has_credentials(key, value):
             yield value
         for entry in _values(value) if key.value in ("env", "httpHeaders") else ():
             if isinstance(entry, yaml.MappingNode):

@@ -120,7 +120,7 @@ class Finding(NamedTuple):
             "object": self.object.as_dict(),
             "field": self.field,
             "message": self.message,
-            "fix": self.fix,
+            "fix": str(self.fix),
             "waived": None if self.waived is None else self.waived._asdict(),
         }
 

@@ -38,6 +38,8 @@ class Manager(NamedTuple):
 
 def managers_of(stored: Optional[Object]) -> list[Manager]:
     """Return the managers of an object from the API server or from a snapshot, without those of its status."""
+    if stored is None:
+        return []
     entries = field_at(stored, "metadata.managedFields")
     with suppress(RecursionError, ValueError):
         entries = entries or json.loads(text(mapping(field_at(stored, "metadata.annotations")).get(MANAGERS)))

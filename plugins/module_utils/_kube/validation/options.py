@@ -16,7 +16,7 @@ _CACHE_SIZE = 8192
 
 
 class ValidationOptions:
-    """The feature gates, and the name checks that depend on them; create it once per input to share their caches."""
+    """The feature gates, and the name checks that depend on them."""
 
     def __init__(self, gates: FeatureGates) -> None:
         self.gates = gates
@@ -25,3 +25,9 @@ class ValidationOptions:
         self.ip_errors = partial(ip_errors, strict=gates.enabled("StrictIPCIDRValidation"))
         self.cidr_errors = partial(cidr_errors, strict=gates.enabled("StrictIPCIDRValidation"))
         self.is_extended_resource = lru_cache(_CACHE_SIZE)(partial(is_extended, gates=gates))
+
+
+@lru_cache(1)
+def options_for(gates: FeatureGates) -> ValidationOptions:
+    """Return options whose caches all releases of a repository share."""
+    return ValidationOptions(gates)

@@ -26,7 +26,7 @@ from .objects.replica_set import validate_replica_set
 from .objects.replication_controller import validate_replication_controller
 from .objects.served_apis import not_served_hint
 from .objects.stateful_set import validate_stateful_set
-from .options import ValidationOptions
+from .options import options_for
 from .pod.spec import validate_pod_template_spec
 from .schema.check import SchemaCache, schema_errors
 
@@ -49,7 +49,7 @@ class Validator:
     """Validates the objects of one input for one Kubernetes version."""
 
     def __init__(self, gates: FeatureGates, schemas: Optional[SchemaCache] = None) -> None:
-        self.options = ValidationOptions(gates)
+        self.options = options_for(gates)
         self._schemas = schemas
 
     def supports(self, manifest: Object) -> bool:

@@ -87,6 +87,7 @@ class CheckContext:
         self._names: dict[str, dict[str, list[str]]] = {}
         self._existing: dict[str, ByName] = {}
         self._admitted: dict[Workload, Object] = {}
+        self._methods: dict[InputObject, ApplyMethod] = {}
         self._domain_counts: dict[tuple[str, NodeSet], int] = {}
         self.updates = Updates(snapshot or Snapshot(()), (document.value for document in documents), namespace)
         decoded_ids = {id(document) for document in decoded}
@@ -169,7 +170,9 @@ class CheckContext:
 
     def method_of(self, obj: InputObject) -> ApplyMethod:
         """Return how an object is applied."""
-        return method_for(obj.value, self.stored(obj), self.apply_method, self._default_method)
+        if obj not in self._methods:
+            self._methods[obj] = method_for(obj.value, self.stored(obj), self.apply_method, self._default_method)
+        return self._methods[obj]
 
     @cached_property
     def _default_method(self) -> ApplyMethod:

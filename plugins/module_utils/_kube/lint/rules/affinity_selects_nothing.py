@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import BLOCKED, DEAD
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -18,7 +19,8 @@ def check(context: CheckContext) -> Diagnostics:
             if not any(context.matches_any_pod(namespace, selector) for namespace in namespaces):
                 effect = "no node satisfies the affinity" if term.required else "the preference has no effect"
                 message = no_pod_matches(context, workload.namespace, selector, effect)
-                fix = "correct the term's labelSelector or namespaces, or remove the term"
+                removal = Edit("remove the term", {term.field.removesuffix(".podAffinityTerm"): REMOVE})
+                fix = either("correct the term's labelSelector or namespaces", removal)
                 note = any(context.may_match_later(namespace, selector) for namespace in namespaces)
                 yield Diagnostic(workload, BLOCKED if term.required else DEAD, term.field, message, fix, note)
 

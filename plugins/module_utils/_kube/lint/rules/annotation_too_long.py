@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from ...api.applied_fields import LAST_APPLIED
 from ...api.apply_methods import ARGO_CD
+from ...api.edits import edit
 from ...api.findings import BLOCKED
 from ...api.names import byte_length
 from ...api.objects import string_map
@@ -19,6 +20,7 @@ from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 
 LIMIT = 262144
+SYNC, OPTION = "argocd.argoproj.io/sync-options", "ServerSideApply=true"
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -26,7 +28,7 @@ def check(context: CheckContext) -> Diagnostics:
         if (method := context.method_of(obj)).annotates and (size := _size(obj)) > LIMIT:
             fix = "use kubectl apply --server-side, and give the gate the same option"
             if method == ARGO_CD:
-                fix = "add the annotation argocd.argoproj.io/sync-options: ServerSideApply=true"
+                fix = edit(f"add the annotation {SYNC}: {OPTION}", f"metadata.annotations[{SYNC}]", OPTION)
             message = (
                 f"Too long: may not be more than {LIMIT} bytes ({method.tool} copies the object there: {size} bytes)"
             )

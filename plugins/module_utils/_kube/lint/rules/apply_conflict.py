@@ -11,6 +11,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import Any
 
+from ...api.edits import REMOVE, Edit, edit, either
 from ...api.findings import BLOCKED
 from ...api.managers import MANAGERS, managers_of, owned_values
 from ...api.objects import field_at, items, mapping
@@ -36,9 +37,10 @@ def check(context: CheckContext) -> Diagnostics:
             message = f'{method.tool} fails: conflict with the field manager "{manager.name}"{through}'
             for field, new, old in owned_values(manager.fields, manifest, stored):
                 if _differs(new, old):
-                    fix = "remove the field, or set the value that the cluster has; --force-conflicts overwrites it"
+                    removal = Edit("remove the field", {field: REMOVE})
+                    fix = either(removal, "set the value that the cluster has; --force-conflicts overwrites it")
                     if field == "spec.replicas":
-                        fix = f"remove spec.replicas from the manifest, which keeps the {old} replicas"
+                        fix = edit(f"remove {field} from the manifest, which keeps the {old} replicas", field, REMOVE)
                     yield Diagnostic(obj, BLOCKED, field, message, fix)
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import BLOCKED
 from ...api.objects import Object, mapping
 from ...validation.field import go_json
@@ -32,7 +33,8 @@ def check(context: CheckContext) -> Diagnostics:
         method = context.method_of(obj)
         for path, type_ in result.nulls if method.server_side else ():
             message = f'{method.tool} fails: Invalid value: "null": {path} in body must be of type {type_}'
-            yield Diagnostic(obj, BLOCKED, path, message, "remove the field, or give it a value")
+            fix = either(Edit("remove the field", {path: REMOVE}), "give it a value")
+            yield Diagnostic(obj, BLOCKED, path, message, fix)
 
 
 def _duplicates(

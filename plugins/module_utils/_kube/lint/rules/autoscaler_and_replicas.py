@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, edit
 from ...api.findings import STYLE
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -17,7 +18,8 @@ def check(context: CheckContext) -> Diagnostics:
         workload = context.by_key.get(target)
         if workload and (replicas := workload.owner.spec.get("replicas")):  # For zero, see autoscaler-disabled.
             message = f"{autoscaler.obj} manages the replicas, but every apply resets them to {replicas}"
-            yield Diagnostic(workload, STYLE, "spec.replicas", message, remove_replicas(context, workload.owner))
+            fix = edit(remove_replicas(context, workload.owner), "spec.replicas", REMOVE)
+            yield Diagnostic(workload, STYLE, "spec.replicas", message, fix)
 
 
 RULE = Rule("autoscaler-and-replicas", scope=RELEASE, check=check)

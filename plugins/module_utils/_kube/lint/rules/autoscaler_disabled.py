@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, edit
 from ...api.findings import BLOCKED, DEAD
 from ...api.objects import mapping
 from ...api.workloads import SCALABLE_KINDS
@@ -22,7 +23,8 @@ def check(context: CheckContext) -> Diagnostics:
         if workload and workload.kind in SCALABLE_KINDS and workload.replicas == 0 and not may_be_zero:
             message = f"no pod starts, despite minReplicas of {AUTOSCALER} {name}: {CONDITION}"
             is_set = workload.owner.spec.get("replicas") is not None
-            fix = "remove spec.replicas from the manifest" if is_set else "scale the workload to 1 with kubectl scale"
+            removal = edit("remove spec.replicas from the manifest", "spec.replicas", REMOVE)
+            fix = removal if is_set else "scale the workload to 1 with kubectl scale"
             # Scaling a running workload to zero is the documented way to suspend its autoscaler.
             is_suspended = not is_set or context.updates.old_pods(workload.ref)
             yield Diagnostic(workload, DEAD if is_suspended else BLOCKED, "spec.replicas", message, fix)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import edit
 from ...api.findings import DEAD
 from ...api.objects import Object, fields_at, mapping, text
 from ...api.operators import ARGO, ROLLOUT, VPA
@@ -22,7 +23,8 @@ def check(context: CheckContext) -> Diagnostics:
         if error := _scale_error(context, mapping(obj.spec.get("scaleTargetRef"))):
             message = f"the autoscaler never scales: FailedGetScale: {error}"
             version = "v1" if kind == "ReplicationController" else "apps/v1"
-            fix = f"set apiVersion: {version}" if kind in SCALABLE_KINDS else "target a Deployment or StatefulSet"
+            correction = edit(f"set apiVersion: {version}", "spec.scaleTargetRef.apiVersion", version)
+            fix = correction if kind in SCALABLE_KINDS else "target a Deployment or StatefulSet"
             field = "apiVersion" if kind in SCALABLE_KINDS else "kind"
             yield Diagnostic(obj, DEAD, f"spec.scaleTargetRef.{field}", message, fix)
             continue

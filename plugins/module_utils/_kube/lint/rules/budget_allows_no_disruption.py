@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import FRAGILE
 from ...api.objects import mapping
 from ...api.operators import ROLLOUT
@@ -38,12 +39,14 @@ def check(context: CheckContext) -> Diagnostics:
             pods = f"{plural(minimum if temporary else maximum, 'pod')} of {' and '.join(map(str, workloads))}"
             until = " until the workload scales up" if temporary else ""
             message = f"{field} {value} allows no eviction with {pods}, so node drains hang{until}"
-            fix = "use maxUnavailable: 1, or add a replica"
+            budget_fix, first = "use maxUnavailable: 1", workloads[0]
+            replica = Edit("add a replica", {"spec.replicas": (first.replicas or 0) + 1}, first.owner.subject)
             if obj := context.by_identity.get(("policy", "PodDisruptionBudget", namespace, name)):
+                fix = either(Edit(budget_fix, {"spec.minAvailable": REMOVE, "spec.maxUnavailable": 1}), replica)
                 yield Diagnostic(obj, FRAGILE, f"spec.{field}", message, fix, note=temporary)
             else:
                 message = f"PodDisruptionBudget {name} of the cluster: {message}"
-                yield Diagnostic(workloads[0], FRAGILE, "spec.replicas", message, fix, note=temporary)
+                yield Diagnostic(first, FRAGILE, "spec.replicas", message, either(budget_fix, replica), note=temporary)
 
 
 def _allows_eviction(field: str, value: object, pods: int) -> bool:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import DEAD
 from ...api.objects import mappings, text
 from ..framework.context import CheckContext
@@ -21,7 +22,7 @@ def check(context: CheckContext) -> Diagnostics:
         for path, template in indexed(workload.owner.spec, "volumeClaimTemplates", "spec"):
             if (name := name_of(template)) and name not in mounted:
                 message = f"each pod gets a volume from the template {name}, but no container mounts it"
-                fix = "add it to volumeMounts, or remove the template"
+                fix = either("add it to volumeMounts", Edit("remove the template", {path: REMOVE}))
                 yield Diagnostic(workload, DEAD, f"{path}.metadata.name", message, fix)
 
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterator
 
+from ...api.edits import Edit, either
 from ...api.findings import FRAGILE, IMPOSSIBLE
 from ...api.objects import mapping, mappings, text
 from ..framework.context import CheckContext
@@ -92,7 +93,8 @@ def _check_reference(workload: Workload, reference: Reference, values: list[Obje
         keys = {name for value in values for name in _keys(value, with_binary=bool(reference.volume))}
         if key and key not in keys:
             message = f"the pod never starts: {error}{did_you_mean(similar_name(key, sorted(keys)))}"
-            fix = f"add the key to {reference.kind} {reference.name}, correct it, or set optional: true"
+            optional = Edit("set optional: true", {f"{reference.path}.optional": True})
+            fix = either(f"add the key to {reference.kind} {reference.name}, correct it", optional)
             yield Diagnostic(workload, IMPOSSIBLE, f"{path}.key", message, fix)
 
 

@@ -44,7 +44,7 @@ def check(context: CheckContext) -> Diagnostics:
             (workload, field), *dummy = workloads.values()
             effect = f"without it, {first_and_more([*workloads])} cannot start"
             message = f"{kind} {name} is not in the manifests"
-            fix = "add the object, correct the name, or set optional: true"
+            fix = "add the object, or correct the name"
             similar = similar_name(name, context.names(kind, namespace), cutoff=0.75)
             if other:
                 message = f"{kind} {name} is in namespace {other}, not in {namespace}; {effect}"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import FRAGILE
 from ...scheduling.simulation.rollout_limits import deployment_limits
 from ..framework.context import CheckContext
@@ -21,7 +22,8 @@ def check(context: CheckContext) -> Diagnostics:
         if used and not workload.spec.get("hostNetwork") and _needs_several_pods(workload):
             path, number = used[0]
             message = "only one pod per node can use this port, so each replica and surge pod needs a node"
-            fix = "remove hostPort and use a Service, or run the pods as a DaemonSet"
+            removal = Edit("remove hostPort and use a Service", {f"{each}.hostPort": REMOVE for each, _port in used})
+            fix = either(removal, "run the pods as a DaemonSet")
             # Whether this does harm depends on the nodes, which are unknown.
             yield Diagnostic(workload, FRAGILE, f"{path}.hostPort", message, fix, note=True, value=number)
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, edit
 from ...api.findings import BLOCKED
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -17,7 +18,8 @@ def check(context: CheckContext) -> Diagnostics:
         for path, container in workload.indexed("containers") if workload.is_job else ():
             if container.get("restartPolicy") == "Always":
                 message = f"the Job never completes: container {container.get('name')} restarts whenever it exits"
-                yield Diagnostic(workload, BLOCKED, f"{path}.restartPolicy", message, FIX)
+                field = f"{path}.restartPolicy"
+                yield Diagnostic(workload, BLOCKED, field, message, edit(FIX, field, REMOVE))
 
 
 RULE = Rule("job-never-completes", scope=RELEASE, check=check)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import BLOCKED, IMPOSSIBLE, STYLE
 from ...api.objects import HOSTNAME
 from ..framework.context import CheckContext
@@ -13,15 +14,20 @@ from ..support.domains import selected_nodes
 
 
 def check(context: CheckContext) -> Diagnostics:
-    fix = "remove nodeName and let the scheduler choose, or remove the nodeSelector and node affinity"
     for workload in context.workloads_with("nodeName"):
         pod, cluster, field = workload.pod_info, context.cluster, workload.field("nodeName")
         if not (name := pod.node_name):
             continue
+        selection = dict.fromkeys(map(workload.field, ("nodeSelector", "affinity.nodeAffinity")), REMOVE)
+        fix = either(
+            Edit("remove nodeName and let the scheduler choose", {field: REMOVE}),
+            Edit("remove the nodeSelector and node affinity", selection),
+        )
         if cluster is not None:
             if name not in cluster.number:
                 message = f"node {name} does not exist, so the pod stays Pending until it is deleted"
-                yield Diagnostic(workload, BLOCKED, field, message, "correct or remove nodeName")
+                fix = either("correct nodeName", Edit("remove it", {field: REMOVE}))
+                yield Diagnostic(workload, BLOCKED, field, message, fix)
             elif not selected_nodes(cluster, workload) >> cluster.number[name] & 1:
                 message = f"node {name} does not match the nodeSelector or affinity, so its kubelet rejects the pod"
                 yield Diagnostic(workload, IMPOSSIBLE, field, message, fix)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import Edit, either
 from ...api.findings import BLOCKED
 from ...api.selectors import Selector, selects
 from ..framework.context import CheckContext
@@ -13,6 +14,10 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.selectors import affinity_selectors
 
 MAX_ORDINALS = 1000
+FIX = either(
+    Edit("set spec.podManagementPolicy to Parallel", {"spec.podManagementPolicy": "Parallel"}),
+    "select a pod that starts earlier",
+)
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -23,7 +28,7 @@ def check(context: CheckContext) -> Diagnostics:
             later = _later_pod(workload, selector)
             if later and not any(_matches_other_pod(context, workload, each, selector) for each in namespaces):
                 message = f"the first pod requires affinity to {later}, which is created only after the first is ready"
-                fix = "set spec.podManagementPolicy to Parallel, or select a pod that starts earlier"
+                fix = FIX
                 yield Diagnostic(
                     workload, BLOCKED, term.field, message, fix, note=not context.knows_all("Pod", workload.namespace)
                 )

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, edit
 from ...api.findings import DEAD
 from ...scheduling.cluster.terms import node_term
 from ..framework.context import CheckContext
@@ -19,7 +20,8 @@ def check(context: CheckContext) -> Diagnostics:
         for term in workload.node_terms():
             if not term.required and (cause := _why_unmatched(context, workload, term.value)):
                 message = f"the preference has no effect: {cause}"
-                yield Diagnostic(workload, DEAD, term.field, message, "correct or remove the preference")
+                fix = edit("correct or remove the preference", term.field.removesuffix(".preference"), REMOVE)
+                yield Diagnostic(workload, DEAD, term.field, message, fix)
 
 
 def _why_unmatched(context: CheckContext, workload: Workload, preference: Object) -> str:

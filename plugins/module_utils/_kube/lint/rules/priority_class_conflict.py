@@ -8,6 +8,7 @@ Source: Kubernetes plugin/pkg/admission/priority validatePriorityClass and admit
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, edit
 from ...api.findings import BLOCKED, IMPOSSIBLE
 from ...api.objects import text
 from ...scheduling.results.admission import BUILT_IN_PRIORITIES
@@ -45,7 +46,7 @@ def _check_pods(context: CheckContext, classes: dict[str, Object]) -> Diagnostic
                     f"the API server rejects the pods: {field} ({workload.spec[field]}) must not be provided in pod "
                     f"spec; priority admission controller computed {computed} from the given PriorityClass name"
                 )
-                fix = "remove this field, and set it in a PriorityClass"
+                fix = edit("remove this field, and set it in a PriorityClass", workload.field(field), REMOVE)
                 yield rejected_pods(context, Diagnostic(workload, IMPOSSIBLE, workload.field(field), message, fix))
 
 

@@ -15,10 +15,12 @@ from ..support.absence import unless_created
 from ..support.messages import did_you_mean, misspelled_name, not_found
 from ..support.references import Reference, Target, other_scope, references
 
+PRIORITY_LEVELS = "catch-all exempt global-default leader-election node-high system workload-high workload-low"
 # Every cluster has these, and the roles and classes whose names start with `system`.
 BUILT_IN = frozenset(
     [
         *(("ClusterRole", name) for name in ("admin", "cluster-admin", "edit", "view")),
+        *(("PriorityLevelConfiguration", name) for name in PRIORITY_LEVELS.split()),
         ("Role", "extension-apiserver-authentication-reader"),
         ("ServiceAccount", "default"),
     ]

@@ -8,6 +8,7 @@ Source: Kubernetes documentation, "Migrating Deployments and StatefulSets to hor
 
 from __future__ import annotations
 
+from ...api.edits import Edit, either
 from ...api.findings import FRAGILE
 from ...api.objects import field_at
 from ..framework.context import CheckContext
@@ -20,9 +21,8 @@ def check(context: CheckContext) -> Diagnostics:
         if obj.spec.get("replicas") is None and resets_replicas(context, obj):
             count, tool = field_at(context.stored(obj), "spec.replicas"), context.method_of(obj).tool
             message = f"the previous manifest set the replicas, so {tool} scales down from {count} to 1"
-            yield Diagnostic(
-                obj, FRAGILE, "spec.replicas", message, f"set spec.replicas, or first {keep_replicas(context, obj)}"
-            )
+            fix = either(Edit("set spec.replicas", {"spec.replicas": count}), f"first {keep_replicas(context, obj)}")
+            yield Diagnostic(obj, FRAGILE, "spec.replicas", message, fix)
 
 
 RULE = Rule("replicas-reset", scope=RELEASE, check=check)

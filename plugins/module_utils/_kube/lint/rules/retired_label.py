@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, either, value_at
 from ...api.findings import FRAGILE, STYLE
 from ...api.objects import field_at, fields_at, mapping, mappings, text
 from ..framework.context import CheckContext
@@ -68,8 +69,18 @@ def _check_key(obj: InputObject, field: str, key: object, warning_format: str = 
     if deprecation := DEPRECATED_LABELS.get(text(key)):
         message = f"the label {key} is deprecated" + (deprecation.since and f" since {deprecation.since}")
         fix = f"use {deprecation.replacement or 'another label'} instead"
+        if current := deprecation.replacement.strip('"'):
+            fix = either(Edit(fix, _renamed(obj, field, text(key), current)))
         warning = warning_format.format(key=key, deprecation=deprecation)
         yield Diagnostic(obj, FRAGILE, field, warning or message, fix, value=key, finding_only=not warning)
+
+
+def _renamed(obj: InputObject, field: str, old: str, new: str) -> dict[str, object]:
+    """Return the change of a label that is either the value of a field, or a key of a map."""
+    if value_at(obj.value, field) == old:
+        return {field: new}
+    parent = field.removesuffix(f"[{old}]").removesuffix(f".{old}")
+    return {f"{parent}[{old}]": REMOVE, f"{parent}[{new}]": mapping(value_at(obj.value, parent)).get(old)}
 
 
 RULE = Rule("retired-label", scope=OBJECT, check=check)

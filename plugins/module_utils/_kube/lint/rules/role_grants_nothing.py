@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import cache
 
+from ...api.edits import edit
 from ...api.findings import DEAD
 from ...api.names import resource_of
 from ...api.objects import items, mappings, text
@@ -52,8 +53,10 @@ def _check_verbs(role: InputObject, path: str, rule: Object, is_built_in: bool) 
         if meant or is_built_in:
             message = f"no request has the verb {verb}, so it grants nothing"
             is_covered = meant in verbs or "*" in verbs
-            fix = f"use the verb {meant}" if meant and not is_covered else "remove it, or use a verb such as get"
-            yield Diagnostic(role, DEAD, f"{path}.verbs[{index}]", message, fix, note=is_covered or not is_built_in)
+            field, fix = f"{path}.verbs[{index}]", "remove it, or use a verb such as get"
+            if meant and not is_covered:
+                fix = edit(f"use the verb {meant}", field, meant)
+            yield Diagnostic(role, DEAD, field, message, fix, note=is_covered or not is_built_in)
 
 
 def _check_resources(role: InputObject, path: str, rule: Object, cluster_roles: list[InputObject]) -> Diagnostics:
@@ -64,7 +67,7 @@ def _check_resources(role: InputObject, path: str, rule: Object, cluster_roles: 
             meant = SUBRESOURCES.get(resource) or next((each + slash + subresource for each in _spellings(name)), "")
             if meant and not _grants(role, meant, known[meant.partition("/")[0]][0]):
                 message = f"there is no resource {resource}, so the rule does not grant it"
-                yield Diagnostic(role, DEAD, field, message, f"write {meant}")
+                yield Diagnostic(role, DEAD, field, message, edit(f"write {meant}", field, meant))
             continue
         own_groups, is_cluster_scoped = known[name]
         if own_groups.isdisjoint(groups) and not _grants(role, resource, own_groups):

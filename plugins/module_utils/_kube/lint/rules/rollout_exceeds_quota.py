@@ -7,13 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...api.edits import either
 from ...api.quantity import ZERO, Quantity
 from ...scheduling.simulation.rollout_limits import daemon_set_limits, deployment_limits
 from ...scheduling.simulation.rollouts import rolls_out
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostics, Rule
 from ..support.quotas import PodEvaluator, Quota, WorkloadUsage, multiply, quotas
-from ..support.rollouts import hanging_rollout, rollout_without_room
+from ..support.rollouts import NO_DAEMON_SURGE, allow_unavailable, hanging_rollout, rollout_without_room
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -37,10 +38,10 @@ def _check_rollout(
         return
     if workload.kind == "Deployment":
         unavailable = deployment_limits(workload.ref).unavailable
-        setting = f"spec.strategy.rollingUpdate.maxUnavailable to {unavailable + 1}"
+        setting = allow_unavailable(unavailable + 1)
     else:
         unavailable = 0 if daemon_set_limits(workload.ref, desired).surge else desired
-        setting = "spec.updateStrategy.rollingUpdate.maxSurge to 0"
+        setting = NO_DAEMON_SURGE
     running = context.updates.old_pods(workload.ref)
     old = list(pods.usage_of_pods(quota, running)) if running else [per_pod]
     available = desired - unavailable
@@ -52,7 +53,7 @@ def _check_rollout(
         if (peak := totals[resource] - multiply(amount, desired) + own) > quota.hard[resource]:
             cause = f"{quota.describe(resource)}, but a surge pod brings the total to {peak}"
             message = f"a rollout with maxUnavailable {unavailable} hangs: {cause}"
-            fix = f"raise the quota by one pod, or set {setting}"
+            fix = either("raise the quota by one pod", setting)
             yield rollout_without_room(context, hanging_rollout(context, workload, message, fix))
             return
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import either
 from ...api.findings import BLOCKED, FRAGILE
 from ...scheduling.simulation.rollout_limits import daemon_set_limits, deployment_limits
 from ...scheduling.simulation.rollouts import rolls_out
@@ -12,7 +13,7 @@ from ..framework.context import CheckContext
 from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.domains import one_per_domain
-from ..support.rollouts import rollout_without_room
+from ..support.rollouts import NO_DAEMON_SURGE, allow_unavailable, rollout_without_room
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -26,7 +27,7 @@ def check(context: CheckContext) -> Diagnostics:
 def _check_daemon_set(context: CheckContext, workload: Workload) -> Diagnostics:
     if constraint := next((each for each in one_per_domain(context, workload) if each.across_revisions), None):
         cause = f"with maxSurge, the new pod must start beside the old one, but {constraint._replace(domains=None)}"
-        field, fix = "spec.updateStrategy.rollingUpdate.maxSurge", "set maxSurge to 0 and maxUnavailable to 1"
+        field, fix = "spec.updateStrategy.rollingUpdate.maxSurge", either(NO_DAEMON_SURGE)
         yield Diagnostic(workload, BLOCKED, field, f"every rollout hangs: {cause}", fix)
 
 
@@ -35,7 +36,7 @@ def _check_deployment(context: CheckContext, workload: Workload) -> Diagnostics:
         if constraint.across_revisions and constraint.domains in (None, workload.replicas):
             pods, note = (workload.replicas or 0) + 1, constraint.domains is None
             message = f"a rollout with maxUnavailable 0 hangs unless {pods} pods fit at once: {constraint}"
-            fix = "set spec.strategy.rollingUpdate.maxUnavailable to 1"
+            fix = either(allow_unavailable(1))
             diagnostic = Diagnostic(workload, FRAGILE if note else BLOCKED, constraint.field, message, fix, note)
             yield rollout_without_room(context, diagnostic) if context.cluster and not note else diagnostic
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import Edit, either
 from ...api.findings import FRAGILE
 from ...scheduling.simulation.rollouts import BEFORE
 from ..framework.context import CheckContext
@@ -27,8 +28,9 @@ def check(context: CheckContext) -> Diagnostics:
             delete = f"kubectl delete pod -n {workload.namespace} {' '.join(rollout.unready_pods)}"
             fix = f"if this release corrects the cause, apply it and then run: {delete}"
             if workload.kind == "DaemonSet":
-                budget = f"spec.updateStrategy.rollingUpdate.maxUnavailable to {len(rollout.unready_pods) + 1}"
-                fix = f"repair or remove the unreachable nodes; or, while they are down, set {budget}"
+                field, count = "spec.updateStrategy.rollingUpdate.maxUnavailable", len(rollout.unready_pods) + 1
+                budget = Edit(f"set {field} to {count} while they are down", {field: count})
+                fix = either("repair or remove the unreachable nodes", budget)
             yield Diagnostic(workload, FRAGILE, "spec.template", f"the rollout does not start: {rollout.message}", fix)
         elif workload and rollout.stuck:
             if rollout.stuck == BEFORE:

@@ -5,37 +5,40 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, edit, either
 from ...api.findings import IMPOSSIBLE
 from ...api.objects import mapping, string_map, text
 from ..framework.context import CheckContext
+from ..framework.objects import Workload
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.quotas import resource_list
 from ..support.rollouts import rejected_pods
 
-NO_CLASS_FIX = "remove this field, or set runtimeClassName to a class with this overhead"
-
 
 def check(context: CheckContext) -> Diagnostics:
-    fix = "remove this field, because the RuntimeClass sets it"
     classes = context.after_apply("RuntimeClass", "node.k8s.io")
     for workload in context.workloads_with("overhead", "runtimeClassName"):
         name = text(workload.spec.get("runtimeClassName"))
         if not name and workload.spec.get("overhead"):
             message = "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead"
-            diagnostic = Diagnostic(workload, IMPOSSIBLE, workload.field("overhead"), message, NO_CLASS_FIX)
-            yield rejected_pods(context, diagnostic)
+            removal = Edit("remove this field", {workload.field("overhead"): REMOVE})
+            fix = either(removal, "set runtimeClassName to a class with this overhead")
+            yield rejected_pods(context, Diagnostic(workload, IMPOSSIBLE, workload.field("overhead"), message, fix))
         elif runtime := classes.get(("", name)):
             required = string_map(mapping(runtime.get("scheduling")).get("nodeSelector"))
             for key, value in workload.pod_info.node_selector.items():
                 if required.get(key, value) != value:
                     message = f"the pod selects {key}={value}, but RuntimeClass {name} requires {key}={required[key]}"
-                    yield rejected_pods(
-                        context, Diagnostic(workload, IMPOSSIBLE, workload.field(f"nodeSelector[{key}]"), message, fix)
-                    )
+                    yield _set_by_class(context, workload, f"nodeSelector[{key}]", message)
             overhead = workload.spec.get("overhead")
             if overhead and _milli_values(overhead) != _milli_values(mapping(runtime.get("overhead")).get("podFixed")):
                 message = f"the overhead of the pod differs from that of RuntimeClass {name}"
-                yield rejected_pods(context, Diagnostic(workload, IMPOSSIBLE, workload.field("overhead"), message, fix))
+                yield _set_by_class(context, workload, "overhead", message)
+
+
+def _set_by_class(context: CheckContext, workload: Workload, path: str, message: str) -> Diagnostic:
+    fix = edit("remove this field, because the RuntimeClass sets it", workload.field(path), REMOVE)
+    return rejected_pods(context, Diagnostic(workload, IMPOSSIBLE, workload.field(path), message, fix))
 
 
 def _milli_values(resources: object) -> dict[str, int]:

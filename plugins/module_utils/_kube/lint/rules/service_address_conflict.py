@@ -8,6 +8,7 @@ Node ports are allocated by number, for all protocols (Kubernetes pkg/registry/c
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import BLOCKED
 from ...api.objects import integer, items, mapping, text
 from ..framework.context import CheckContext
@@ -25,9 +26,9 @@ def check(context: CheckContext) -> Diagnostics:
                 message = (
                     f"the API server rejects the Service: {address} is already allocated to Service {'/'.join(owner)}"
                 )
-                yield Diagnostic(
-                    service, BLOCKED, field, message, "choose another one, or omit the field to get a free one"
-                )
+                fields = ["spec.clusterIP", "spec.clusterIPs"] if "clusterIP" in field else [field]
+                omission = Edit("omit the field to get a free one", dict.fromkeys(fields, REMOVE))
+                yield Diagnostic(service, BLOCKED, field, message, either("choose another one", omission))
 
 
 def _addresses(spec: Object) -> dict[str, str]:

@@ -5,18 +5,20 @@
 
 from __future__ import annotations
 
+from ...api.edits import Edit, either
 from ...api.findings import DEAD
 from ..framework.context import CheckContext
 from ..framework.rule import OBJECT, Diagnostic, Diagnostics, Rule
 from ..support.messages import no_pod_matches
-from ..support.selectors import mismatched_spread_selectors
+from ..support.selectors import mismatched_spread_selectors, selecting_itself
 
 
 def check(context: CheckContext) -> Diagnostics:
     for workload, field, value, selector in mismatched_spread_selectors(context):
         if not context.matches_any_pod(workload.namespace, selector):
             message = no_pod_matches(context, workload.namespace, selector, "the replicas are not spread")
-            yield Diagnostic(workload, DEAD, field, message, "use the pod's labels in labelSelector", value=value)
+            fix = either(Edit("use the pod's labels in labelSelector", selecting_itself(workload, field)))
+            yield Diagnostic(workload, DEAD, field, message, fix, value=value)
 
 
 RULE = Rule("spread-selects-nothing", scope=OBJECT, check=check)

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import chain
 
+from ...api.edits import REMOVE, Edit, either
 from ...api.findings import FRAGILE, IMPOSSIBLE
 from ...api.objects import mapping, text
 from ...api.sysctls import is_namespaced, is_safe, normalize_sysctl
@@ -22,12 +23,16 @@ def check(context: CheckContext) -> Diagnostics:
     for workload in context.workloads_with("securityContext"):
         for path, name in _sysctls(workload.spec):
             field, rejection = workload.field(path), f'SysctlForbidden: forbidden sysctl: "{name}" not allowlisted'
+            removal = {field.removesuffix(".name"): REMOVE}
             if not is_namespaced(name, context.gates, host_users=workload.spec.get("hostUsers") is not False):
                 message = f"every kubelet rejects the pod, because the sysctl applies to the whole node: {rejection}"
-                yield Diagnostic(workload, IMPOSSIBLE, field, message, "remove the sysctl, and set it on the nodes")
+                fix = either(Edit("remove the sysctl, and set it on the nodes", removal))
+                yield Diagnostic(workload, IMPOSSIBLE, field, message, fix)
             elif not is_safe(name, context.gates) and name not in allowed():
                 message = f"a kubelet with the default configuration rejects the pod: {rejection}"
-                fix = "remove the sysctl, or check that the kubelets list it in allowedUnsafeSysctls"
+                fix = either(
+                    Edit("remove the sysctl", removal), "check that the kubelets list it in allowedUnsafeSysctls"
+                )
                 yield Diagnostic(workload, FRAGILE, field, message, fix)
 
 

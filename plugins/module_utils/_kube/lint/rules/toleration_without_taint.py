@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, edit
 from ...api.findings import DEAD
 from ..framework.context import CheckContext
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
@@ -30,7 +31,8 @@ def check(context: CheckContext) -> Diagnostics:
                 field, message = workload.field(f"tolerations[{index}]"), "the toleration matches no taint of any node"
                 if similar := next((taint for taint in taints if taint.key == toleration.key), None):
                     message += f"; a node has {similar.key}{similar.value and '='}{similar.value}:{similar.effect}"
-                yield Diagnostic(workload, DEAD, field, message, "correct or remove the toleration", note=True)
+                fix = edit("correct or remove the toleration", field, REMOVE)
+                yield Diagnostic(workload, DEAD, field, message, fix, note=True)
 
 
 RULE = Rule("toleration-without-taint", scope=RELEASE, check=check)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ...api.edits import REMOVE, edit
 from ...api.findings import DEAD, STYLE
 from ...api.objects import int_or_default, mapping
 from ..framework.context import CheckContext
@@ -18,11 +19,12 @@ def check(context: CheckContext) -> Diagnostics:
             partition = int_or_default(mapping(strategy.get("rollingUpdate")).get("partition"))
             if partition >= workload.replicas:
                 message = f"partition {partition} is not below replicas ({workload.replicas}), so no pod is updated"
-                fix = "lower the partition; 0 updates all pods"
-                yield Diagnostic(workload, DEAD, "spec.updateStrategy.rollingUpdate.partition", message, fix)
+                field = "spec.updateStrategy.rollingUpdate.partition"
+                fix = edit("lower the partition; 0 updates all pods", field, 0)
+                yield Diagnostic(workload, DEAD, field, message, fix)
         elif workload.kind == "Deployment" and workload.owner.spec.get("paused") is True:
             message = "the Deployment is paused, so no pod is updated until you resume it"
-            yield Diagnostic(workload, STYLE, "spec.paused", message, "remove spec.paused")
+            yield Diagnostic(workload, STYLE, "spec.paused", message, edit("remove spec.paused", "spec.paused", REMOVE))
 
 
 RULE = Rule("update-held-back", scope=RELEASE, check=check)

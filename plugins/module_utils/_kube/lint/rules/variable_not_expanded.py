@@ -13,8 +13,9 @@ import re
 from collections.abc import Iterator
 from typing import Optional
 
+from ...api.edits import edit
 from ...api.findings import DEAD
-from ...api.objects import fields_at, mapping, mappings, text
+from ...api.objects import fields_at, items, mapping, mappings, text
 from ...kubelet.containers import variable_references
 from ..framework.context import CheckContext
 from ..framework.objects import Object, Workload, indexed
@@ -22,6 +23,7 @@ from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.messages import did_you_mean, first_and_more, misspelled_name
 
 VARIABLE_NAME = r"[A-Z][A-Z0-9_]+"  # Anything else is more likely a command for a shell.
+DEFINE = "define it in env; the kubelet does not know the variables of the image"
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -49,13 +51,15 @@ def _check_container(context: CheckContext, workload: Workload, path: str, conta
                 continue
             if name in names[position + 1 :]:
                 message = f"$({name}) stays as text, because {name} is defined later in env{unless}"
-                yield Diagnostic(workload, DEAD, field, message, f"move {name} above {names[position]}")
+                env = list(items(container.get("env")))
+                env.insert(position, env.pop(names.index(name, position + 1)))
+                fix = edit(f"move {name} above {names[position]}", f"{path}.env", env)
+                yield Diagnostic(workload, DEAD, field, message, fix)
             elif re.fullmatch(VARIABLE_NAME, name) and not unless:
                 similar = misspelled_name(name, sorted({*names, *imported} - {name}))
                 message = f"$({name}) stays as text, because no earlier entry of env defines it{did_you_mean(similar)}"
-                fix = "define it in env; the kubelet does not know the variables of the image"
                 # A webhook may append a variable, which the arguments see, and a program may expand the text itself.
-                yield Diagnostic(workload, DEAD, field, message, fix, note=not (similar or name in names))
+                yield Diagnostic(workload, DEAD, field, message, DEFINE, note=not (similar or name in names))
 
 
 def _texts(path: str, container: Object) -> Iterator[tuple[str, str, int]]:

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...api.edits import Edit, either
 from ...api.findings import FRAGILE
 from ...api.objects import NAMESPACE_NAME, field_at, items, mappings, string_map, text
 from ...api.selectors import selects
@@ -27,7 +28,7 @@ POD_CREATION = {
     "operations": ("CREATE", "*"),
     "resources": ("pods", "pods/binding", "pods/*", "*", "*/*"),
 }
-FIX = "exclude these pods with namespaceSelector or objectSelector, or set failurePolicy: Ignore"
+FIX = "exclude these pods with namespaceSelector or objectSelector"
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -43,7 +44,8 @@ def check(context: CheckContext) -> Diagnostics:
             if own and own == servers and _matches(webhook.get("namespaceSelector"), labels):
                 message = f"the webhook must admit its own pods ({first_and_more(own)}), so if none runs, none starts"
                 is_unknown = bool(webhook.get("namespaceSelector")) and not context.exists("Namespace", "", namespace)
-                yield Diagnostic(obj, FRAGILE, path, message, FIX, note=is_unknown)
+                fix = either(FIX, Edit("set failurePolicy: Ignore", {f"{path}.failurePolicy": "Ignore"}))
+                yield Diagnostic(obj, FRAGILE, path, message, fix, note=is_unknown)
 
 
 def _guards_pods(webhook: Object) -> bool:

@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from ...api.applied_fields import applied_fields
 from ...api.apply_methods import PATCH, ApplyMethod
+from ...api.edits import edit, either
 from ...api.managers import Manager, managers_of
 from ...api.objects import field_at, int_or_default
 from ..framework.context import CheckContext
 from ..framework.objects import InputObject
+from .rollouts import NO_DAEMON_SURGE
 
 STRATEGIES = {"Deployment": ("spec.strategy", "Recreate"), "StatefulSet": ("spec.updateStrategy", "OnDelete")}
 _HAND_OVER = (
@@ -50,13 +52,16 @@ def keeps_rolling_update(context: CheckContext, obj: InputObject) -> bool:
 
 
 def stop_before_start(context: CheckContext, obj: InputObject) -> str:
-    """Return how to make a Deployment stop its old pods first. Server-side apply can reject a change to Recreate."""
+    """Return how to make a workload stop its old pods first. Server-side apply can reject a change to Recreate."""
     may_exist = context.stored(obj) is None and not context.is_complete(obj.kind)
     if obj.kind == "Deployment" and (
         keeps_rolling_update(context, obj) or (may_exist and context.method_of(obj).server_side)
     ):
-        return "set spec.strategy.rollingUpdate to maxSurge: 0 and maxUnavailable: 100%"
-    return "set spec.strategy.type to Recreate"
+        field, limits = "spec.strategy.rollingUpdate", {"maxSurge": 0, "maxUnavailable": "100%"}
+        return edit(f"set {field} to maxSurge: 0 and maxUnavailable: 100%", field, limits)
+    if obj.kind == "Deployment":
+        return edit("set spec.strategy.type to Recreate", "spec.strategy", {"type": "Recreate"})
+    return either(NO_DAEMON_SURGE)
 
 
 def resets_replicas(context: CheckContext, obj: InputObject) -> bool:

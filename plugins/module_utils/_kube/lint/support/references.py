@@ -17,6 +17,7 @@ from ..framework.objects import InputObject, Object
 
 RBAC, NETWORKING, ADMISSION = "rbac.authorization.k8s.io", "networking.k8s.io", "admissionregistration.k8s.io"
 
+FLOW_CONTROL = "flowcontrol.apiserver.k8s.io"
 _BINDING = (Link("roleRef", "Role", "the binding grants nothing"), Link("subjects[]", "", "no pod gets these rights"))
 _NO_PULL = "private images cannot be pulled"
 _BUILT_IN_LINKS: Mapping[tuple[str, str], tuple[Link, ...]] = {
@@ -35,6 +36,10 @@ _BUILT_IN_LINKS: Mapping[tuple[str, str], tuple[Link, ...]] = {
     (ADMISSION, "ValidatingAdmissionPolicyBinding"): (
         Link("spec.policyName", "ValidatingAdmissionPolicy", "the binding has no effect"),
     ),
+    (FLOW_CONTROL, "FlowSchema"): (
+        Link("spec.priorityLevelConfiguration", "PriorityLevelConfiguration", "the API server ignores the FlowSchema"),
+        Link("spec.rules[].subjects[].serviceAccount", "ServiceAccount", "the rule matches none of its requests"),
+    ),
     (NETWORKING, "Ingress"): (
         Link("spec.ingressClassName", "IngressClass", "most controllers ignore the Ingress"),
         Link("spec.tls[].secretName", "Secret", "clients get the controller's default certificate, or none"),
@@ -51,6 +56,7 @@ _GROUPS = {
     **dict.fromkeys(["Ingress", "IngressClass"], NETWORKING),
     **dict.fromkeys(["ClusterRole", "Role"], RBAC),
     "PriorityClass": "scheduling.k8s.io",
+    "PriorityLevelConfiguration": FLOW_CONTROL,
     "StorageClass": "storage.k8s.io",
     **{kind: group for (group, kind), each in CUSTOM_KINDS.items() if each.saved is not None},
 }
@@ -121,7 +127,7 @@ def _target(obj: InputObject, value: Object, default_kind: str) -> Optional[Targ
     kind, name = text(value.get("kind")) or default_kind, text(value.get("name") or value.get("templateName"))
     kind = f"Cluster{kind}" if value.get("clusterScope") is True else kind
     group = text(value.get("group") or value.get("apiGroup")) or api_group(value)
-    if not name or kind not in _GROUPS or group not in ("", "core", _GROUPS[kind]):
+    if name in ("", "*") or kind not in _GROUPS or group not in ("", "core", _GROUPS[kind]):
         return None
     if is_cluster_scoped(kind):
         return Target(_GROUPS[kind], kind, "", name)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Optional
+from typing import Any, Optional
 
 from ...api.objects import items, mapping, mappings, string_map
 from ...api.selectors import Selector, selector_from_labels, selects
@@ -37,6 +37,11 @@ def mismatched_spread_selectors(context: CheckContext) -> Iterator[tuple[Workloa
             if parsed.selector and not selects(parsed.selector, workload.labels):
                 field = workload.field(f"topologySpreadConstraints[{index}].labelSelector")
                 yield workload, field, constraint["labelSelector"], parsed.selector
+
+
+def selecting_itself(workload: Workload, field: str) -> dict[str, Any]:
+    """Return the change after which the label selector in a field has the labels of the pod template."""
+    return {field: {"matchLabels": string_map(workload.ref.metadata.get("labels"))}}
 
 
 def service_selectors(context: CheckContext) -> Iterator[tuple[InputObject, Selector]]:

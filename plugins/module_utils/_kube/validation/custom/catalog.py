@@ -18,7 +18,7 @@ from ..context import ValidationContext
 from ..field import OMITTED, ErrorList, indexed
 from ..metadata import validate_generic_meta
 from ..objects.any_object import not_served_errors
-from ..options import ValidationOptions
+from ..options import options_for
 from ..schema.check import schema_errors, unknown_fields
 from .custom_resource import pruned_nulls, resource_warnings, validate_resource
 from .decoding import Definition, all_schemas, decode_definition, schema_of
@@ -56,7 +56,7 @@ class Catalog:
     ) -> None:
         self.evaluate = evaluate
         self._stored = stored
-        self._options = ValidationOptions(gates)
+        self._options = options_for(gates)
         self._crds = {
             (group, text(field_at(each, "spec.names.kind"))): each
             for each in objects

@@ -220,3 +220,14 @@ def test_a_declared_directory_cannot_hide_a_manifest(kubectl_gate, declaration, 
 )
 def test_a_hostile_kustomization_causes_no_traceback(attack, files):
     assert "gate: " in attack(files)
+
+
+@pytest.mark.parametrize(
+    ("expected", "elements"),
+    [("more than 1000 Applications", [{"a": "a"}] * 1001), ("more than 100000 characters", [{"a": "a" * 60_000}])],
+    ids=["applications", "characters"],
+)
+def test_s3_14_an_application_set_has_a_budget(attack, expected, elements):
+    spec = {"generators": [{"list": {"elements": elements}}], "template": {"metadata": {"name": "{{a}}{{a}}"}}}
+
+    assert expected in attack({"a.yaml": manifest("argoproj.io/v1alpha1", "ApplicationSet", "a", spec=spec)})

@@ -216,3 +216,52 @@ def test_only_tried_fixes_are_shown_when_the_trials_run_out(monkeypatch):
     monkeypatch.setattr(trials, "MAX_TRIALS", 0)
 
     assert ["remove other pods, or add capacity"] == fixes([app(cpu="6")], workers(1))
+
+
+def test_checking_each_pod_alone_counts_the_nodes_for_all_replicas():
+    assert f"add 3 nodes {LIKE}, but with at least 6 cpu" == fixes([app(3, "6")], workers(1), mode="each")[0]
+
+
+def budget(name="web", available=1):
+    spec = {"minAvailable": available, "selector": {"matchLabels": {"app": name}}}
+    return resource("policy/v1", "PodDisruptionBudget", name, spec=spec)
+
+
+@pytest.mark.parametrize(
+    ("release", "expected"),
+    [
+        ([app(), budget()], "use maxUnavailable: 1, or add a replica"),
+        ([app(), budget(available="51%")], "use maxUnavailable: 1"),
+        ([app(cpu="3"), budget()], "use maxUnavailable: 1"),
+    ],
+    ids=["both work", "the finding stays", "the replica has no room"],
+)
+def test_an_edit_is_shown_only_if_it_works(release, expected):
+    assert [expected] == fixes(release, workers(1))
+
+
+def test_a_harmful_edit_does_not_hide_those_of_other_objects():
+    cpus = {"a": "10m", "b": "3", "c": "10m", "d": "10m"}
+    release = [each for name, cpu in cpus.items() for each in (app(cpu=cpu, name=name), budget(name))]
+
+    found = run_default(definition=release, cluster_objects=workers(1)).findings
+
+    assert ["a", "c", "d"] == [each.object.name for each in found if "add a replica" in each.fix]
+
+
+@pytest.mark.parametrize(("labels", "expected"), [({ZONE: "a"}, f'use "{ZONE}" instead'), ({}, "")])
+def test_a_current_label_is_advised_only_if_the_nodes_have_it(labels, expected):
+    retired = {"failure-domain.beta.kubernetes.io/zone": "a"}
+
+    assert [expected] == fixes([app(pod={"nodeSelector": retired})], [node("n1", **retired, **labels)])
+
+
+def test_an_edit_of_an_immutable_field_is_hidden():
+    database = app(kind="StatefulSet")
+    database["spec"]["volumeClaimTemplates"] = [claim()]
+
+    def fix(*stored):
+        found = run_default(definition=[database], cluster_objects=[node("n1"), *stored]).findings
+        return next(each.fix for each in found if each.rule == "claim-template-without-mount")
+
+    assert ("add it to volumeMounts, or remove the template", "add it to volumeMounts") == (fix(), fix(database))

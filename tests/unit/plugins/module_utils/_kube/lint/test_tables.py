@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api import apply_methods
+from ansible_collections.quorum.kube.plugins.module_utils._kube.api.edits import Edit, with_changes
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import Finding
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import pod_templates
@@ -122,3 +123,25 @@ def test_the_release_rules_are_sorted_by_name() -> None:
 
 def test_a_file_is_named_after_its_rule() -> None:
     assert [rule.check.__module__.rpartition(".")[2].replace("_", "-") for rule in RULES] == list(BY_ID)
+
+
+def edits_of(rule: str, case: dict[str, Any]) -> Iterator[tuple[Finding, Edit]]:
+    for finding in (to_finding(BY_ID[rule], each) for each in BY_ID[rule].check(context_of(case))):
+        yield from ((finding, each) for each in getattr(finding.fix, "alternatives", ()) if isinstance(each, Edit))
+
+
+@pytest.mark.parametrize("rule", sorted(rule for rule in CASES if not rule.startswith(("admission-", "cel-"))))
+def test_each_edit_of_a_rule_resolves_a_finding_of_its_table(rule: str) -> None:
+    """The gate hides an edit that does not work, so one with a wrong field would go unnoticed."""
+    works: dict[str, bool] = {}
+    for case in (each for each in CASES[rule] if "rollouts" not in each):  # A table cannot repeat a simulation.
+        for finding, (text, changes, subject) in edits_of(rule, case):
+            changed, index = list(case["input"]), (subject or finding.object).document - 1
+            changed[index] = with_changes(changed[index], changes)
+            before, after = (
+                [row["object"] for row in findings(rule, each)].count(as_row(finding)["object"])
+                for each in (case, {**case, "input": changed})
+            )
+            works[text] = works.get(text, False) or after < before
+
+    assert [] == [text for text in works if not works[text]]

@@ -26,7 +26,7 @@
         spec.template.spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm
       message: >-
         no known pod matches app in (webs); without one, the anti-affinity has no effect; Deployment web has app=web
-      fix: correct the term's labelSelector or namespaces; to separate replicas, use the pod's labels
+      fix: correct the term's labelSelector or namespaces, or use the pod's labels to separate the replicas
 - case: the pod's labels, with the revision hash, and unknown other revisions
   input:
     - kind: Deployment

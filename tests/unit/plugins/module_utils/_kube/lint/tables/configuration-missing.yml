@@ -26,25 +26,25 @@
       object: Pod shop/web
       field: spec.volumes[0].configMap.name
       message: ConfigMap e is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[1].secret.secretName
       message: Secret f is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[2].projected.sources[0].configMap.name
       message: ConfigMap g is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.volumes[2].projected.sources[1].secret.name
       message: Secret h is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: note
       certainty: blocked
       object: Pod shop/web
@@ -52,25 +52,25 @@
       message: >-
         ConfigMap a is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web and 1
         more
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].envFrom[1].secretRef.name
       message: Secret b is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].env[0].valueFrom.configMapKeyRef.name
       message: ConfigMap c is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: note
       certainty: blocked
       object: Pod shop/web
       field: spec.containers[0].env[1].valueFrom.secretKeyRef.name
       message: Secret d is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
 - case: in the input, in the cluster, optional, published everywhere, issued for a Certificate, and an unknown namespace
   input:
     - {kind: ConfigMap, apiVersion: v1, metadata: {name: a}}
@@ -107,7 +107,7 @@
       field: spec.containers[0].envFrom[0].secretRef.name
       message: >-
         Secret order-app is not in the manifests; without it, Pod web cannot start; no pod requires Secret orders-app
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
     - severity: warning
       certainty: fragile
       object: Pod default/web
@@ -115,7 +115,7 @@
       message: >-
         Secret orders-superuser is not in the manifests, and Cluster orders does not create it without
         spec.enableSuperuserAccess; without it, Pod web cannot start
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
 - case: an ExternalSecret with a target does not create its own name
   input:
     - apiVersion: external-secrets.io/v1
@@ -132,7 +132,7 @@
       object: Pod default/web
       field: spec.containers[0].envFrom[0].secretRef.name
       message: Secret web is not in the manifests, so the cluster, a hook or an operator must supply it for Pod web
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
 - case: CloudNativePG creates no Secret for credentials that it is given
   input:
     - apiVersion: postgresql.cnpg.io/v1
@@ -151,7 +151,7 @@
       message: >-
         Secret db-app is not in the manifests, and Cluster db does not create it with
         spec.bootstrap.initdb.secret.name; without it, Pod web cannot start
-      fix: 'add the object, correct the name, or set optional: true'
+      fix: add the object, or correct the name
 - case: CloudNativePG with access for the superuser
   input:
     - {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {enableSuperuserAccess: true}}

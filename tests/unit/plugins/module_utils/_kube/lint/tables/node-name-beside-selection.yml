@@ -46,7 +46,7 @@
       object: Pod default/api
       field: spec.nodeName
       message: node node-9 does not exist, so the pod stays Pending until it is deleted
-      fix: correct or remove nodeName
+      fix: correct nodeName, or remove it
 - case: nodeName alone, and a selection that the node matches
   input:
     - {kind: Pod, apiVersion: v1, metadata: {name: web}, spec: {containers: [{name: c}], nodeName: node-1}}

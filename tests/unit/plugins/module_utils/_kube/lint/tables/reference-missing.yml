@@ -227,3 +227,20 @@
       field: spec.storage.storageClass
       message: StorageClass fast does not exist; without it, no volume is provisioned
       fix: add the StorageClass, or correct the name
+- case: a FlowSchema misspells its priority level
+  input:
+    - {kind: PriorityLevelConfiguration, apiVersion: flowcontrol.apiserver.k8s.io/v1, metadata: {name: operators}}
+    - kind: FlowSchema
+      apiVersion: flowcontrol.apiserver.k8s.io/v1
+      metadata: {name: a}
+      spec:
+        priorityLevelConfiguration: {name: operator}
+        rules: [{subjects: [{kind: ServiceAccount, serviceAccount: {namespace: a, name: '*'}}]}]
+  expected:
+    - severity: warning
+      certainty: dead
+      object: FlowSchema /a
+      field: spec.priorityLevelConfiguration
+      message: PriorityLevelConfiguration operator is not in the manifests (did you mean "operators"?); without it,
+        the API server ignores the FlowSchema
+      fix: add the PriorityLevelConfiguration, or correct the name
