@@ -109,7 +109,7 @@ class Fault(NamedTuple):
 _OF_A_DEPLOYMENT: tuple[tuple[str, dict[str, Any], str, str], ...] = (
     ("a name with capitals", {"metadata.name": "Web"}, "invalid", "RFC 1123"),
     ("a label with a space", {"metadata.labels": {"a": "b c"}}, "invalid", "a valid label"),
-    ("a label key with two slashes", {"metadata.labels": {"a/b/c": "d"}}, "invalid", "a valid label key"),
+    ("a label key with two slashes", {"metadata.labels": {"a/b/c": "d"}}, "invalid", "DNS subdomain prefix"),
     ("negative replicas", {"spec.replicas": -1}, "invalid", "must be greater than or equal to 0"),
     ("replicas in words", {"spec.replicas": "two"}, "invalid", ""),
     ("no selector", {"spec.selector": DELETED}, "invalid", "Required value"),

@@ -13,17 +13,12 @@ from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.edits import EditingFix
 from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
-from ...module_utils._kube.api.operator_pods import with_operator_pods
 from ...module_utils._kube.lint.engine import run_rules
 from ...module_utils._kube.lint.framework.context import CheckContext
-from ...module_utils._kube.lint.framework.objects import PATCH, catalog_of
 from ...module_utils._kube.results.gate import ABSENT, GATED, GateResult, PolicyTestCounts
 from ...module_utils._kube.results.schedule import ScheduleOptions, affects_scheduling
-from ...module_utils._kube.results.validity import ValidityChecker, ValidityResult
 from ...module_utils._kube.validation.custom.catalog import Catalog
 from ...module_utils._kube.validation.objects.any_object import has_spec_validation
-from ...module_utils._kube.validation.schema.check import SchemaCache
-from ..cel.runtime import evaluate
 from ..policy.evaluation import apply_policy, case_failures
 from ..policy.model import PolicyTest
 from .baseline import without_known
@@ -31,10 +26,10 @@ from .causes import with_causes
 from .findings import LACK_OF_ROOM, MISSING_NODES, lacks_room, unreadable_finding
 from .fragments import with_fragments
 from .helm_output import duplicate_key_findings, with_templates
-from .kinds import is_fully_validated, served_by_extension
 from .kustomize import unbuilt_findings
 from .request import Request, read_request
 from .unknown_values import check_with_unknown_values
+from .validation import Validation, is_fully_validated
 from .workloads import with_workloads
 
 AskServer = Callable[[Request, GateResult], GateResult]
@@ -61,8 +56,10 @@ def run_checks(request: Request, today: date, ask_server: AskServer | None = Non
 
 
 def _check_release(request: Request, today: date, ask_server: AskServer | None) -> GateResult:
+    validation = Validation(request)
+
     def check(changed: Request) -> GateResult:
-        return apply_policy(request.policy, _checks_of_input(changed), today)
+        return apply_policy(request.policy, _checks_of_input(changed, validation), today)
 
     result = check(request)
     if request.cluster and any(map(lacks_room, result.findings)):
@@ -80,12 +77,12 @@ def _check_release(request: Request, today: date, ask_server: AskServer | None) 
     return result._replace(findings=with_templates(result.findings, result.documents, request.manifests.gates))
 
 
-def _checks_of_input(request: Request) -> GateResult:
+def _checks_of_input(request: Request, validation: Validation) -> GateResult:
     """Add what follows from how the manifests were produced, and leave out what is unknown before they are applied."""
     loaded, namespace = request.manifests.documents, request.manifests.namespace
 
     def check(documents: list[Document]) -> GateResult:
-        return _checks_with_autoscalers(request.with_documents(documents))
+        return _checks_with_autoscalers(request.with_documents(documents), validation)
 
     if request.options.state == GATED:
         result = check_with_unknown_values(loaded.documents, check, request.is_substituted)
@@ -95,24 +92,22 @@ def _checks_of_input(request: Request) -> GateResult:
     return result._replace(findings=findings)
 
 
-def _checks_with_autoscalers(request: Request) -> GateResult:
-    result = _builtin_checks(request)
+def _checks_with_autoscalers(request: Request, validation: Validation) -> GateResult:
+    result = _builtin_checks(request, validation)
     if not request.cluster or not any(
         each.rule in LACK_OF_ROOM or each.rule in MISSING_NODES for each in result.findings
     ):
         return result
     from .autoscalers import with_autoscalers
 
-    return with_autoscalers(request, result, _builtin_checks)
+    return with_autoscalers(request, result, lambda changed: _builtin_checks(changed, validation))
 
 
-def _builtin_checks(request: Request) -> GateResult:
+def _builtin_checks(request: Request, validation: Validation) -> GateResult:
+    request = request._replace(manifests=request.manifests._replace(template_paths=validation.paths))
     loaded, gates, paths, namespace = request.manifests
-    paths = with_operator_pods(paths, (each.value for each in loaded.documents), namespace)
-    request = request._replace(manifests=request.manifests._replace(template_paths=paths))
-    schemas = SchemaCache()
-    catalog = catalog_of([*request.crds, *loaded.documents], request.snapshot, gates, evaluate, namespace)
-    objects, usable = _validate(request, schemas, catalog)
+    schemas, catalog = validation.schemas, validation.catalog
+    objects, usable = validation.of(loaded.documents)
     result = with_workloads(
         _describe_input(request, usable, catalog)._replace(objects=objects), request, usable, schemas
     )
@@ -147,25 +142,6 @@ def _builtin_checks(request: Request) -> GateResult:
     return result._replace(findings=list(unbuilt_findings(findings, request.unbuilt)))
 
 
-def _validate(request: Request, schemas: SchemaCache, catalog: Catalog) -> tuple[list[ValidityResult], list[Document]]:
-    """Return the results to report, and the documents without invalid supporting objects, which never take effect."""
-    loaded, gates, paths, namespace = request.manifests
-    checker = ValidityChecker(gates, paths, namespace, schemas, catalog)
-    is_served = served_by_extension((each.value for each in loaded.documents), request.snapshot)
-    results, usable = [], []
-    for document in loaded.documents:
-        if is_fully_validated(document.value, paths):
-            results.append(checker.validate(document))
-        elif PATCH not in document.value:
-            result = checker.validate_other(document, is_served)
-            if result.errors or result.skipped:
-                results.append(result)
-            if result.errors:
-                continue
-        usable.append(document)
-    return results, usable
-
-
 def _describe_input(request: Request, usable: list[Document], catalog: Catalog) -> GateResult:
     loaded, gates, paths, namespace = request.manifests
     others = (each.value for each in usable if not (is_fully_validated(each.value, paths) or catalog.check(each.value)))
@@ -198,7 +174,8 @@ def _run_policy_test(request: Request, case: PolicyTest, today: date) -> Iterato
         report=[],
     )
     try:
-        result = _checks_with_autoscalers(read_request(case_options)._replace(policy=request.policy))
+        case_request = read_request(case_options)._replace(policy=request.policy)
+        result = _checks_with_autoscalers(case_request, Validation(case_request))
         message = "; ".join(case_failures(request.policy, case, result, today))
     except InputError as error:
         message = str(error)
