@@ -28,6 +28,7 @@ from .repository import OUTSIDE_FIX, Repository, read_mapping
 from .variables import substitute
 
 ORIGIN = "config.kubernetes.io/origin"
+MAX_DEPTH = 32
 _PLUGINS = ("generators", "transformers", "validators")
 _LISTS = ("resources", "bases", "components", "crds", "configurations", "patchesStrategicMerge", *_PLUGINS)
 _REMOTE = re.compile(r"[\w+]+://|git::|[\w.-]+@[\w.-]+:|(github\.com|gitlab\.com|bitbucket\.org)[/:]")
@@ -63,14 +64,12 @@ class Inputs:
         self.obstacle: Unavailable | None = None
         self.error: BuildError | None = None
         self.leaves_directory = self.has_plugins = False
-        self._repository, self._online = repository, source.online
+        self._repository, self._online, self._depth = repository, source.online, 0
         self.resources = [source.path] if kustomization_file(source.path) else _generated(source.path, repository)
         try:
             for path in [*self.resources, *map(text, items(source.overrides.get("components")))]:
                 self._add(path, source.path)
-        except RecursionError:
-            self.error = BuildError("its bases are nested too deeply")
-        except (OSError, ValueError) as error:
+        except (OSError, RecursionError, ValueError) as error:
             self.error = BuildError(str(error))
 
     def _add(self, name: str, directory: str) -> None:
@@ -89,7 +88,11 @@ class Inputs:
             if not os.path.isdir(path):
                 self.leaves_directory |= not is_below(os.path.realpath(path), os.path.realpath(directory))
             for file in _candidates(path):
+                if self._depth == MAX_DEPTH:  # Each kustomization of a long chain would read all the others.
+                    raise RecursionError(f"its bases are nested more than {MAX_DEPTH} levels deep")
+                self._depth += 1
                 self._add_layer(file)
+                self._depth -= 1
 
     def _add_layer(self, file: str) -> None:
         directory = (

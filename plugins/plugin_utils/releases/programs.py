@@ -18,6 +18,8 @@ from .model import BuildError
 BUILD_SECONDS = 120
 MAX_MEMORY_MIB = 1024
 MAX_OUTPUT_MIB = 64
+# The stacks of threads count as memory, and Go has to collect its garbage before it reaches the limit.
+_GO_LIMITS = {"GOMAXPROCS": "4", "GOMEMLIMIT": f"{MAX_MEMORY_MIB * 3 // 4}MiB"}
 _MAX_ERROR_BYTES = 64 * 1024
 _OUT_OF_MEMORY = re.compile(r"^(fatal error|runtime)\b.*(out of memory|cannot allocate|pthread_create)", re.MULTILINE)
 # Both programs are written in Go, which sends all requests but those for loopback to these proxies.
@@ -43,7 +45,7 @@ def run_program(command: Sequence[str], online: bool = False) -> bytes:
             process = subprocess.Popen(  # noqa: S603
                 [os.path.abspath(path), *arguments],
                 cwd=None if online else os.sep,
-                env=None if online else _offline_environment(path),
+                env={**(os.environ if online else _offline_environment(path)), **_GO_LIMITS},
                 stdin=subprocess.DEVNULL,
                 stdout=output,
                 stderr=errors,

@@ -95,7 +95,7 @@ def _file_excerpts(findings: Sequence[Finding], inline: Mapping[str, str], with_
         start, end = bounds[index - 1], bounds[index]
         if document is None or document.offset != start:
             document = _Document(lines[start:end], start)
-        yield document.excerpt(line - start, finding.field, with_text)
+        yield document.excerpt(line - start, finding.field, with_text and bool(finding.object.kind))
 
 
 class _Document:
@@ -112,7 +112,7 @@ class _Document:
         span = _field_span(node, field) if node else None
         line = self.offset + (span.line if span else start) + 1
         # Only the secrets of an object are known, not those of unparsable text, a kubeconfig or any other file.
-        if not (node and span and with_text and _child(node, "kind") and _child(node, "metadata")):
+        if not (node and span and with_text and _child(node, "metadata")):
             return Excerpt(line, line, line, [])
         first = max(start, span.line - CONTEXT_LINES)
         limit = min(span.line + MAX_LINES_AFTER, _Span.between(node, node).last_line)

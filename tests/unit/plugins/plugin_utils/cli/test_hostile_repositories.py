@@ -209,17 +209,16 @@ def test_a_declared_directory_cannot_hide_a_manifest(kubectl_gate, declaration, 
     assert [("error", "invalid")] == [each[1:3] for each in found]
 
 
-@pytest.mark.parametrize(
-    "files",
-    [
-        {"a.yaml": argo("a", "b", kustomize={"replicas": [{"count": "9" * 5000}]}), "b/kustomization.yaml": "{}"},
-        {"kustomization.yaml": "resources: [./.0]"}
-        | {f".{index}/kustomization.yaml": f"resources: [../.{index + 1}]" for index in range(600)},
-    ],
-    ids=["number", "depth"],
-)
-def test_a_hostile_kustomization_causes_no_traceback(attack, files):
+def test_a_hostile_number_causes_no_traceback(attack):
+    files = {"a.yaml": argo("a", "b", kustomize={"replicas": [{"count": "9" * 5000}]}), "b/kustomization.yaml": "{}"}
+
     assert "gate: " in attack(files)
+
+
+def test_s3_14_the_depth_of_bases_is_limited(attack):
+    files = {f"{index}/kustomization.yaml": f"resources: [../{index + 1}]" for index in range(33)}
+
+    assert "nested more than 32 levels deep" in attack(files)
 
 
 @pytest.mark.parametrize(
