@@ -86,7 +86,12 @@ def control_plane_node(name: str, *, schedulable: bool) -> dict[str, Any]:
     """Return a Node with the labels and the taint of kubeadm's phase mark-control-plane (1.33 to 1.37)."""
     labels = {CONTROL_PLANE_ROLE: "", "node.kubernetes.io/exclude-from-external-load-balancers": ""}
     taints = [] if schedulable else [{"key": CONTROL_PLANE_ROLE, "effect": "NoSchedule"}]
-    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels}, "spec": {"taints": taints}}
+    return {
+        "apiVersion": "v1",
+        "kind": "Node",
+        "metadata": {"name": name, "labels": labels},
+        "spec": {"taints": taints},
+    }
 
 
 def member_states(cluster: EtcdCluster) -> tuple[MemberState, ...]:

@@ -260,3 +260,9 @@ def test_O4_the_order_of_flags_is_no_change():
 def test_O11_the_sandbox_image_needs_a_tag():
     with pytest.raises(InputError, match="a tag or a digest"):
         cluster(container_runtime_sandbox_image="mirror:5000/pause")
+
+
+def test_s3_02_a_worker_does_not_choose_a_version_of_the_path():
+    hops = check_upgrade(cluster(target="1.35.0", nodes={"n1": node(kubelet="1.34.0")}))[0]
+
+    assert ["1.34.3", "1.35.0"] == [str(hop.version) for hop in hops]
