@@ -55,7 +55,7 @@ def run_program(command: Sequence[str], online: bool = False) -> bytes:
         if _wait(process, name):
             errors.seek(0)
             raise BuildError(_reason(name, errors.read(_MAX_ERROR_BYTES).decode(errors="replace"), process.returncode))
-        if output.tell() > MAX_OUTPUT_MIB << 20:
+        if output.seek(0, os.SEEK_END) > MAX_OUTPUT_MIB << 20:
             raise BuildError(f"{name} writes more than {MAX_OUTPUT_MIB} MiB")
         output.seek(0)
         return output.read()

@@ -95,7 +95,7 @@ def _file_excerpts(findings: Sequence[Finding], inline: Mapping[str, str], with_
         start, end = bounds[index - 1], bounds[index]
         if document is None or document.offset != start:
             document = _Document(lines[start:end], start)
-        yield document.excerpt(line - start, finding.field, with_text and bool(finding.object.kind))
+        yield document.excerpt(line - start, finding, with_text)
 
 
 class _Document:
@@ -105,14 +105,15 @@ class _Document:
         self._lines = lines
         self.offset = offset
 
-    def excerpt(self, start: int, field: str, with_text: bool) -> Excerpt:
-        """Return the excerpt for a field of the object at line `start` of the document, counted from 0."""
+    def excerpt(self, start: int, finding: Finding, with_text: bool) -> Excerpt:
+        """Return the excerpt for a finding of the object at line `start` of the document, counted from 0."""
+        field, subject = finding.field, finding.object
         source = self._head if field.startswith("metadata.") and not with_text else self
         node = (source._object_at(start) or self._object_at(start)) if field or with_text else None
         span = _field_span(node, field) if node else None
         line = self.offset + (span.line if span else start) + 1
         # Only the secrets of an object are known, not those of unparsable text, a kubeconfig or any other file.
-        if not (node and span and with_text and _child(node, "metadata")):
+        if not (node and span and with_text and subject.kind and (subject.name or _child(node, "spec"))):
             return Excerpt(line, line, line, [])
         first = max(start, span.line - CONTEXT_LINES)
         limit = min(span.line + MAX_LINES_AFTER, _Span.between(node, node).last_line)
