@@ -6,7 +6,7 @@ plugin_routing:
       redirect: quorum.kube.host_info
   modules:
     affinity_info: &module
-      action_plugin: quorum.kube.host_module
+      action_plugin: quorum.kube.config_files
     api_security: *module
     api_server_update: *module
     bundle_download: *module
@@ -16,7 +16,6 @@ plugin_routing:
     cluster_identity:
       action_plugin: quorum.kube.host_info
     cluster_restore: *module
-    config_files: *module
     container_images: *module
     container_runtime_info: *module
     container_runtime_test: *module

@@ -45,4 +45,4 @@ def discard_facts() -> None:
             result.pop("ansible_stats", None)
         return result
 
-    ActionBase._execute_module = execute_without_facts  # type: ignore[method-assign,assignment]
+    ActionBase._execute_module = execute_without_facts

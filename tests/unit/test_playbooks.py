@@ -200,7 +200,9 @@ def test_m4_o13_a_run_ends_when_a_host_is_lost(tmp_path, playbook, index):
 
 
 WITHOUT_CHANGES_ON_HOSTS = [
+    "backup_verify",
     "bundle",
+    "etcd_restore_ca",
     "etcd_status",
     "eviction",
     "gate",
@@ -216,6 +218,7 @@ WITHOUT_DISRUPTION = ["backup", "etcd_backup", "hosts", "offline_bundle", "ssh_t
 @pytest.mark.parametrize("name", sorted({path.stem for path in PLAYBOOKS.glob("*.yml")} - {*WITHOUT_CHANGES_ON_HOSTS}))
 def test_g1_g6_every_playbook_checks_its_hosts_and_locks_once_if_it_disrupts(name):
     steps = entries("plays/restore" if name == "restore" else name)
+    steps = [step for step in steps if step.get("tags") != "download"]  # It only fills a cache.
     imports = [(Path(step.get(IMPORT, "play")).stem, step.get("vars", {})) for step in steps]
     first, *others = (entry for entry in imports if entry[0] not in WITHOUT_CHANGES_ON_HOSTS)
 

@@ -36,10 +36,13 @@ def check_sources(host: Host, downloads: Downloads, sources: Mapping[str, Any]) 
     checks.append(partial(_check_packages, host, downloads, sources))
     with ThreadPoolExecutor(len(checks)) as pool:
         found = [problem for problems in pool.map(_problems, checks) for problem in problems]
-    # One problem stands for all that have the same fix and concern the same servers.
-    problems = {(each.place, each.expected, *re.findall(r"://([^/ ]+)", each.found)): each for each in found}.values()
+    problems: dict[tuple[str, ...], Problem] = {}
+    for each in found:
+        # One problem stands for all that have the same fix. A firewall must be opened for each server, though.
+        servers = () if each.place.endswith("_version") else re.findall(r"://([^/ ]+)", each.found)
+        problems.setdefault((each.place, each.expected, *servers), each)
     releases = [{key: entry[key] for key in ("project", "version", "checksum")} for entry in archives]
-    return {"problems": list(map(list, problems)), "archives": releases}
+    return {"problems": list(map(list, problems.values())), "archives": releases}
 
 
 def _check_packages(host: Host, downloads: Downloads, sources: Mapping[str, Any]) -> None:

@@ -50,7 +50,7 @@ def _ignore_hint(findings: Sequence[PreflightFinding]) -> Iterator[str]:
 
 def _wrap(row: Sequence[str], widths: Sequence[int]) -> Iterator[str]:
     cells = [
-        textwrap.wrap(cell, width, break_on_hyphens=False, break_long_words="://" not in cell)
+        textwrap.wrap(cell, width, break_on_hyphens=False, break_long_words="/" not in cell)
         for cell, width in zip(row, widths)
     ]
     for line in zip_longest(*cells, fillvalue=""):

@@ -43,6 +43,8 @@ _REMOVED_KUBEADM_GATES = {
 }
 _REMOVED_BY_KUBEADM = ("/var/lib/kubelet/kubeadm-flags.env", "pod-infra-container-image")
 _FLAG = re.compile(r"""(?<![\w-])--([\w-]+)(?:[= ]\\?["']?(?!-)([^\s"'\\]*))?""")
+# The flags have their own check. kubeadm derives the threshold from the timeout of the run that wrote the manifest.
+_NOT_COMPARED = (".command", ".startupProbe.failureThreshold")
 _KUBEADM_CONFIG = "ConfigMap kubeadm-config"
 
 
@@ -92,13 +94,13 @@ def stray_manifests(context: UpgradeContext) -> Findings:
 
 
 def _edited_fields(current: Any, generated: Any, path: str) -> Iterator[str]:
-    """Yield the paths at which `current` has a value that `generated` lacks. The flags have their own check."""
+    """Yield the paths at which `current` has a value that `generated` lacks."""
     if isinstance(current, list) and isinstance(generated, list):
         current, generated = _by_name(current), _by_name(generated)
     if isinstance(current, dict) and isinstance(generated, dict):
         for key, value in current.items():
-            if key != "command":
-                yield from _edited_fields(value, generated.get(key), f"{path}.{key}".lstrip("."))
+            if not (field := f"{path}.{key}".lstrip(".")).endswith(_NOT_COMPARED):
+                yield from _edited_fields(value, generated.get(key), field)
     elif current != generated and current not in (None, {}, []):
         yield path
 

@@ -3,6 +3,8 @@
 - name: Save and verify a snapshot
   ansible.builtin.command:
     argv: [/usr/bin/python3, "{{ __etcd_backup_script }}", save, --drill]
+  environment:
+    QUORUM_KUBE_TIMEOUT_FACTOR: "{{ kube_timeout_factor | default(1) }}"
   register: __etcd_snapshot
   changed_when: true
   run_once: true

@@ -13,7 +13,7 @@
   register: __kubeadm_applied
   # The API server needs a moment before it serves a new CRD.
   until: __kubeadm_applied is success
-  retries: 5
+  retries: "{{ (5 * kube_timeout_factor | default(1) | float) | int }}"
   delay: 2
   loop: "{{ kubeadm_network_manifests }}"
   # The arguments, the result and the diff contain the data of Secrets.

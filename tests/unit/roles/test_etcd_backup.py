@@ -155,7 +155,7 @@ def test_a_snapshot_comes_from_a_healthy_member(statuses, expected):
 def test_etcd_variables_are_removed_from_the_environment_e23():
     tools = backup.Tools({}, {"ETCDCTL_ENDPOINTS": "http://elsewhere", "ETCD_NAME": "elsewhere", "LANG": "C"})
 
-    assert {"LANG": "C"} == tools.env
+    assert {"LANG": "C", "NO_PROXY": "*"} == tools.env
 
 
 def test_a_missing_binary_is_reported_e14(tmp_path):

@@ -110,7 +110,10 @@ def test_s3_14_a_cel_rule_has_a_budget_and_the_next_one_is_evaluated(kubectl_gat
 
     found = messages(kubectl_gate, custom_resource({"type": "string", "x-kubernetes-validations": rules}, "a"))
 
-    assert (True, False) == ('(it needs more than 512 MiB or 5 seconds): "first"' in found, "second" in found.split('"'))
+    assert (True, False) == (
+        '(it needs more than 512 MiB or 5 seconds): "first"' in found,
+        "second" in found.split('"'),
+    )
 
 
 @pytest.mark.parametrize(
