@@ -33,13 +33,14 @@
 
     - name: Download the snapshot and its metadata
       ansible.builtin.fetch:
-        src: "{{ __etcd_stem }}{{ item }}"
-        # The member chooses only the time and the revision in the name.
-        dest: "{{ etcd_backup_copy_dir }}/etcd-{{ etcd_cluster_name }}-{{ __etcd_time_and_revision }}{{ item }}"
+        src: "{{ etcd_backup_dir }}/{{ __etcd_stem }}{{ item }}"
+        dest: "{{ etcd_backup_copy_dir }}/{{ __etcd_stem }}{{ item }}"
         flat: true
       vars:
-        __etcd_stem: "{{ (__etcd_snapshot.stdout | from_json).path | splitext | first }}"
-        __etcd_time_and_revision: "{{ __etcd_stem | regex_findall('[0-9]{8}T[0-9]{6}Z-r[0-9]+') | last }}"
+        # The member chooses only the time and the revision. Both paths become part of a command for sftp.
+        __etcd_stem: "etcd-{{ etcd_cluster_name }}-{{ __etcd_time_and_revision }}"
+        __etcd_time_and_revision: >-
+          {{ (__etcd_snapshot.stdout | from_json).path | regex_findall('[0-9]{8}T[0-9]{6}Z-r[0-9]{1,19}') | last }}
       loop: [.db, .db.json]
 
     - name: Delete old snapshots on the controller
