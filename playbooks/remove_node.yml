@@ -108,7 +108,6 @@
   vars:
     __nested: true
     __reset_hosts: "{{ '!all' if ansible_check_mode else groups.get('__reset', '!all') }}"
-    etcd_remove: "{{ __plan.hosts }}"
 
 - name: Delete the nodes
   hosts: *coordinator

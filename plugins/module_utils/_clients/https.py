@@ -16,6 +16,9 @@ from typing import Any, NamedTuple, Optional
 from .._net.urls import bracketed
 from .timeouts import scaled
 
+MAX_UNVERIFIED_BYTES = 1 << 20
+"""Whoever holds the VIP can respond to a probe, and must not fill the memory of a node."""
+
 
 def tls_context(
     ca_cert: Optional[str] = None,
@@ -64,7 +67,8 @@ class HttpClient(NamedTuple):
                 HTTPResponse(connection) as response,
             ):
                 response.begin()
-                return response.status, response.read()
+                limit = MAX_UNVERIFIED_BYTES if self.context.verify_mode == ssl.CERT_NONE else None
+                return response.status, response.read(limit)
         except HTTPException as error:
             raise ConnectionError(str(error)) from error
 

@@ -143,7 +143,7 @@ def _setting_problems(backup: Backup, topology: Topology, etcd_version: str) -> 
 def _host_problems(
     backup: Backup, topology: Topology, states: Mapping[str, RestoreState], required: Sequence[str]
 ) -> Iterator[Problem]:
-    resumes = any(state.staged == backup.name for state in states.values())
+    resumes = any(state.staged == backup.name for name, state in states.items() if name in required)
     moves = any(topology[key] != backup.settings[key] for key in ENDPOINT_SETTINGS)
     for name, state in states.items():
         if state.blank:

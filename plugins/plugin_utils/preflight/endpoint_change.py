@@ -37,8 +37,9 @@ def plan_change(context: PreflightContext) -> EndpointChange | None:
     """Return the plan, or None if the collection has created no cluster yet or its endpoint stays."""
     topology = context.topology
     states = {host.name: info["endpoint"] for host, info in context.inspected_hosts() if info.get("endpoint")}
-    cas = {state["ca_cert_hash"] for state in states.values() if state["managed"]} - {""}
-    nodes = [name for name in topology.kubeadm_nodes if name in states and states[name]["ca_cert_hash"] in cas]
+    node_states = {name: states[name] for name in topology.kubeadm_nodes if name in states}
+    cas = {state["ca_cert_hash"] for state in node_states.values() if state["managed"]} - {""}
+    nodes = [name for name, state in node_states.items() if state["ca_cert_hash"] in cas]
     routers = [name for name, state in states.items() if topology.vip in state["vrids"]]
     leaving = [name for name in routers if name not in topology.load_balancers]
     reasons = list(dict.fromkeys(reason for name in nodes for reason in states[name]["differences"]))
@@ -49,7 +50,7 @@ def plan_change(context: PreflightContext) -> EndpointChange | None:
     control_plane = [name for name in nodes if name in topology.control_plane]
     servers = (server for name in control_plane for server in states[name]["servers"])
     ports = {topology.port, *(urlsplit(server).port or 443 for server in servers)}
-    # These get into the firewall rules of other hosts.
+    # Any host can add one, so each load balancer uses only those of its own configuration.
     vips = {str(vip) for state in states.values() for text in state["vrids"] if (vip := parse_address(text))}
     addresses = topology.primary_addresses()
     peers = [*topology.load_balancers, *leaving] if topology.uses_keepalived else []

@@ -90,6 +90,20 @@ def test_f1_the_instances_of_keepalived_can_be_read_back():
     assert [("fd77::100", 7, ["fd77::2", "fd77::3"])] == [instance[:3] for instance in configured_instances(config)]
 
 
+def test_s3_01_keepalived_deletes_a_previous_address_only_if_it_has_had_it():
+    text = rendered(
+        "keepalived",
+        "quorum-kube.conf.j2",
+        keepalived_hosts=HOSTS,
+        keepalived_interface="eth1",
+        keepalived_virtual_address="172.19.170.101",
+        keepalived_previous_addresses=["172.19.170.100", HOSTS[0]["address"]],
+        paths={"/etc/keepalived/keepalived.conf": keepalived()},
+    )
+
+    assert ["172.19.170.101/32", "172.19.170.100/32"] == [line.split()[3] for line in lines(text, "ExecStopPost")]
+
+
 @pytest.mark.parametrize(
     ("addresses", "expected"),
     [

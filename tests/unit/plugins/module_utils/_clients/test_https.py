@@ -68,6 +68,13 @@ def test_a_broken_response_raises_oserror(serve, response):
         serve(response).request("/", 5)
 
 
+def test_s3_02_only_a_verified_server_can_send_more_than_a_mebibyte(serve, key_pair):
+    response = OK + b"\r\n" + bytes(2 << 20)
+
+    assert 2 << 20 == len(serve(response).request("/", 60)[1])
+    assert 1 << 20 == len(serve(response)._replace(context=tls_context(None, *key_pair)).request("/", 60)[1])
+
+
 def test_the_timeout_of_a_request_applies_to_each_read(serve):
     assert (200, b"") == serve(*SLOW).request("/", 5)
 

@@ -37,6 +37,7 @@ def control_plane(**state):
 def context(settings, load_balancer="m1", **infos):
     shared = {"kube_ha_name": "api", "kube_ha_address": VIP, **settings}
     hostvars = {"m1": {"ansible_host": "10.0.0.1", **shared}, "n1": {"ansible_host": "10.0.0.2", **shared}}
+    hostvars["lb"] = {"ansible_host": "10.0.0.3", **shared}
     groups = {"kube_control_plane": ["m1"], "kube_node": ["n1"], "kube_load_balancer": [load_balancer]}
     infos = {name: info for name, info in {"m1": control_plane(), "n1": worker(), **infos}.items() if info}
     return PreflightContext(parse_topology(read_inventory(hostvars, groups))[0], infos)
@@ -54,6 +55,10 @@ NO_CHANGE = {
 @pytest.mark.parametrize("given", NO_CHANGE.values(), ids=NO_CHANGE)
 def test_f1_there_is_no_plan_for(given):
     assert plan_change(given) is None
+
+
+def test_s3_02_a_load_balancer_cannot_claim_that_the_cluster_is_managed():
+    assert plan_change(context({}, "lb", m1=control_plane(managed=False), n1=None, lb=worker())) is None
 
 
 PLANS = {
