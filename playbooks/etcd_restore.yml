@@ -33,6 +33,17 @@
           (expected all members in the run: one that is not restored can never join)
         quiet: true
 
+    - name: Fail if no API server can test the encryption keys
+      ansible.builtin.assert:
+        that: __topology.control_plane | intersect(__in_run) | length > 0 or __may_lose_secrets
+        fail_msg: >-
+          --limit excludes the control plane (expected a node that tests the encryption keys of the snapshot;
+          etcd_restore_unreadable_secrets: true skips the test)
+        quiet: true
+      vars:
+        __in_run: "{{ query('ansible.builtin.inventory_hostnames', ansible_limit | default('all')) }}"
+        __may_lose_secrets: "{{ etcd_restore_unreadable_secrets | default(false) | bool }}"
+
   tasks:
     - name: Check and stage the restore
       ansible.builtin.include_role:

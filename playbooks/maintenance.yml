@@ -117,6 +117,11 @@
             # A system container keeps the boot ID of its machine, but its first process gets a new start time.
             boot_time_command: cut -d " " -f 22 /proc/sys/kernel/random/boot_id /proc/1/stat
 
+        # The boot has deleted this host's copy, which can be the only one.
+        - name: Renew the lock
+          ansible.builtin.import_tasks: steps/lock.yml
+          when: inventory_hostname in __topology.control_plane
+
     - name: Wait for the services of the host
       quorum.kube.node_services: *started
 

@@ -4,6 +4,7 @@
 - name: Lock the cluster on each control plane node
   quorum.kube.cluster_lock:
     holder: "{{ __run.holder }}"
+    seconds: "{{ __run.lease_seconds }}"
     force: "{{ __break_lock | default(false) }}"
   loop: "{{ [] if ansible_check_mode else groups | quorum.kube.cluster_hosts(['kube_control_plane']) | sort }}"
   loop_control:

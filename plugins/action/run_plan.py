@@ -17,7 +17,7 @@ from ..plugin_utils.inventory.hostvars import cluster_hosts
 from ..plugin_utils.inventory.variables import parse_variable
 from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight import downgrade_ignored
-from ..plugin_utils.runs.holder import this_run
+from ..plugin_utils.runs.holder import lease_seconds, this_run
 from ..plugin_utils.runs.identity import as_line, cluster_ca, foreign_hosts, parse_identity, pending_rollbacks
 from ..plugin_utils.runs.reset import Reset, selected_parts
 
@@ -44,6 +44,9 @@ class ActionModule(ActionBase):
         groups, hosts = variables["groups"], plain(variables["ansible_play_hosts_all"])
         control_plane = cluster_hosts(groups, ["kube_control_plane"])
         settings, errors = _settings(variables["hostvars"], [*control_plane, *hosts][0])
+        # These ignore run_once and any_errors_fatal, so the other hosts would go on without the lock.
+        if constants.DEFAULT_STRATEGY.endswith(("free", "host_pinned")):
+            errors.append(str(Problem("strategy", constants.DEFAULT_STRATEGY, "linear; set ANSIBLE_STRATEGY=linear")))
         if errors:
             return {**result, "failed": True, "msg": "\n".join(errors)}
         name, results = settings["kube_cluster_name"], _results(variables["hostvars"], hosts, options["excluded"])
@@ -71,6 +74,7 @@ class ActionModule(ActionBase):
             **result,
             "changed": False,
             "holder": this_run(playbook),
+            "lease_seconds": lease_seconds(variables["hostvars"][host] for host in {*control_plane, *hosts}),
             "break_lock": settings["kube_break_lock"],
             "checked": checked,
             "records": {

@@ -11,6 +11,7 @@ module: run_plan
 short_description: "Internal: check that a playbook may change the hosts of this run"
 description:
   - Fails if a host belongs to another cluster, or if an interrupted upgrade has to be repeated first.
+  - Fails if Ansible's strategy lets hosts run ahead of each other.
   - For the playbook reset, also shows the hosts, and checks the confirmation and the quorum of etcd.
   - Each host must have registered the result of M(quorum.kube.cluster_identity) as C(__identity).
 options:
@@ -37,6 +38,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 holder: {type: dict, returned: success, description: "This run, for M(quorum.kube.cluster_lock)."}
+lease_seconds: {type: int, returned: success, description: How long the lock must last without a renewal.}
 break_lock: {type: bool, returned: success, description: Value of C(kube_break_lock).}
 checked: {type: list, elements: str, returned: success, description: The hosts that have responded.}
 records: {type: dict, returned: success, description: The new record of each host whose record is missing or outdated.}

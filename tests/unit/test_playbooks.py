@@ -86,6 +86,58 @@ def test_reset_removes_the_etcd_record_of_this_cluster():
     assert "guide" == templated(role["vars"]["etcd_cluster_name"], {**play_vars, "kube_cluster_name": "guide"})
 
 
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [
+        pytest.param({"inventory_hostname": "m1"}, [], id="a member"),
+        pytest.param({"inventory_hostname": "lb"}, ["lb"], id="a load balancer that claims to be one"),
+        pytest.param({"inventory_hostname": "m1", "__reset_hosts": ["m1"]}, ["m1"], id="remove_node"),
+    ],
+)
+def test_s3_02_only_the_reset_of_a_member_deletes_the_etcd_record(variables, expected):
+    values = next(task["vars"] for task in plays("reset")[0]["tasks"] if "etcd_source" in task.get("vars", {}))
+    site = {"groups": {"kube_control_plane": ["m1"]}, "__members": trust_as_template(values["__members"])}
+
+    assert expected == templated(values["etcd_remove"], {**site, **variables})
+
+
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [
+        ({}, True),
+        ({"ansible_limit": "etcd,m2"}, True),
+        ({"ansible_limit": "etcd"}, False),
+        ({"ansible_limit": "etcd", "etcd_restore_unreadable_secrets": "true"}, True),
+    ],
+)
+def test_s3_09_a_limit_does_not_skip_the_test_of_the_encryption_keys(variables, expected):
+    task = plays("etcd_restore")[0]["pre_tasks"][-1]
+    site = {"groups": {"all": ["e1", "m1", "m2"], "etcd": ["e1"]}, "__topology": {"control_plane": ["m1", "m2"]}}
+    site.update({name: trust_as_template(text) for name, text in task["vars"].items()})
+
+    assert expected is templated(f"{{{{ {task['ansible.builtin.assert']['that']} }}}}", {**site, **variables})
+
+
+def test_s3_10_maintenance_takes_the_lock_again_after_a_reboot():
+    block = next(task["block"] for play in plays("maintenance") for task in play.get("tasks", ()) if "block" in task)
+
+    assert "ansible.builtin.reboot" in block[-2]
+    assert "steps/lock.yml" == block[-1]["ansible.builtin.import_tasks"]
+
+
+def test_s3_10_a_strategy_that_ignores_run_once_stops_every_host(tmp_path):
+    (tmp_path / "ansible_collections/quorum").mkdir(parents=True)
+    (tmp_path / "ansible_collections/quorum/kube").symlink_to(PLAYBOOKS.parent)
+    (tmp_path / "hosts").write_text("[kube_control_plane]\nm[1:2] ansible_host=127.0.0.1 ansible_port=1\n")
+    env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+    env.update(ANSIBLE_COLLECTIONS_PATH=str(tmp_path), ANSIBLE_STRATEGY="free")
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts", "quorum.kube.hosts"]
+
+    output = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
+
+    assert ["m1", "m2"] == sorted(re.findall(r"fatal: \[(\w+)\].*strategy: free", output)), output
+
+
 @pytest.mark.parametrize("setting", ["cluster_name", "source"])
 def test_reset_has_the_defaults_of_the_topology(setting):
     assert VARIABLES[f"kube_{setting}"].default == templated(plays("reset")[0]["vars"][f"__{setting}"], {})

@@ -36,7 +36,7 @@ def read_lease(host: Host) -> Optional[Lease]:
     return lease if lease.seconds_left > 0 else None
 
 
-def take(host: Host, holder: Holder, replaces: Optional[Holder]) -> Optional[Lease]:
+def take(host: Host, holder: Holder, replaces: Optional[Holder], seconds: int) -> Optional[Lease]:
     """Take or renew the lock, also from the run `replaces`. Return the lease of any other run instead."""
 
     def other() -> Optional[Lease]:
@@ -47,7 +47,7 @@ def take(host: Host, holder: Holder, replaces: Optional[Holder]) -> Optional[Lea
         return lease
     with host_lock(host):  # The certificate timer, or the last step of a killed run, ends first.
         if not (lease := other()):
-            host.write(LEASE, json.dumps({"holder": holder, "expires": host.clock.monotonic() + LEASE_SECONDS}), 0o600)
+            host.write(LEASE, json.dumps({"holder": holder, "expires": host.clock.monotonic() + seconds}), 0o600)
         return lease
 
 

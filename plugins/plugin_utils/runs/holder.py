@@ -12,9 +12,16 @@ import os
 import socket
 import time
 import uuid
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
+
+from ...module_utils._host.cluster_lock import LEASE_SECONDS
+from ..inventory.variables import parse_variable
+from ..plain import plain
+
+_DRAIN_TIMEOUTS = ("kube_drain_timeout_seconds", "kube_upgrade_drain_timeout_seconds")
+_TIMEOUTS_PER_TURN = 6  # A drain and its recovery can wait three times. The rest is for the work in between.
 
 
 def this_run(playbook: str) -> dict[str, Any]:
@@ -28,6 +35,18 @@ def this_run(playbook: str) -> dict[str, Any]:
         "pid": pid,
         "process": _process(pid),
     }
+
+
+def lease_seconds(hosts: Iterable[Mapping[str, Any]]) -> int:
+    """Return a time that outlasts the turn of each host with these variables. Other checks report invalid values."""
+
+    def seconds(variables: Mapping[str, Any]) -> float:
+        names = ("kube_timeout_factor", *_DRAIN_TIMEOUTS)
+        values = {name: plain(variables[name]) for name in names if name in variables}
+        factor, *timeouts = (parse_variable("", values, name, []) or 1 for name in names)
+        return float(factor * max(LEASE_SECONDS, _TIMEOUTS_PER_TURN * max(timeouts)))
+
+    return round(max(map(seconds, hosts)))
 
 
 def has_ended(other: Mapping[str, Any], current: Mapping[str, Any]) -> bool:

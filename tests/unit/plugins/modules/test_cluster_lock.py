@@ -38,6 +38,13 @@ def test_s3_10_the_lock_expires_unless_it_is_renewed(host):
     assert lease(host, SECOND) is None
 
 
+def test_s3_10_a_slow_run_keeps_the_lock_longer(host):
+    lease(host, FIRST, seconds=3 * LEASE_SECONDS)
+    host.clock.sleep(2 * LEASE_SECONDS)
+
+    assert {"holder": FIRST, "seconds_left": LEASE_SECONDS} == lease(host, SECOND)
+
+
 def test_s3_10_a_run_takes_the_lock_only_from_the_run_that_it_names(host):
     lease(host, FIRST)
 
