@@ -125,17 +125,20 @@ def test_s3_10_maintenance_takes_the_lock_again_after_a_reboot():
     assert "steps/lock.yml" == block[-1]["ansible.builtin.import_tasks"]
 
 
-def test_s3_10_a_strategy_that_ignores_run_once_stops_every_host(tmp_path):
+@pytest.mark.parametrize(("strategy", "expected"), [("linear", '"lease_seconds": 7200'), ("free", "strategy: free (")])
+def test_s3_10_a_run_gets_its_lease_unless_its_strategy_ignores_run_once(tmp_path, strategy, expected):
     (tmp_path / "ansible_collections/quorum").mkdir(parents=True)
     (tmp_path / "ansible_collections/quorum/kube").symlink_to(PLAYBOOKS.parent)
-    (tmp_path / "hosts").write_text("[kube_control_plane]\nm[1:2] ansible_host=127.0.0.1 ansible_port=1\n")
+    (tmp_path / "hosts").write_text("[kube_control_plane]\nm1\n[kube_node]\nn1 kube_timeout_factor=2\n")
+    task = {"quorum.kube.run_plan": {"playbook": "site"}, "run_once": True}
+    (tmp_path / "site.yml").write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": [task]}]))
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
-    env.update(ANSIBLE_COLLECTIONS_PATH=str(tmp_path), ANSIBLE_STRATEGY="free")
-    argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts", "quorum.kube.hosts"]
+    env.update(ANSIBLE_COLLECTIONS_PATH=str(tmp_path), ANSIBLE_STRATEGY=strategy)
+    argv = [sys.executable, "-m", "ansible.cli.playbook", "--inventory=hosts", "-v", "site.yml"]
 
     output = subprocess.run(argv, env=env, cwd=tmp_path, input="", capture_output=True, text=True, check=False).stdout
 
-    assert ["m1", "m2"] == sorted(re.findall(r"fatal: \[(\w+)\].*strategy: free", output)), output
+    assert expected in output
 
 
 @pytest.mark.parametrize("setting", ["cluster_name", "source"])
