@@ -281,7 +281,7 @@ releases:
   elements: dict
   sample: [{name: overlays/prod, status: accepted, objects: 4, not_checked: ""}]
 skipped_files:
-  description: The files in the directories of O(src) that are no manifests, or that their kustomization does not list.
+  description: The files in the directories of O(src) that are no manifests, or that no release uses.
   returned: if the options are valid
   type: list
   elements: str

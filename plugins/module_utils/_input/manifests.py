@@ -82,8 +82,18 @@ def _documents(
     files: list[str], definition: Any, unreadable: list[dict[str, Any]], processes: int = 1
 ) -> Iterator[Document]:
     sources = [*_read_all(files, processes), (source_name(definition), _parse_definition(definition, processes))]
+    spare = yaml_text.SPARE_BYTES
+
+    def limited(document: ParsedDocument) -> ParsedDocument:
+        """All documents share what aliases may add, or many small ones would multiply it."""
+        nonlocal spare
+        if document.spare_bytes > spare:
+            return ParsedDocument(document.number, document.line, message=yaml_text.TOO_MANY_ALIASES)
+        spare -= document.spare_bytes
+        return document
+
     for file, documents in sources:
-        for each in chain.from_iterable(map(_objects, documents)):
+        for each in chain.from_iterable(map(_objects, map(limited, documents))):
             if each.message:
                 unreadable.append({"file": file, "document": each.number, "line": each.line, "message": each.message})
             else:

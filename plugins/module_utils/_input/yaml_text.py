@@ -32,8 +32,9 @@ except ImportError:
 
 MAX_DEPTH = 200
 # With its aliases expanded, a document may have ten times its own size, and 4 MB more. A node counts as ten bytes.
-_MAX_GROWTH, _SPARE_BYTES, _NODE_BYTES = 10, 4_000_000, 10
+_MAX_GROWTH, SPARE_BYTES, _NODE_BYTES = 10, 4_000_000, 10
 
+TOO_MANY_ALIASES = "document contains excessive aliasing"
 TOO_DEEP = f"nested deeper than {MAX_DEPTH} levels"
 _LIBYAML_SAFE_DEPTH = 2_000
 _DEEP_INDENT = re.compile(rb"\n[ \t?:-]{%d}" % (_LIBYAML_SAFE_DEPTH // 4))
@@ -55,6 +56,8 @@ class ParsedDocument(NamedTuple):
     duplicate_keys: tuple[str, ...] = ()
     template: str = ""
     """The template that Helm has rendered it from."""
+    spare_bytes: int = 0
+    """How much of `SPARE_BYTES` its aliases use."""
 
 
 def parse_yaml(text: bytes, line_offset: int = 0, allows_duplicates: bool = False) -> Iterator[ParsedDocument]:
@@ -149,7 +152,12 @@ def _document(node: Any, number: int, builder: _Builder) -> ParsedDocument:
     except RecursionError:
         return ParsedDocument(number, line, message="nested too deeply")
     return ParsedDocument(
-        number, line, value, item_lines=_item_lines(node, value, builder), duplicate_keys=tuple(builder.duplicates)
+        number,
+        line,
+        value,
+        item_lines=_item_lines(node, value, builder),
+        duplicate_keys=tuple(builder.duplicates),
+        spare_bytes=builder.spare_bytes,
     )
 
 
@@ -176,6 +184,7 @@ class _Builder:
     def __init__(self, line_offset: int, allows_duplicates: bool) -> None:
         self.line_offset = line_offset
         self.duplicates: dict[str, None] = {}
+        self.spare_bytes = 0
         self._allows_duplicates = allows_duplicates
 
     def line(self, node: Any) -> int:
@@ -236,7 +245,7 @@ class _AliasBuilder(_Builder):
         self._size = self._limit = self._deepest = 0
 
     def value(self, node: Any, depth: int) -> Any:
-        self._limit = self._limit or _SPARE_BYTES + _MAX_GROWTH * (node.end_mark.index - node.start_mark.index)
+        self._limit = self._limit or _MAX_GROWTH * (node.end_mark.index - node.start_mark.index)
         size_before, deepest_before = self._size, self._deepest
         if id(node) not in self._built:
             if id(node) in self._open:
@@ -249,8 +258,9 @@ class _AliasBuilder(_Builder):
             self._built[id(node)] = value, self._size - size_before, self._deepest - depth
         value, size, height = self._built[id(node)]
         self._size, self._deepest = size_before + size, max(deepest_before, depth + height)
-        if self._size > self._limit:
-            raise _UnreadableError("document contains excessive aliasing", node)
+        self.spare_bytes = max(0, self._size - self._limit)
+        if self.spare_bytes > SPARE_BYTES:
+            raise _UnreadableError(TOO_MANY_ALIASES, node)
         if self._deepest > MAX_DEPTH + 1:
             raise _UnreadableError(TOO_DEEP, node)
         return value

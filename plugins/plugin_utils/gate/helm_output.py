@@ -27,11 +27,11 @@ def document_key(source: Document | Subject) -> tuple[str, int, str, str]:
     return subject.file, subject.document, subject.kind, subject.name
 
 
-def without_tests(documents: Sequence[Document]) -> list[Document]:
-    """Drop the hooks that only `helm test` creates."""
-    return [
-        each for each in documents if not (each.helm and (events := hook_events(each.value)) and events <= _TEST_EVENTS)
-    ]
+def without_tests(documents: Sequence[Document], applied: Iterable[Document]) -> list[Document]:
+    """Drop the hooks that only `helm test` creates, except those that are `applied` without Helm."""
+    tests = {id(each) for each in documents if each.helm and set() < hook_events(each.value) <= _TEST_EVENTS}
+    tests.difference_update(map(id, applied))
+    return [each for each in documents if id(each) not in tests]
 
 
 def rendered_namespace(documents: Sequence[Document]) -> str:

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...module_utils._input.manifest_options import ManifestInput, parse_bytes
 from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster, read_crds
+from ...module_utils._kube.api.apply_methods import CLIENT_SIDE, SERVER_SIDE
 from ...module_utils._kube.api.documents import DEFINITION, Document, Documents
 from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.findings import Finding
@@ -126,7 +127,9 @@ def as_one_release(request: Request) -> Request:
     options, manifests, cluster = request.options, request.manifests, request.cluster
     documents = manifests.documents.documents
     if options.state == GATED:
-        documents = without_tests(documents)
+        # A comment does not make the files of a plain directory a chart, and kubectl applies all their objects.
+        is_plain = not request.is_built and options.apply_method in (None, CLIENT_SIDE, SERVER_SIDE)
+        documents = without_tests(documents, request.selection.found(documents) if is_plain else ())
         if options.infers_namespace and (namespace := rendered_namespace(documents)):
             manifests = manifests._replace(namespace=namespace)
     if options.create_namespace and documents and (cluster or options.state == PRESENT):

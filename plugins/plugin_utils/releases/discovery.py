@@ -17,6 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 from pathlib import Path
 
+from ...module_utils._input.manifests import load
 from ...module_utils._input.processes import usable_cores
 from ...module_utils._kube.api.apply_methods import HELM
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
@@ -32,6 +33,7 @@ from .files import (
     TEMPLATE_MARK,
     has_alternatives,
     is_below,
+    is_manifest,
     kind_of,
     parents,
 )
@@ -88,7 +90,8 @@ class Discovery:
             for each in self._builds
             if each.release.is_declared or each.release.source.path not in self._claimed or each.release.source == named
         ]
-        self._repository.selection.skipped += map(self._repository.shown, self._unlisted_files())
+        skipped = [*self._unlisted_files(), *self._unrendered_files(builds)]
+        self._repository.selection.skipped += map(self._repository.shown, skipped)
         return sorted(
             _with_distinct_names([*builds, *self._plain_builds(bool(builds))]), key=lambda each: each.release.name
         )
@@ -237,6 +240,15 @@ class Discovery:
             if not is_used and not self._inputs.keys().isdisjoint(directories):
                 yield file
 
+    def _unrendered_files(self, builds: Sequence[Build]) -> Iterator[str]:
+        """Yield the manifests in charts that no release has. A `Chart.yaml` must not hide what kubectl would apply."""
+        used = {absolute(document.file) for each in builds for document in each.documents.documents}
+        failed = {each.release.source.path for each in builds if each.failure}
+        for file in map(absolute, self._repository.selection.chart_files):
+            is_unused = file not in used and file not in self._claimed and failed.isdisjoint(parents(file))
+            if is_unused and self._repository.contains(file) and _has_manifest(file):
+                yield file
+
     def _plain_builds(self, has_others: bool) -> Iterator[Build]:
         files = self._plain_files()
         for file in [each for each in files if has_others and each not in self._named and self._is_template(each)]:
@@ -294,6 +306,10 @@ class Discovery:
         for file in self._repository.files:
             files[os.path.dirname(file)].append(file)
         return files
+
+
+def _has_manifest(file: str) -> bool:
+    return os.path.isfile(file) and any(is_manifest(each.value) for each in load([file]).documents)
 
 
 def _not_checked(release: Release, source: Unavailable) -> Build:

@@ -18,6 +18,7 @@ from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Docume
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, text
 from ...module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ...module_utils._kube.api.workloads import api_group
+from ...module_utils._kube.validation.objects.served_apis import is_built_in_group
 
 CHART_FILE = "Chart.yaml"
 GIT_DIRECTORY = ".git"  # CI keeps its token there.
@@ -61,6 +62,17 @@ def is_inside(path: str, boundary: Collection[str]) -> bool:
     return any(each in boundary for each in above)
 
 
+def link_out_of_checkout(path: str) -> str:
+    """Return the link by which a path leaves its Git checkout, or "". A pull request can make any directory a link."""
+    path = os.path.join(os.getcwd(), path)  # Unlike `abspath`, this keeps a link that precedes `..`.
+    for link in filter(os.path.islink, [*reversed([*parents(path)]), path]):
+        above = [directory := os.path.realpath(os.path.dirname(link)), *parents(directory)]
+        checkout = [each for each in above if os.path.exists(os.path.join(each, GIT_DIRECTORY))][:1]
+        if checkout and not is_inside(link, checkout):
+            return link
+    return ""
+
+
 class Selection:
     """The files of the option `src`. Those that it names itself are never skipped, only excluded.
 
@@ -78,6 +90,7 @@ class Selection:
         found = set(map(os.path.normpath, listed))
         self.named = {each for each in paths if os.path.normpath(os.path.dirname(each)) not in found}
         self.charts: list[str] = []
+        self.chart_files: list[str] = []
         self.kustomizations: list[str] = []
         self.skipped: list[str] = []
         self.unused_patterns = dict.fromkeys(exclude)
@@ -103,8 +116,10 @@ class Selection:
         )
         files = self.without_excluded(files)
         if charts:
+            self.chart_files = [file for file in files if not charts.isdisjoint(parents(os.path.abspath(file)))]
             files = [file for file in files if charts.isdisjoint(parents(os.path.abspath(file)))]
-        self._escaping_links = [file for file in files if os.path.islink(file) and self._escapes(file)]
+        has_globs = self._searched != self.directories  # They also follow the links to directories.
+        self._escaping_links = [file for file in files if (has_globs or os.path.islink(file)) and self._escapes(file)]
         files = [file for file in files if file not in self._escaping_links]
         self.kustomizations = [file for file in files if os.path.basename(file) in KUSTOMIZATION_FILES]
         return files
@@ -193,7 +208,9 @@ def is_manifest(value: Object) -> bool:
         return False
     if "metadata" in value:
         annotations = mapping(field_at(value, "metadata.annotations"))
-        return annotations.get("config.kubernetes.io/local-config") != "true" and not value["kind"].startswith("ENC[")
+        # Only kustomize and kpt know this annotation. kubectl and Argo CD apply the object if a server has its kind.
+        is_local = annotations.get("config.kubernetes.io/local-config") == "true" and not is_built_in_group(group)
+        return not is_local and not value["kind"].startswith("ENC[")
     return "spec" in value or ("apiVersion" in value and "." not in group and value["kind"] != "Config")
 
 

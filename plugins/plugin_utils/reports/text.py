@@ -165,7 +165,7 @@ class _Report(NamedTuple):
                 f"{count} {name}" for name, count in statuses
             )
         if result.skipped_files:
-            yield f"{plural(len(result.skipped_files), 'file')} skipped: no manifest, or not in its kustomization"
+            yield f"{plural(len(result.skipped_files), 'file')} skipped: no manifest, or no release uses it"
         if summary.pods or not result.policy_test:
             classes = ", ".join(f"{count} {name}" for name, count in summary.classes.items() if count)
             yield plural(summary.pods, "pod template") + (f": {classes}" if classes else "")

@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import BROKEN, WEB, manifest
 
 SECRET = "hunter2"
+ANNOTATED = "{apiVersion: v1, kind: ConfigMap, metadata: {name: INVALID, annotations: {%s}}}"
 
 
 def all_formats(kubectl_gate, arguments, files):
@@ -55,6 +56,43 @@ def test_s3_12_a_glob_does_not_follow_a_link_out_of_its_directory(kubectl_gate):
     Path("m/a.yaml").symlink_to("../outside")
 
     assert "the link leads out" in kubectl_gate("-f m/*.yaml", {"outside": WEB})[1]
+
+
+def test_s3_12_a_glob_does_not_follow_a_link_to_another_directory(kubectl_gate):
+    Path("m").mkdir()
+    Path("m/a").symlink_to("../outside")
+
+    assert "the link leads out" in kubectl_gate("-f m/**/*.yaml", {"outside/a.yaml": WEB})[1]
+
+
+@pytest.mark.parametrize("target", ["../outside", ".git"])
+@pytest.mark.parametrize(
+    "argument",
+    [
+        *("-f repo/link", "-f repo/link/", "-f repo/link/a.yaml", "-f repo/link/*.yaml", "-f repo/link/../outside"),
+        *("--policy repo/link/a.yaml", "--snapshot repo/link", "--chart repo/link", "--report repo/link/gate.json"),
+    ],
+)
+def test_s3_12_a_given_path_cannot_be_a_link_out_of_the_checkout(kubectl_gate, argument, target):
+    Path("repo/.git").mkdir(parents=True)
+    Path("repo/link").symlink_to(target)
+    files = {"repo/web.yaml": WEB, "outside/a.yaml": SECRET, "repo/.git/a.yaml": SECRET}
+
+    code, output, errors = kubectl_gate(f"-f repo/web.yaml {argument}", files)
+
+    assert (2, "", [f"error: {argument.split()[0]}: the link repo/link leads out of its Git checkout"]) == (
+        code,
+        output,
+        [each.partition(" (")[0] for each in errors.splitlines()],
+    )
+
+
+def test_a_given_path_may_be_a_link_to_a_checkout_or_within_it(kubectl_gate):
+    Path("repo/.git").mkdir(parents=True)
+    Path("repo/link").symlink_to("m")
+    Path("current").symlink_to("repo")
+
+    assert 0 == kubectl_gate("-f current/link", {"repo/m/web.yaml": WEB})[0]
 
 
 def test_s3_12_a_report_replaces_a_link_and_not_its_target(kubectl_gate):
@@ -102,6 +140,14 @@ def test_s3_14_aliases_have_a_budget_of_bytes(kubectl_gate, uses):
     files = {"a.yaml": f"kind: A\na: &a {'a' * 100_000}\nb: {uses}"}
 
     assert "document contains excessive aliasing" == messages(kubectl_gate, files)
+
+
+def test_s3_14_all_documents_share_the_budget_for_aliases(kubectl_gate):
+    document = f"{{apiVersion: a.io/v1, kind: A, metadata: {{name: a}}, a: &a {'a' * 3000}, b: [{'*a, ' * 1000}]}}"
+
+    found = report(kubectl_gate, "-f a.yaml b.yaml", {"a.yaml": document, "b.yaml": document})["unreadable"]
+
+    assert [("b.yaml", "document contains excessive aliasing")] == [(each["file"], each["message"]) for each in found]
 
 
 def test_s3_14_a_cel_rule_has_a_budget_and_the_next_one_is_evaluated(kubectl_gate):
@@ -153,13 +199,30 @@ def test_s3_15_an_unexpected_exception_is_one_line_and_no_rejection(kubectl_gate
     [
         {"m/.x/bad.yaml": BROKEN},
         {"m/bad.yaml": manifest("a.io/v1", "A", "a", items=[{"apiVersion": "v1", "kind": "Namespace"}])},
+        {"m/bad.yaml": ANNOTATED % "config.kubernetes.io/local-config: 'true'"},
+        {"m/templates/a.yaml": "# Source: m/templates/a.yaml\n" + ANNOTATED % "helm.sh/hook: test"},
     ],
-    ids=["hidden directory", "items"],
+    ids=["hidden directory", "items", "local", "test hook"],
 )
 def test_s3_16_the_gate_reads_what_kubectl_sends(kubectl_gate, files):
     found = findings(kubectl_gate, "-R -f m", {"m/good.yaml": manifest("v1", "ConfigMap", "a"), **files})
 
     assert [("error", "invalid", *files)] == [each[1:4] for each in found]
+
+
+@pytest.mark.parametrize(
+    ("chart_type", "file"), [("application", "a.yaml"), ("application", "templates/_a.yaml"), ("library", "a.yaml")]
+)
+def test_s3_16_a_manifest_that_a_chart_does_not_render_is_named(kubectl_gate, chart_type, file):
+    files = {
+        "m/web.yaml": WEB,
+        "m/a/Chart.yaml": f"{{apiVersion: v2, name: a, version: 1.0.0, type: {chart_type}}}",
+        "m/a/values.yaml": "a: b",
+        f"m/a/{file}": BROKEN,
+        **({"m/a/templates/web.yaml": WEB} if chart_type == "application" else {}),
+    }
+
+    assert [f"m/a/{file}"] == report(kubectl_gate, "-R -f m", files)["skipped_files"]
 
 
 @pytest.mark.parametrize("value", [f"/{SECRET}", f"{SECRET}/.."])

@@ -85,7 +85,7 @@ def test_each_release_has_a_line_with_its_findings_below(kubectl_gate):
         "                Invalid value: -1: must be greater than or equal to 0",
         "",
         "5 releases: 3 accepted, 1 not checked, 1 rejected",
-        "1 file skipped: no manifest, or not in its kustomization",
+        "1 file skipped: no manifest, or no release uses it",
     ] == [line.partition("  1 object")[0] for line in output.splitlines()[:-2]]
 
 
