@@ -1,0 +1,63 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The ports, sizes, units and messages in the guides are those of the code."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._cluster.node_defaults import kubelet_drop_in
+from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
+from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.checks import ports
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+def guide(name):
+    return (ROOT / f"docs/guides/{name}.md").read_text(encoding="utf-8")
+
+
+def code(*patterns):
+    return "\n".join(path.read_text(encoding="utf-8") for pattern in patterns for path in ROOT.glob(pattern))
+
+
+def test_d4_the_requirements_list_each_port_that_preflight_checks():
+    checked = {value for name, value in vars(ports).items() if name.endswith("_PORT")}
+    checked |= {*dict(ports.NODE_PORTS + ports.CONTROL_PLANE_PORTS), VARIABLES["kube_vxlan_port"].default}
+
+    assert set() == checked - set(map(int, re.findall(r"\d+", guide("requirements").partition("## Ports")[2])))
+
+
+def test_d4_the_memory_for_pods_is_what_the_reservations_leave():
+    def left(mib):
+        config = kubelet_drop_in(mib * 2**20, 0, {})
+        reserved = [config[name]["memory"] for name in ("kubeReserved", "systemReserved")]
+        return mib - sum(int(size[:-2]) for size in (*reserved, config["evictionHard"]["memory.available"]))
+
+    assert " | ".join(f"{left(gib * 1024)} MiB" for gib in (2, 4, 8, 16)) in guide("requirements")
+
+
+@pytest.mark.parametrize("name", ["architecture", "troubleshooting"])
+def test_d5_a_guide_names_only_units_that_exist(name):
+    source = code("plugins/modules/*.py", "roles/*/vars/*.yml", "roles/*/tasks/*.yml")
+
+    assert [] == [unit for unit in re.findall(r"quorum-kube-[a-z-]+", guide(name)) if unit not in source]
+
+
+def test_d3_status_has_the_messages_that_troubleshooting_quotes():
+    source = code("plugins/plugin_utils/status/**/*.py", "plugins/module_utils/_[cnh]*/*.py")
+    cells = re.findall(r"(?m)^\|[^|]+\| (`[^|]+) \|[^|\n]+\|$", guide("troubleshooting"))
+    parts = [part for cell in cells for message in re.findall(r"`(.+?)`", cell) for part in message.split(" … ")]
+
+    assert parts
+    assert [] == [part for part in parts if part not in source]
+
+
+@pytest.mark.parametrize("name", ["architecture", "requirements", "troubleshooting"])
+def test_a_translation_has_the_same_names_and_numbers(name):
+    english, chinese = (sorted(re.findall(r"`[^`\n]+`|\d{2,}", guide(page))) for page in (name, f"zh/{name}"))
+
+    assert english == chinese
