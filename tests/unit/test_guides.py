@@ -42,7 +42,7 @@ def test_d4_the_memory_for_pods_is_what_the_reservations_leave():
 
 @pytest.mark.parametrize("name", ["architecture", "troubleshooting"])
 def test_d5_a_guide_names_only_units_that_exist(name):
-    source = code("plugins/modules/*.py", "roles/*/vars/*.yml", "roles/*/tasks/*.yml")
+    source = code("plugins/module_utils/_host/*.py", "roles/*/vars/*.yml", "roles/*/tasks/*.yml")
 
     assert [] == [unit for unit in re.findall(r"quorum-kube-[a-z-]+", guide(name)) if unit not in source]
 
