@@ -127,7 +127,8 @@ def work(host: Host, params: Params) -> Result:
         authorized_path = authorized_keys_path(settings, user.pw_name, user.pw_dir)
         with acting_as(user):
             authorized = read_block(host, authorized_path).content if authorized_path else []
-        lines = revoked_keys(identities, file.content, obsolete_keys(trust, identities, authorized), params["keys"])
+        obsolete = obsolete_keys(trust, identities, authorized)
+        lines = revoked_keys(trust, identities, file.content, obsolete, params["keys"])
         keys.stage(path, insert_block(file.outside, MARKER, lines, file.position))
         repaired = host.exists(path) and set_permissions(host, path, 0o644)
         keys.apply()

@@ -92,7 +92,7 @@ def named_identities(results: Mapping[str, Any]) -> list[dict[str, Any]]:
             "name": name,
             "public_keys": keys(identity.get("public_keys")),
             "host_keys": keys(identity.get("host_keys")),
-            "port": identity["port"] if identity.get("port") in range(1, 65536) else None,
+            "port": int(identity["port"]) if identity.get("port") in range(1, 65536) else None,
         }
         for name, result in results.items()
         if isinstance(identity := result.get("identity"), Mapping)
@@ -169,10 +169,18 @@ def obsolete_keys(trust: Trust, identities: Mapping[str, Identity], block: Seque
 
 
 def revoked_keys(
-    identities: Mapping[str, Identity], block: Sequence[str], obsolete: Sequence[PublicKey], extra: Sequence[str]
+    trust: Trust,
+    identities: Mapping[str, Identity],
+    block: Sequence[str],
+    obsolete: Sequence[PublicKey],
+    extra: Sequence[str],
 ) -> list[str]:
-    """Return the RevokedKeys lines, without any key in use. Raise InputError if an `extra` key is invalid or in use."""
-    in_use = {key for identity in identities.values() for key in identity.keys}
+    """Return the RevokedKeys lines, without any key in use. Raise InputError if an `extra` key is invalid or in use.
+
+    A host can claim any key, so only this host and those that may log in to it can keep one from being revoked.
+    """
+    names = (trust.hostname, *(peer.name for peer in trust.sources))
+    in_use = {key for name in names for key in identities.get(name, NOT_CONTACTED).keys}
     problems: list[Problem] = []
     extra_keys = _parse_keys(extra, "keys", problems)
     problems += [Problem("keys", str(key), "a key that no host uses") for key in extra_keys if key in in_use]

@@ -17,6 +17,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._hosts.ssh_lines impor
     client_config,
     key_owner,
     known_hosts,
+    named_identities,
     obsolete_keys,
     parse_identities,
     parse_key,
@@ -153,16 +154,29 @@ def test_obsolete_keys(identities: dict[str, Identity], line: str, expected: lis
 
 
 def test_revoked_keys_accumulate_except_those_in_use() -> None:
-    lines = revoked_keys({"m2": M2}, [str(key("a")), str(key("m2"))], [key("b")], [f"{key('c')} stolen"])
+    lines = revoked_keys(TRUST, {"m2": M2}, [str(key("a")), str(key("m2"))], [key("b")], [f"{key('c')} stolen"])
 
     assert [str(key(name)) for name in "abc"] == lines
 
 
 def test_invalid_keys_and_keys_in_use_cannot_be_revoked() -> None:
     with pytest.raises(InputError) as caught:
-        revoked_keys({"m2": M2}, [], [], ["x", str(key("m2"))])
+        revoked_keys(TRUST, {"m2": M2}, [], [], ["x", str(key("m2"))])
 
     assert ["'x'", str(key("m2"))] == [problem.found for problem in caught.value.problems]
+
+
+def test_s3_06_a_worker_cannot_keep_a_stolen_key_from_being_revoked() -> None:
+    trust, stolen = parse_trust("guide", HOSTS, "from_first", [], "m2"), (key("a"), key("b"))
+
+    lines = revoked_keys(trust, {"n1": N1._replace(keys=stolen)}, [str(key("a"))], [], [str(key("b"))])
+
+    assert [str(each) for each in stolen] == lines
+
+
+@pytest.mark.parametrize(("port", "expected"), [(2222, "2222"), (True, "1"), (22.0, "22"), ("22\n", "None")])
+def test_s3_06_a_host_gets_only_a_number_as_its_port_into_ssh_config(port: object, expected: str) -> None:
+    assert [expected] == [str(each["port"]) for each in named_identities({"n1": {"identity": {"port": port}}})]
 
 
 def test_client_config() -> None:
