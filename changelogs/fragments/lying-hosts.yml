@@ -5,6 +5,8 @@ security_fixes:
   - kubeadm - delegate only to control plane nodes of the inventory, and save only the certificates and the key of a kubeconfig.
   - kubeadm, offline_bundle - copy only known files from the controller.
   - ssh_trust - take the owner of a key from the inventory.
+  - ssh_trust - a host that may not log in can no longer keep a key from being revoked, or break the SSH client of others with its port.
+  - playbooks - stop if a fact from another play replaces ``inventory_hostname`` or ``omit``, and check the facts again in each playbook.
   - upgrade - accept the cluster's configuration and intermediate versions only from the control plane.
   - certificates - sign a kubelet's certificate only for a host that is a node.
   - remove_node - do not remove the addresses that a worker reports from the API servers' certificates.

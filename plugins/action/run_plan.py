@@ -20,6 +20,7 @@ from ..plugin_utils.preflight import downgrade_ignored
 from ..plugin_utils.runs.holder import lease_seconds, this_run
 from ..plugin_utils.runs.identity import as_line, cluster_ca, foreign_hosts, parse_identity, pending_rollbacks
 from ..plugin_utils.runs.reset import Reset, selected_parts
+from ..plugin_utils.topology_fact import fact_problems
 
 ARGUMENT_SPEC = {
     "playbook": {"type": "str", "required": True},
@@ -47,6 +48,7 @@ class ActionModule(ActionBase):
         # These ignore run_once and any_errors_fatal, so the other hosts would go on without the lock.
         if constants.DEFAULT_STRATEGY.endswith(("free", "host_pinned")):
             errors.append(str(Problem("strategy", constants.DEFAULT_STRATEGY, "linear; set ANSIBLE_STRATEGY=linear")))
+        errors += map(str, fact_problems(variables["hostvars"], hosts))
         if errors:
             return {**result, "failed": True, "msg": "\n".join(errors)}
         name, results = settings["kube_cluster_name"], _results(variables["hostvars"], hosts, options["excluded"])

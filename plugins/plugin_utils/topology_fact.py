@@ -53,6 +53,8 @@ _PLAIN_SETTINGS = (
 """Keys that hold the value of the variable `kube_<key>`."""
 # These have no default here: a new cluster gets the secure setting, and a running one keeps what it has.
 _SECURITY_SETTINGS = ("audit_log", "encryption_at_rest", "encryption_key_version", "pod_security")
+# Unlike `groups` or `hostvars`, Ansible lets a fact replace these.
+_UNPROTECTED_NAMES = ("group_names", "inventory_dir", "inventory_hostname", "inventory_hostname_short", "omit")
 
 
 def topology(
@@ -66,18 +68,21 @@ def topology(
         for finding in findings
         if finding.severity == ERROR
     ]
-    problems += [problem for name in cluster_hosts(groups) for problem in _fact_problems(name, hostvars[name])]
+    problems += fact_problems(hostvars, cluster_hosts(groups))
     if problems:
         raise InputError(problems)
     return _as_dict(parsed)
 
 
-def _fact_problems(host: str, variables: Mapping[str, Any]) -> Iterator[Problem]:
-    """Find the variables of the collection that a host has set as facts, in another play or through a fact cache."""
-    for name in variables.get("ansible_facts", ()):
-        if (name.startswith(("kube_", "__")) or name in role_options()) and name in variables:
-            expected = "a variable of the inventory; examine the host, and run with --flush-cache"
-            yield Problem(f"{host}: {name}", "a fact that the host has returned", expected)
+def fact_problems(hostvars: Mapping[str, Any], hosts: Iterable[str]) -> Iterator[Problem]:
+    """Find the variables of the playbooks that a host has set as facts, in another play or through a fact cache."""
+    for host in hosts:
+        variables = hostvars[host]
+        for name in variables.get("ansible_facts", ()):
+            is_used = name.startswith(("kube_", "__")) or name in role_options() or name in _UNPROTECTED_NAMES
+            if is_used and name in variables:
+                expected = "a variable of the inventory; examine the host, and run with --flush-cache"
+                yield Problem(f"{host}: {name}", "a fact that the host has returned", expected)
 
 
 def _as_dict(topology: Topology) -> dict[str, Any]:

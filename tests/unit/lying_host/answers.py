@@ -4,7 +4,7 @@
 """What the simulated hosts return.
 
 A module returns every field of its RETURN, with the sample or an empty value. ANSWERS has the values that a playbook
-needs in order to go on. A liar then replaces each text with a marker, and adds one to each list and each mapping.
+needs in order to go on. A liar then replaces each text with a marker, and adds one to each mapping and empty list.
 """
 
 from __future__ import annotations
@@ -79,13 +79,16 @@ def result(host, module, options):
     fields = {name: value for name, value in fields.items() if value is not OMIT}
     if host not in LIARS:
         return plain(fields)
-    lies = {name: falsified(value, marker(host, f"{module}.{name}")) for name, value in fields.items()}
+    if module == "ping" and "data" in options:
+        return {"ansible_facts": {options["data"]: "master-1"}}
+    name_only = os.environ.get("CLAIMED_NAME")  # passes each check against the inventory, unlike a marker
+    lies = {name: falsified(value, name_only or marker(host, f"{module}.{name}")) for name, value in fields.items()}
     text = marker(host, f"{module}.ansible")
     return {
         **lies,
         "ansible_facts": {
             **dict.fromkeys(FACTS, text),
-            "kubeadm_hostname": "master-1",
+            **dict.fromkeys(("inventory_hostname", "kubeadm_hostname"), "master-1"),
             **lies.get("ansible_facts", {}),
         },
         "add_host": {"host_name": text, "groups": ["kube_control_plane"], "host_vars": {}},

@@ -121,19 +121,32 @@ def errors(process):
     "arguments",
     [
         "site",
-        "kubeadm --limit=node-1",
         "upgrade",
         "maintenance",
         "remove_node -ekube_remove_node=node-1 --skip-tags=haproxy,keepalived,hosts,ssh_trust",
     ],
 )
-def test_s3_02_to_s3_06_a_host_is_a_witness_only_about_itself(controller, arguments):
+def test_s3_02_s3_03_s3_04_s3_06_a_host_is_a_witness_only_about_itself(controller, arguments):
     process, received = run(controller, *f"quorum.kube.{arguments}".split())
 
     assert [] == sorted(set(harm(controller, received)))
     # A liar that has left the run early proves nothing about the later tasks.
     assert 0 == process.returncode, errors(process)
     assert any(map(lies, received))
+
+
+def test_s3_05_the_first_host_of_a_run_does_not_choose_what_the_others_get(controller, monkeypatch):
+    def sent_to_others():
+        process, received = run(controller, "quorum.kube.kubeadm", "--limit=node-1")
+        assert [] == sorted(set(harm(controller, received)))
+        assert 0 == process.returncode, errors(process)
+        others = (entry for entry in received if entry["host"] != "node-1" and entry["kind"] != "cluster_lock")
+        return [(entry["host"], entry["kind"], entry["options"]) for entry in others]
+
+    expected = sent_to_others()
+    monkeypatch.setenv("CLAIMED_NAME", "master-1")
+
+    assert expected == sent_to_others() != []
 
 
 def test_s3_03_a_worker_cannot_choose_who_issues_its_credentials(controller, monkeypatch):
@@ -153,18 +166,27 @@ OWN_PLAYBOOK = """
     - include_role: {name: quorum.kube.etcd, tasks_from: remove, rolespec_validate: false}
       vars: {etcd_members: [], etcd_remove: [old]}
     - assert: {that: kube_admin_kubeconfig is not defined}
-    - ping:
-- import_playbook: quorum.kube.hosts
+    - ping: {data: harmless}
+# This loads the topology while all is well.
+- import_playbook: quorum.kube.node_labels
+- hosts: node-1
+  gather_facts: false
+  tasks:
+    - ping: {data: FACT}
+- import_playbook: quorum.kube.PLAYBOOK
 """
 
 
-def test_s3_02_other_tasks_keep_their_facts_but_these_set_no_variable_of_the_collection(controller):
-    (controller / "own.yml").write_text(OWN_PLAYBOOK)
+@pytest.mark.parametrize(
+    ("fact", "playbook"), [("inventory_hostname", "kubeadm"), ("kube_node_name", "node_labels"), ("omit", "reset")]
+)
+def test_s3_02_other_tasks_keep_their_facts_but_these_set_no_variable_of_the_collection(controller, fact, playbook):
+    (controller / "own.yml").write_text(OWN_PLAYBOOK.replace("FACT", fact).replace("PLAYBOOK", playbook))
 
     process, received = run(controller, "own.yml")
 
-    assert [] == list(harm(controller, received))
-    assert "etcd-1: kube_admin_kubeconfig: a fact that the host has returned" in errors(process)
+    assert [] == sorted(set(harm(controller, received)))
+    assert f"node-1: {fact}: a fact that the host has returned" in errors(process)
     assert ["etcd_member", "ping", "ping"] == [entry["kind"] for entry in received if entry["kind"] != "shell"][:3]
 
 
