@@ -229,7 +229,7 @@ def upgrade_info(host, _options):
 def membership_info(host, _options):
     states = [{"name": node["metadata"]["name"], "drain_problems": []} for node in nodes()]
     members = [{"id": "1", "name": "etcd-1", "peer_urls": []}]
-    cluster = {"nodes": states, "members": members, "api_errors": {}}
+    cluster = {"nodes": states, "members": members, "api_errors": {}, "admission_error": ""}
     forged = {**cluster, "nodes": [{**state, "name": marker(host, "membership_info.cluster")} for state in states]}
     return {"can_hold_vip": True, "cluster": Fixed(forged if host in LIARS else cluster), "etcd_tls": ["", "", ""]}
 
@@ -238,7 +238,11 @@ def health_info(_host, _options):
     return {"health": Fixed({}), "clock": clock()}
 
 
-ETCD_MEMBER = {"name": "etcd-1", "learner": False, "peer_urls": ["https://10.0.0.4:2380"]}
+ETCD_MEMBER = {
+    **documented("etcd_cluster_info")["members"][0],
+    "name": "etcd-1",
+    "peer_urls": ["https://10.0.0.4:2380"],
+}
 LOAD_BALANCER = {
     **dict.fromkeys(("back_up_to", "package_record", "drop_in", "restore_from", "service"), "text"),
     **dict.fromkeys(("configurable", "managed", "apt"), True),
@@ -260,7 +264,7 @@ ANSWERS = {
         "reachable": True,
         "healthy": True,
         "cluster_id": "1",
-        "members": Fixed([{**ETCD_MEMBER, "status": {"version": "3.6.14"}}]),
+        "members": Fixed([ETCD_MEMBER]),
     },
     "etcd_host_info": {
         **NO_PROBLEMS,

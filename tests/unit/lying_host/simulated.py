@@ -11,7 +11,6 @@ import re
 from pathlib import Path
 
 import answers
-from ansible.executor import module_common
 from ansible.plugins.connection import ConnectionBase
 
 DOCUMENTATION = r"""
@@ -23,9 +22,6 @@ options:
   log: {description: File that gets a line for everything that a host receives., vars: [{name: simulated_log}]}
   address: {description: Address of the host., default: an unknown host, vars: [{name: ansible_host}]}
 """
-
-# No module runs, so none needs its imports. Finding and packing them would cost more than the tasks.
-module_common.recursive_finder = lambda *_args: module_common._get_module_metadata(ast.parse(""))
 
 
 class Connection(ConnectionBase):
