@@ -53,7 +53,8 @@ ARGUMENT_SPEC = {
 }
 APPLY = ("apply", "--server-side", "--field-manager=quorum.kube", "--force-conflicts", "--validate=false")
 PODS = f"/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3D{NAME}"
-FINAL_STATES = frozenset(("ready", "CrashLoopBackOff", "ImagePullBackOff"))
+# ImagePullBackOff is not final: a mirror that is still filling its cache fails the first pull.
+FINAL_STATES = frozenset(("ready", "CrashLoopBackOff"))
 
 
 def send(host: Host, items: Sequence[Object], *args: str) -> str:
