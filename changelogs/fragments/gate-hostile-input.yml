@@ -5,7 +5,8 @@ security_fixes:
   - manifest - helm, kustomize, CEL expressions, YAML aliases, and the patterns and defaults of CRDs have limits for time and memory.
     The configuration of a kustomize plugin can no longer send a request to loopback.
   - manifest - like kubectl, all modules read hidden directories except ``.git``, and the ``items`` of any kind. Use ``exclude`` to skip a directory.
-  - manifest - a comment or an annotation no longer hides a built-in object in a plain directory, and ``skipped_files`` names the manifests that a chart does not render.
+  - manifest - a comment or an annotation no longer hides a built-in object in a plain directory.
+    ``skipped_files`` names the manifests that a chart does not render.
   - kubectl-gate - a path that leaves its Git checkout through a link is an error. Pass the target of the link instead.
   - snapshot - the file has only checksums of the parameters and options for volume drivers, and only the annotations that the gate reads.
     Save your snapshots again, and replace the credentials that an earlier one has exposed.

@@ -63,7 +63,7 @@ class _Evaluator:
         self._process: Any = Popen(command, stdin=PIPE, stdout=PIPE, stderr=DEVNULL)  # noqa: S603
         limit_memory(self._process.pid, MAX_MEMORY_MIB)
         atexit.register(self.stop)
-        if not self._process.stdout.read(1):
+        if not (self._process.stdout and self._process.stdout.read(1)):
             raise OSError(f"the CEL runtime does not start in {sys.executable}")
 
     def ask(self, *arguments: Any) -> bool | str | Exception:

@@ -28,7 +28,8 @@ def applications(document: Document, repository: Repository) -> list[Document]:
 
     Raise `UnavailableError` if a generator needs a cluster or a service, or if the template calls a function.
     """
-    spec, found = mapping(document.value.get("spec")), []
+    spec = mapping(document.value.get("spec"))
+    found: list[Document] = []
     if spec.get("templatePatch"):
         raise UnavailableError("it has a templatePatch")
     generated = (
