@@ -50,7 +50,7 @@ class Trials:
 
     def adds_errors(self, result: GateResult) -> bool:
         """Return whether a trial has an error that the unchanged request does not have."""
-        return not _errors(result.findings) <= self._errors
+        return bool(_errors(result.findings) - self._errors)
 
 
 def _errors(findings: Iterable[Finding]) -> Counter[tuple[str, Subject, str]]:
