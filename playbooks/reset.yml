@@ -114,9 +114,8 @@
         etcd_source: "{{ __source }}"
         etcd_cluster_name: "{{ __cluster_name }}"
         # Unless this is empty, the cluster's ID stays on the controller, whatever the host claims to be.
-        etcd_remove: >-
-          {{ [] if __reset_hosts is not defined and inventory_hostname in __members else [inventory_hostname] }}
-        __members: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
+        etcd_remove: "{{ [] if __reset_hosts is not defined and __is_member else [inventory_hostname] }}"
+        __is_member: "{{ inventory_hostname in groups | quorum.kube.cluster_hosts(['etcd']) }}"
       tags: etcd
 
     - name: Remove the offline bundle
