@@ -42,11 +42,11 @@
         - name: routes between two subnets
           hosts: node-1,node-2
           variables: {kube_network: routed, kube_source: local, kube_source_dir: /nowhere}
-          message: (?s)error .*kube_network +routed, but the subnet.*set kube_network:.vxlan.*preflight:.1.error;
-        - name: packages with an etcd that no repository has
+          message: (?s)error .*kube_network +routed, but the subnet.*routed, but the network drops.*preflight:.2.errors;
+        - name: packages and an etcd that no repository has
           hosts: master-1
           variables: {kube_source: packages}
-          message: (?s)error +master-1 +kube_source .*etcd-server.*preflight:.1.error;
+          message: (?s)error +master-1 +kube_source .*containerd.io.*error +master-1 +kube_source .*etcd-server.*preflight:.2.errors;
       loop_control:
         loop_var: case
         label: "{{ case.name }}"

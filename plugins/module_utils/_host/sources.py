@@ -46,23 +46,26 @@ def check_sources(host: Host, downloads: Downloads, sources: Mapping[str, Any]) 
 
 
 def _check_packages(host: Host, downloads: Downloads, sources: Mapping[str, Any]) -> None:
+    """apt reports a wrong version only once it knows all names, so etcd has its own check."""
     names = [name for binary, name in sources.get("packages", {}).items() if not host.which(binary)]
     if "oci_runtime" in sources and not host.which(sources["oci_runtime"]):
         names.append(read_runtime_state(host, sources["oci_runtime"], "urls").oci_runtime)
+    names_by_fix = {"add the repositories of Kubernetes and containerd.io": names} if names else {}
     if (etcd := sources.get("etcd_packages")) and not host.which("/usr/bin/etcd"):
-        names += [f"{name}={etcd['version']}" for name in package_names(etcd["names"], uses_apt(host))]
-    try:
-        if names:
-            PackageManager(host, downloads).check(names)
-    except InputError as error:
-        problem = error.problems[0]
-        if sources["source"] != "packages" or problem.place != "packages" or "Failed to fetch" in problem.found:
-            raise
-        fix = "add the repositories of Kubernetes and containerd.io"
-        if "etcd" in problem.found:
-            fix = "distributions have an old etcd, so set kube_etcd: stacked"
-        expected = f"repositories with these versions; {fix}, or use kube_source: urls"
-        raise InputError([Problem("kube_source", problem.found, expected)]) from None
+        versioned = [f"{name}={etcd['version']}" for name in package_names(etcd["names"], uses_apt(host))]
+        names_by_fix["distributions have an old etcd, so set kube_etcd: stacked"] = versioned
+    problems = []
+    for fix, wanted in names_by_fix.items():
+        try:
+            PackageManager(host, downloads).check(wanted)
+        except InputError as error:
+            problem = error.problems[0]
+            if sources["source"] != "packages" or problem.place != "packages" or "Failed to fetch" in problem.found:
+                raise
+            expected = f"repositories with these versions; {fix}, or use kube_source: urls"
+            problems.append(Problem("kube_source", problem.found, expected))
+    if problems:
+        raise InputError(problems)
 
 
 def _is_missing(host: Host, entry: Mapping[str, Any]) -> bool:
