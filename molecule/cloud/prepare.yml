@@ -6,10 +6,11 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: "L12: start a load balancer that cannot hairpin, harden the hosts, and move them behind the router"
+    # The load balancer comes last, because a new address deletes the routes to it.
+    - name: "L12: harden the hosts, move them behind the router, and start a load balancer that cannot hairpin"
       ansible.builtin.command:
         cmd: "{{ lookup('env', 'MOLECULE_PROJECT_DIRECTORY') }}/molecule/lab/lab {{ item }}"
-      loop: [balancer up, harden, cloud]
+      loop: [harden, cloud, balancer up]
       changed_when: true
 
 - name: Save the original state of the hosts
