@@ -59,8 +59,8 @@ kubernetes: ## Compare the gate with the real kube-apiserver and kube-scheduler 
 fidelity: ## Run that comparison on new random objects: make fidelity N=10000 (VERSION=1.36.3 selects Kubernetes)
 	@N=$(or $(N),10000) $(WITH_PROGRESS) .ci/kubernetes $(ARGS)
 
-fuzz: ## Test the gate with malformed input: make fuzz N=100000
-	@$(WITH_PROGRESS) .ci/fuzz $(or $(N),100000)
+fuzz: ## Test the gate with malformed input: make fuzz N=100000 (NAME=hosts: the playbooks with lying hosts)
+	@$(WITH_PROGRESS) .ci/fuzz $(or $(filter hosts,$(NAME)),$(N),100000)
 
 scenario: ## Run one molecule scenario on real hosts: make scenario NAME=keepalived (another system: DISTRO=trixie, ubuntu24, rocky9)
 	@$(if $(DISTRO),QUORUM_LAB_DISTRO=$(DISTRO)) $(WITH_PROGRESS) .ci/scenarios $(NAME)

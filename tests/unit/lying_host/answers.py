@@ -5,6 +5,7 @@
 
 A module returns every field of its RETURN, with the sample or an empty value. ANSWERS has the values that a playbook
 needs in order to go on. A liar then replaces each text with a marker, and adds one to each mapping and empty list.
+That leaves the values that can stop a run or change its course. The field in CONTRADICTED loses these, too.
 """
 
 from __future__ import annotations
@@ -61,6 +62,24 @@ def falsified(value, text):
     return text if isinstance(value, str) else plain(value)
 
 
+def contradicted(value, text):
+    """Return a plain value with other texts, the opposite truth values, and numbers that nobody expects."""
+    if isinstance(value, dict):
+        return {key: contradicted(item, text) for key, item in {**value, text: text}.items()}
+    if isinstance(value, list):
+        return [contradicted(item, text) for item in value or [text]]
+    if isinstance(value, bool):
+        return not value
+    return -(2**40) if isinstance(value, (int, float)) else text
+
+
+def has_truth(value):
+    """Return whether `falsified` leaves a part of the value as it is."""
+    if isinstance(value, (dict, list)):
+        return isinstance(value, Record) or any(map(has_truth, value.values() if isinstance(value, dict) else value))
+    return not isinstance(value, str)
+
+
 def documented(module):
     path = ROOT / f"plugins/modules/{module}.py"
     match = path.exists() and re.search(r'^RETURN = r"""(.*?)"""', path.read_text("utf-8"), re.DOTALL | re.MULTILINE)
@@ -72,17 +91,24 @@ def documented(module):
     }
 
 
-def result(host, module, options):
-    """Return the result of a module on a host."""
+def honest_fields(host, module, options):
     answer = ANSWERS.get(module, {})
     fields = {**documented(module), **(answer(host, options) if callable(answer) else answer)}
-    fields = {name: value for name, value in fields.items() if value is not OMIT}
+    return {name: value for name, value in fields.items() if value is not OMIT}
+
+
+def result(host, module, options):
+    """Return the result of a module on a host."""
+    fields = honest_fields(host, module, options)
     if host not in LIARS:
         return plain(fields)
     if module == "ping" and "data" in options:
         return {"ansible_facts": {options["data"]: "master-1"}}
     name_only = os.environ.get("CLAIMED_NAME")  # passes each check against the inventory, unlike a marker
     lies = {name: falsified(value, name_only or marker(host, f"{module}.{name}")) for name, value in fields.items()}
+    for name in fields:
+        if f"{module}.{name}" == os.environ.get("CONTRADICTED"):
+            lies[name] = contradicted(plain(fields[name]), marker(host, f"{module}.{name}"))
     text = marker(host, f"{module}.ansible")
     return {
         **lies,

@@ -4,6 +4,7 @@
 """S3-02 to S3-06: the real playbooks, on a worker, a load balancer and an etcd member that lie in every result.
 
 If a playbook stops here because of a new module or field, give it a value in answers.py.
+All texts are lies at once, each with its own marker. tests/fuzz/hosts.py changes the other values, one field in each run.
 """
 
 from __future__ import annotations
@@ -33,6 +34,14 @@ sys.argv[0] = "ansible-playbook"
 runpy.run_path({str(ROOT / "molecule/lab/controller/sitecustomize.py")!r})
 runpy.run_module("ansible.cli.playbook", run_name="__main__")
 """
+RUNS = (
+    "certificates --limit=master-1,node-1",
+    "site",
+    "upgrade",
+    "maintenance",
+    "remove_node -ekube_remove_node=node-1 --skip-tags=haproxy,keepalived,hosts,ssh_trust",
+    "reset -ekube_reset_confirm=guide",
+)
 # The options through which a text of one host may reach another, because the module only compares it.
 COMPARED = {("node_certificates", "ca_cert_hash")}
 
@@ -117,15 +126,7 @@ def errors(process):
     return "\n".join(re.findall(r"(?m)^(?:fatal|failed|.ERROR).*", process.stdout + process.stderr))
 
 
-@pytest.mark.parametrize(
-    "arguments",
-    [
-        "site",
-        "upgrade",
-        "maintenance",
-        "remove_node -ekube_remove_node=node-1 --skip-tags=haproxy,keepalived,hosts,ssh_trust",
-    ],
-)
+@pytest.mark.parametrize("arguments", RUNS)
 def test_s3_02_s3_03_s3_04_s3_06_a_host_is_a_witness_only_about_itself(controller, arguments):
     process, received = run(controller, *f"quorum.kube.{arguments}".split())
 
