@@ -16,6 +16,7 @@ from stat import S_IMODE, S_ISLNK
 from typing import Optional
 
 from .._hosts.managed_block import printable
+from .._net.installation import STATE_DIR
 from .host import TEMP_PREFIX, Host
 
 # The directories that only the collection creates, and that users other than root must be able to enter.
@@ -53,8 +54,11 @@ def set_permissions(host: Host, path: str, mode: int, uid: int = -1, gid: int = 
 
 
 def repair_directories(host: Host, path: str) -> bool:
-    """Give the collection's directories above a file the mode 0755. Return whether one differed. Respect check mode."""
-    managed = filter(_OPEN_DIRECTORIES.fullmatch, map(str, PurePosixPath(path).parents))
+    """Give the collection's directories above a file the mode 0755. Return whether one differed. Respect check mode.
+
+    That includes the directory of the records, which a run with no changes does not write.
+    """
+    managed = filter(_OPEN_DIRECTORIES.fullmatch, [*map(str, PurePosixPath(path).parents), STATE_DIR])
     repaired = [directory for directory in filter(host.exists, managed) if set_permissions(host, directory, 0o755)]
     return bool(repaired)
 
