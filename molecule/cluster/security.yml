@@ -92,3 +92,66 @@
       ansible.builtin.command:
         argv: ["{{ playbook_dir }}/steps/policy.sh", "{{ playbook_dir }}/../lab/lab"]
       changed_when: true
+
+- name: "S3-01: verify that the address of a Node runs no command on other nodes"
+  hosts: node-2
+  gather_facts: false
+  become: true
+  vars:
+    marker: /run/s3-01
+    address: "{{ ansible_host }}\n, {{ ansible_host }} comment\"\nnetns add x\nnetns exec x touch {{ marker }}\n#"
+    kubectl: [kubectl, --kubeconfig=/etc/kubernetes/kubelet.conf, --cache-dir=/run/quorum-kube-kubectl]
+    patch: [{op: replace, path: /status/addresses, value: [{type: InternalIP, address: "{{ address }}"}]}]
+  tasks:
+    - name: Lie with the kubelet's certificate
+      block:
+        - name: Suspend the kubelet, which would correct the address, and set the address
+          ansible.builtin.command:
+            argv: "{{ item }}"
+          loop:
+            - [systemctl, kill, --signal=STOP, kubelet]
+            - "{{ kubectl + ['patch', 'node/node-2', '--subresource=status', '--type=json', '--patch', patch | to_json] }}"
+          changed_when: true
+
+        - name: Update the pod network of other nodes
+          ansible.builtin.include_tasks:
+            file: ../site/steps/run.yml
+            apply: {delegate_to: localhost, become: false}
+          vars:
+            arguments:
+              - -e@{{ playbook_dir }}/variables.json
+              - --limit=master-1,node-1
+              - --tags=kubeadm_network
+              - quorum.kube.kubeadm
+
+        - name: Verify that the Node had the address throughout
+          ansible.builtin.command:
+            argv: "{{ kubectl + ['get', 'node/node-2', '--output=jsonpath={.status.addresses[0].address}'] }}"
+          register: claimed
+          changed_when: false
+          failed_when: claimed.stdout != address
+      always:
+        - name: Resume the kubelet
+          ansible.builtin.command: systemctl kill --signal=CONT kubelet
+          changed_when: true
+
+    - name: Verify that the run has succeeded without a change
+      ansible.builtin.assert:
+        that: ran.rc == 0 and ran.stdout is not search('changed=[1-9]') and ran.stdout is search('pod network')
+        fail_msg: "{{ ran.stdout }}"
+        quiet: true
+
+    - name: Verify that no command has run
+      ansible.builtin.command: test ! -e {{ marker }} -a ! -e /run/netns/x
+      delegate_to: "{{ item }}"
+      loop: [master-1, node-1]
+      changed_when: false
+
+    - name: Wait for the kubelet to report the real address
+      ansible.builtin.command:
+        argv: "{{ kubectl + ['get', 'node/node-2', '--output=jsonpath={.status.addresses[0].address}'] }}"
+      register: reported
+      changed_when: false
+      until: reported.stdout == ansible_host
+      retries: 120
+      delay: 1
