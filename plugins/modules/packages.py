@@ -46,7 +46,7 @@ import signal
 
 from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
 from ..module_utils._host.host import Host
-from ..module_utils._host.packages import PackageManager, removable_packages
+from ..module_utils._host.packages import PackageManager, hand_over_dependencies, removable_packages
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {
@@ -68,6 +68,8 @@ def work(host: Host, params: Params) -> Result:
         wanted = {*params["names"], *(removable_packages(host, record) if record else ())}
         names = sorted(wanted.difference(manager.missing(list(wanted))))
         if names and not host.check_mode:
+            if record:
+                hand_over_dependencies(host, record, wanted)
             manager.output(*(["purge", "--allow-change-held-packages"] if manager.is_apt else ["remove"]), *names)
     return {"changed": bool(names), "packages": names}
 

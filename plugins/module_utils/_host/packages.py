@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from functools import partial
@@ -15,6 +15,7 @@ from functools import partial
 from .._clients.timeouts import duration, scaled
 from .._cluster.mirrors import Downloads
 from .._kube.api.errors import InputError, Problem
+from .._net.installation import STATE_DIR
 from .host import CommandResult, Host
 
 BUSY_SECONDS = 600
@@ -29,6 +30,7 @@ _NO_START = "#!/bin/sh\n# Written by quorum.kube during an installation.\nexit 1
 # A record is a directory with one file per package. These are their contents.
 REQUESTED = "installed by quorum.kube\n"
 DEPENDENCY = "came along\n"
+_RECORDS = ("*.installed", "container_runtime/packages", "kubeadm-packages")  # of all roles, in STATE_DIR
 # By default, apt keeps packages that are only suggested, such as perl for debconf.
 AUTOREMOVE = ["--option", "APT::AutoRemove::SuggestsImportant=false", "--autoremove", "remove"]
 
@@ -202,6 +204,16 @@ def removable_packages(host: Host, directory: str) -> list[str]:
     requested = [name for name, reason in reasons.items() if reason == REQUESTED]
     unneeded = simulate_apt(host, [*AUTOREMOVE, *requested], r"^Remv ([^\s:]+)") if requested else set()
     return sorted({*requested, *unneeded.intersection(reasons)})
+
+
+def hand_over_dependencies(host: Host, directory: str, removed: Collection[str]) -> None:
+    """Add the dependencies that stay to the other records, because a package of another role may need them."""
+    kept = [os.path.basename(path) for path in host.glob(f"{directory}/*") if os.path.basename(path) not in removed]
+    records = {os.path.dirname(path) for pattern in _RECORDS for path in host.glob(f"{STATE_DIR}/{pattern}/*")}
+    for record in records:
+        for name in kept:
+            if not host.exists(f"{record}/{name}"):
+                host.write(f"{record}/{name}", DEPENDENCY)
 
 
 def package_of(host: Host, path: str) -> str:

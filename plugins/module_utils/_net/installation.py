@@ -48,6 +48,7 @@ class Installation:
             "installed": self.installed,
             "managed": self.managed,
             "packages": list(packages),
+            "package_record": self.package_record,
             "restore_from": self.backup if self.has_backup else None,
             "service": "removed" if self.owns_package else "restarted" if self.has_backup else "stopped",
             "files": [*config, *files, self.fingerprint, self.drop_in, *markers],

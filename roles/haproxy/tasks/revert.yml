@@ -2,6 +2,7 @@
 - name: Remove the packages that the role installed
   quorum.kube.packages:
     names: "{{ __haproxy_host.packages }}"
+    record: "{{ __haproxy_host.package_record }}"
     state: absent
   when: __haproxy_host.packages | length > 0
 

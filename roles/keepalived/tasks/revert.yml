@@ -8,6 +8,7 @@
 - name: Remove the packages that the role installed
   quorum.kube.packages:
     names: "{{ __keepalived_host.packages }}"
+    record: "{{ __keepalived_host.package_record }}"
     state: absent
   when: __keepalived_host.packages | length > 0
 

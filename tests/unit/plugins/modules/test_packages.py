@@ -134,6 +134,18 @@ def test_only_recorded_and_unneeded_dependencies_are_removed(host, apt):
     assert host.calls[-1].endswith(" purge --allow-change-held-packages crun libyajl2")
 
 
+def test_a_dependency_that_stays_goes_with_the_package_of_another_role(host, apt):
+    other = "/var/lib/quorum.kube/keepalived.installed"
+    for name, reason in {"crun": REQUESTED, "libyajl2": DEPENDENCY, "libnl-3-200": DEPENDENCY}.items():
+        host.write(f"/record/{name}", reason)
+    host.write(f"{other}/keepalived", REQUESTED)
+    host.write("/installed", "")
+
+    apt(state="absent")
+
+    assert {"keepalived": REQUESTED, "libnl-3-200": DEPENDENCY} == host.files(other)
+
+
 def test_without_a_record_nothing_is_removed(host, apt):
     assert (False, []) == (apt(state="absent")["changed"], host.calls)
 
