@@ -147,7 +147,7 @@
       quorum.kube.remove_files:
         files: [/var/lib/quorum.kube/cluster.json, /var/cache/quorum.kube]
         directories: [/var/lib/quorum.kube]
-      when: ansible_skip_tags | length == 0
+      when: __run.has_all_parts
 
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml

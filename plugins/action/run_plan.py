@@ -19,7 +19,7 @@ from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight import downgrade_ignored
 from ..plugin_utils.runs.holder import lease_seconds, this_run
 from ..plugin_utils.runs.identity import as_line, cluster_ca, foreign_hosts, parse_identity, pending_rollbacks
-from ..plugin_utils.runs.reset import Reset, selected_parts
+from ..plugin_utils.runs.reset import PARTS, Reset, selected_parts
 from ..plugin_utils.topology_fact import fact_problems
 
 ARGUMENT_SPEC = {
@@ -85,6 +85,7 @@ class ActionModule(ActionBase):
                 if is_known and playbook != "reset" and record != results[host].get("record")
             },
             "awaits_ca": not ca_cert_hash and not set(checked) <= set(nodes),
+            "has_all_parts": len(parts) == len(PARTS),
             "last_keys": reset.last_keys if playbook == "reset" else [],
         }
 

@@ -43,5 +43,6 @@ break_lock: {type: bool, returned: success, description: Value of C(kube_break_l
 checked: {type: list, elements: str, returned: success, description: The hosts that have responded.}
 records: {type: dict, returned: success, description: The new record of each host whose record is missing or outdated.}
 awaits_ca: {type: bool, returned: success, description: Whether a record lacks the hash of a future CA.}
+has_all_parts: {type: bool, returned: success, description: Whether the tags select all parts of a reset.}
 last_keys: {type: list, elements: str, returned: success, description: The hosts on which a reset must save the keys.}
 """
