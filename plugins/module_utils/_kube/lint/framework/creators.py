@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 from typing import Optional
 
@@ -21,7 +21,7 @@ _TLS_SECRETS = ("spec.tls[].secretName", "spec.listeners[].tls.certificateRefs[]
 class Creators:
     """Distinguishes what an operator is known to create from what it may create."""
 
-    def __init__(self, objects: Iterable[InputObject]) -> None:
+    def __init__(self, objects: Sequence[InputObject]) -> None:
         self._names: dict[tuple[str, str], set[str]] = {}  # by kind and namespace, like the patterns
         self._patterns: dict[tuple[str, str], list[tuple[str, InputObject]]] = {}
         self._unknown: dict[str, InputObject] = {}  # by namespace; "" stands for all
@@ -35,6 +35,8 @@ class Creators:
             is_local = obj.group.endswith(".config.k8s.io")  # a configuration file
             if not (obj.is_built_in or is_local or custom_kind(obj.group, obj.kind)):
                 self._unknown.setdefault("" if obj.kind in INSTALLERS else obj.namespace, obj)
+        for namespace, binding in _pod_operators(objects):
+            self._patterns.setdefault(("Pod", namespace), []).append(("*", binding))
 
     def _add(self, obj: InputObject, product: Product) -> None:
         kind, name, namespace = product.kind, product.name, obj.namespace
@@ -75,6 +77,17 @@ def _products(obj: InputObject) -> Iterator[Product]:
     annotations = mapping(obj.metadata.get("annotations"))
     if obj.kind in ("Gateway", "Ingress") and any(map(annotations.get, _CERTIFICATE_REQUESTS)):
         yield from (Product("Secret", text(name)) for _path, name in fields_at(obj.value, "", *_TLS_SECRETS))
+
+
+def _pod_operators(objects: Sequence[InputObject]) -> Iterator[tuple[str, InputObject]]:
+    """Yield the namespace of each service account that a ClusterRole allows to create pods, with its binding."""
+    roles = (obj for obj in objects if obj.kind == "ClusterRole")
+    names = {obj.name for obj in roles if any(map(_creates_pods, mappings(obj.value.get("rules"))))}
+    for obj in objects if names else ():
+        role = mapping(obj.value.get("roleRef"))
+        if role.get("kind") == "ClusterRole" and text(role.get("name")) in names:
+            accounts = (each for each in mappings(obj.value.get("subjects")) if each.get("kind") == "ServiceAccount")
+            yield from ((obj.namespace or text(each.get("namespace")), obj) for each in accounts)
 
 
 def _reason_against(obj: InputObject, product: Product) -> str:

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from functools import cache, partial
 
 from ...api.findings import FRAGILE
-from ...api.objects import mapping
+from ...api.objects import mapping, mappings, text
 from ...api.selectors import Selector
 from ..framework.context import CheckContext
 from ..framework.objects import CONTROLLER_LABELS, Object, name_of
@@ -27,19 +27,26 @@ FIX = "give the serving pods a label of their own and add it to the Service's se
 def check(context: CheckContext) -> Diagnostics:
     served_ports = cache(partial(_served_ports, context))
     for service, selector in service_selectors(context):
-        if message := _problem(service.value, served_ports(service.namespace, selector)):
+        if message := _problem(service.value, served_ports(service.namespace, selector, _is_scraped(service.value))):
             yield Diagnostic(service, FRAGILE, "spec.selector", message, FIX)
     for namespace, kept, selector in kept_service_selectors(context):
         for workload in context.select(namespace, selector):
-            if message := _problem(kept, served_ports(namespace, selector), [str(workload)]):
+            if message := _problem(kept, served_ports(namespace, selector, _is_scraped(kept)), [str(workload)]):
                 yield Diagnostic(workload, FRAGILE, workload.ref.path, message, FIX)
 
 
-def _served_ports(context: CheckContext, namespace: str, selector: Selector) -> dict[str, set[Port]]:
+def _is_scraped(service: Object) -> bool:
+    """Return whether the Service only has ports for metrics. Each pod is scraped alone, so a Job takes no requests."""
+    return all("metrics" in text(each.get("name")) for each in mappings(mapping(service.get("spec")).get("ports")))
+
+
+def _served_ports(context: CheckContext, namespace: str, selector: Selector, skips_jobs: bool) -> dict[str, set[Port]]:
     """Return the ports of the selected workloads and running pods by title. The pods of a Job serve nothing."""
     if any(each.key in CONTROLLER_LABELS for each in selector or ()):  # It is unknown which pods match.
         return {}
-    workloads = (each for each in context.select(namespace, selector) if each.replicas != 0)
+    workloads = (
+        each for each in context.select(namespace, selector) if each.replicas != 0 and not (skips_jobs and each.is_job)
+    )
     ports = {str(each): set() if each.is_job else declared_ports(each.spec) for each in workloads}
     for pod in context.existing_pods.select(namespace, selector):
         ports[f"Pod {name_of(pod.value)}"] = declared_ports(mapping(pod.value.get("spec")))

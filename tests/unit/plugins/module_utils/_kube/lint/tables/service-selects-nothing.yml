@@ -213,3 +213,24 @@
       field: spec.selector
       message: no known pod matches app=preview; without one, the Service has no endpoints
       fix: set spec.selector to labels of the pod template
+- case: a ClusterRole lets an operator create pods
+  input:
+    - {apiVersion: v1, kind: Service, metadata: {name: engine}, spec: {selector: {app: engine}}}
+    - apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRole
+      metadata: {name: operator}
+      rules: [{apiGroups: [""], resources: [pods], verbs: [create]}]
+    - apiVersion: rbac.authorization.k8s.io/v1
+      kind: ClusterRoleBinding
+      metadata: {name: operator}
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: operator}
+      subjects: [{kind: ServiceAccount, name: default, namespace: default}]
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Pod]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: Service default/engine
+      field: spec.selector
+      message: no known pod matches app=engine; without one, the Service has no endpoints
+      fix: set spec.selector to labels of the pod template

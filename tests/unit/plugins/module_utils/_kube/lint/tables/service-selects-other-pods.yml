@@ -115,3 +115,21 @@
       metadata: {name: canary, labels: {app: web}}
       spec: {containers: [{name: c, image: c, ports: [{containerPort: 80, name: http}]}]}
   expected: []
+- case: a Job behind a Service for metrics
+  input:
+    - apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {selector: {app: web}, ports: [{port: 80, name: http-metrics}]}
+    - apiVersion: v1
+      kind: Pod
+      metadata: {name: web, labels: {app: web}}
+      spec: {containers: [{name: c, image: c, ports: [{containerPort: 80}]}]}
+    - apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec:
+        template:
+          metadata: {labels: {app: web}}
+          spec: {containers: [{name: c, image: c}]}
+  expected: []
