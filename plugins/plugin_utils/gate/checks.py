@@ -104,6 +104,7 @@ def _checks_with_autoscalers(request: Request, validation: Validation) -> GateRe
 
 
 def _builtin_checks(request: Request, validation: Validation) -> GateResult:
+    request.budget.spend()
     request = request._replace(manifests=request.manifests._replace(template_paths=validation.paths))
     loaded, gates, paths, namespace = request.manifests
     schemas, catalog = validation.schemas, validation.catalog

@@ -24,6 +24,7 @@ from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.scheduling.cluster.owners import without_replaced_pods
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, namespaced_name
 from ..policy.model import Policy
+from ..releases.budget import Budget
 from ..releases.files import CHART_FILE, Selection, has_alternatives
 from .baseline import Baseline, read_baseline
 from .helm_output import rendered_namespace, without_tests
@@ -66,6 +67,7 @@ class Request(NamedTuple):
     reports: Sequence[ReportFile]
     unbuilt: Sequence[Kustomization]
     selection: Selection
+    budget: Budget
     baseline: Baseline | None = None
     repository: Repository | None = None
     builds: Sequence[Build] = ()
@@ -117,7 +119,17 @@ def read_request(options: GateOptions, problems: Iterable[Problem] = ()) -> Requ
         manifests = manifests._replace(gates=parse_feature_gates(version, options.manifests.feature_gates))
     node = NodeMemory(memory, swap)
     request = Request(
-        options, manifests, cluster, node, policy or Policy(), reports, unbuilt, selection, baseline, crds=crds
+        options,
+        manifests,
+        cluster,
+        node,
+        policy or Policy(),
+        reports,
+        unbuilt,
+        selection,
+        Budget(),
+        baseline,
+        crds=crds,
     )
     return _with_builds(request) if has_releases else as_one_release(request)
 
@@ -147,7 +159,7 @@ def _with_builds(request: Request) -> Request:
     from ..releases.repository import Repository
 
     options, manifests = request.options, request.manifests
-    repository = Repository(request.selection, manifests.documents)
+    repository = Repository(request.selection, manifests.documents, request.budget)
     crds = [
         each.value
         for each in (*request.crds, *manifests.documents.documents)

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
+from functools import partial
+from typing import Any
 
 from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.objects import Object, mapping, mappings, text
@@ -17,6 +19,7 @@ from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot
 from ...module_utils._kube.validation.objects.any_object import IsServed
 from ...module_utils._kube.validation.schema.check import SchemaCache
 from ..cel.runtime import evaluate
+from ..releases.budget import Budget
 from .request import Request
 
 
@@ -28,7 +31,8 @@ class Validation:
         values = [each.value for each in loaded.documents]
         self.paths = with_operator_pods(paths, values, namespace)
         self.schemas = SchemaCache()
-        self.catalog = catalog_of([*request.crds, *loaded.documents], request.snapshot, gates, evaluate, namespace)
+        limited = partial(_evaluate, request.budget)
+        self.catalog = catalog_of([*request.crds, *loaded.documents], request.snapshot, gates, limited, namespace)
         self._checker = ValidityChecker(gates, self.paths, namespace, self.schemas, self.catalog)
         self._is_served = _served_by_extension(values, request.snapshot)
         self._results: dict[int, ValidityResult] = {}  # by the ID of the document, which its result keeps in use
@@ -52,6 +56,11 @@ class Validation:
         if id(document) not in self._results:
             self._results[id(document)] = validate(document)
         return self._results[id(document)]
+
+
+def _evaluate(budget: Budget, expression: str, variables: Mapping[str, Any]) -> bool | str:
+    budget.spend()
+    return evaluate(expression, variables)
 
 
 def is_fully_validated(value: Object, template_paths: TemplatePaths) -> bool:

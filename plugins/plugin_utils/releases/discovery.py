@@ -200,6 +200,7 @@ class Discovery:
         """Return the outcome, and the paths that belong to the release."""
         source, paths = release.source, {release.source.path}
         release = release._replace(namespace=release.namespace or self._namespace)
+        self._repository.budget.spend()
         try:
             if isinstance(source, Files):
                 return Build(release, self._repository.documents(source.files)), set(source.files)
@@ -221,6 +222,8 @@ class Discovery:
             if isinstance(source, Chart) and source.unknown:
                 return _not_checked(release, Unavailable(f"it does not build without {source.unknown}: {error}")), paths
             return _not_built(release, error), paths
+        except InputError:
+            raise
         except (OSError, RecursionError, ValueError) as error:
             return _not_built(release, BuildError(str(error))), paths
 

@@ -112,6 +112,7 @@ def render(release: Release, chart: Chart, repository: Repository, cluster: Capa
         except BuildError as error:
             raise _with_place(error, chart, repository) from None
 
+    repository.budget.spend(len(output))
     loaded = load(definition=output)
     documents, file = [], _template_file("", chart, repository)
     for each in loaded.documents:  # Only the first document of a file in crds/ has a comment.

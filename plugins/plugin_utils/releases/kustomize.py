@@ -176,9 +176,9 @@ def build(release: Release, source: Kustomization, inputs: Inputs, repository: R
             )
         except BuildError as error:
             raise _explained(error, originals, inputs, repository) from None
-    loaded = load(
-        definition=substitute(output.decode(errors="replace"), source.variables) if source.variables else output
-    )
+    content = substitute(output.decode(errors="replace"), source.variables) if source.variables else output
+    repository.budget.spend(len(content))
+    loaded = load(definition=content)
     documents = [_with_origin(each, scratch, originals, repository, release) for each in loaded.documents]
     unreadable = [{**entry, "file": release.subject.file, "line": None} for entry in loaded.unreadable]
     return Build(release, Documents(documents, unreadable, {}), layers=inputs.layers)

@@ -19,6 +19,7 @@ from ...module_utils._kube.api.findings import WARNING
 from ...module_utils._kube.api.objects import Object, mapping
 from ...module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ...module_utils._kube.api.urls import without_credentials
+from .budget import Budget
 from .files import GIT_DIRECTORY, Selection, identity, is_below, is_inside, is_manifest, parents
 from .model import BuildError, Unavailable
 
@@ -29,8 +30,8 @@ _MAIN_BRANCHES = ("refs/heads/", "refs/heads/HEAD", "refs/heads/main", "refs/hea
 class Repository:
     """Indexes the loaded manifests by the absolute path of their file."""
 
-    def __init__(self, selection: Selection, loaded: Documents) -> None:
-        self.selection = selection
+    def __init__(self, selection: Selection, loaded: Documents, budget: Budget) -> None:
+        self.selection, self.budget = selection, budget
         self.files: dict[str, Documents] = defaultdict(lambda: Documents([], [], {}))
         self._by_name: dict[tuple[str, str], list[Document]] = defaultdict(list)
         for document in loaded.documents:

@@ -13,7 +13,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.releases import discovery, programs
+from ansible_collections.quorum.kube.plugins.plugin_utils.releases import budget, discovery, programs
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import (
     BROKEN,
@@ -159,6 +159,31 @@ def test_s3_14_the_variables_of_flux_have_a_budget(attack):
     files = {"a.yaml": declaration, "app/a.yaml": manifest("v1", "ConfigMap", "a", data={"a": "${A}" * 1000})}
 
     assert "its variables expand to more than 64 MiB" in attack(files)
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"Chart.yaml": METADATA, "templates/a.yaml": manifest("v1", "ConfigMap", "a", data={"a": "a" * 600_000})},
+        {
+            "kustomization.yaml": "resources: [a.txt]",
+            "a.txt": manifest("v1", "ConfigMap", "a", data={"a": "a" * 600_000}),
+        },
+    ],
+    ids=["helm", "kustomize"],
+)
+def test_s3_14_all_builds_share_a_budget(attack, monkeypatch, files):
+    monkeypatch.setattr(budget, "MAX_BUILT_MIB", 1)
+
+    assert "gate: accepted" in attack({f"a/{name}": content for name, content in files.items()})
+    assert "error: -f: the builds write more than 1 MiB" in attack({f"b/{name}": each for name, each in files.items()})
+
+
+@pytest.mark.parametrize("files", [{"a.yaml": BROKEN}, {"app/Chart.yaml": METADATA}], ids=["checks", "builds"])
+def test_s3_14_a_run_has_a_deadline(attack, monkeypatch, files):
+    monkeypatch.setattr(budget, "MAX_SECONDS", 0)
+
+    assert attack(files).startswith("error: -f: the builds and checks take more than")
 
 
 def test_s3_14_the_number_of_releases_is_limited(attack, monkeypatch):
