@@ -22,6 +22,7 @@ from ..plugin_utils.gate.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions
 from ..plugin_utils.gate.run import Detail, run_gate
 from ..plugin_utils.option_values import type_problems
 from ..plugin_utils.plain import plain
+from ..plugin_utils.releases.files import escaping_links
 from ..plugin_utils.reports import text
 
 K8S = "kubernetes.core.k8s"
@@ -64,6 +65,8 @@ class ActionModule(ActionBase):
         detail = Detail.BRIEF if "findings" in omitted and not self._display.verbosity else Detail.LINES
         run_k8s = partial(self._run_k8s, task_vars or {})
         try:
+            if links := list(escaping_links(params)):
+                raise InputError([*problems, *links])
             run = run_gate(options, run_k8s, bool(self._task.check_mode), problems, detail)
         except InputError as error:
             message = "\n".join(one_line(str(each)) for each in error.problems)

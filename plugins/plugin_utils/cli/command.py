@@ -23,7 +23,7 @@ from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
 from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..gate.run import Detail, run_gate
-from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES, link_out_of_checkout
+from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES, escaping_links
 from ..reports import FORMATS, text
 from ..reports.wording import plural
 from .arguments import build_parser
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
 ACCEPTED, REJECTED, UNUSABLE = 0, 1, 2
 MAX_PROCESSES = 8
 _FLAGS = {**{name: "--" + name.replace("_", "-") for name in GATE_ARGUMENT_SPEC}, "src": "-f", "definition": "-f -"}
-_PATH_FLAGS = ("baseline", "chart", "crds", "kustomize", "policy", "scheduler_config", "snapshot", "values")
 _EXPECTED = {
     "chart": "--chart",
     "snapshot, cluster_objects, or access to a live cluster": "--snapshot, --context, --kubeconfig or --live",
@@ -83,7 +82,7 @@ def _unexpected(error: Exception) -> str:
 def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
     # Like kubectl, accept several paths separated by commas.
     paths = [path for each in flags.filename or () for path in ([each] if os.path.exists(each) else each.split(","))]
-    if links := list(dict.fromkeys(_escaping_links(flags, paths))):
+    if links := list(escaping_links({**vars(flags), "src": paths})):
         raise InputError(links)
     src = [
         file for path in paths if path != "-" for file in ([path] if flags.recursive else _top_level(path, problems))
@@ -107,17 +106,6 @@ def _options(flags: Namespace, problems: list[Problem]) -> GateOptions:
         processes=min(usable_cores(), MAX_PROCESSES),
     )
     return _with_context(options, flags, problems) if options.cluster.live else options
-
-
-def _escaping_links(flags: Namespace, manifests: Sequence[str]) -> Iterator[Problem]:
-    """A report replaces a link of its own name, so only its directory counts."""
-    reports = (each if isinstance(each, str) else each["path"] for each in flags.report or ())
-    given = {name: vars(flags)[name] or () for name in _PATH_FLAGS}
-    given.update(src=manifests, report=map(os.path.dirname, reports))
-    for name, paths in given.items():
-        for link in filter(None, map(link_out_of_checkout, [paths] if isinstance(paths, str) else paths)):
-            found = f"the link {os.path.relpath(link)} leads out of its Git checkout"
-            yield Problem(name, found, "the path of its target, if you trust it")
 
 
 def _with_context(options: GateOptions, flags: Namespace, problems: list[Problem]) -> GateOptions:

@@ -15,6 +15,7 @@ from typing import Any
 from ...module_utils._input.json_text import parse_json
 from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
+from ...module_utils._kube.api.errors import Problem
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, text
 from ...module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ...module_utils._kube.api.workloads import api_group
@@ -35,6 +36,7 @@ _TOOL_GROUPS = re.compile(
     r"skaffold|(.*\.)?(backstage\.io|config\.k8s\.io|ctlptl\.dev|eksctl\.io|k3d\.io|kpt\.dev)"
     r"|(audit|kubeadm)\.k8s\.io|kind\.x-k8s\.io|(chainsaw|cli)\.kyverno\.io|kuttl\.dev|k0sctl\.k0sproject\.io"
 )
+_PATH_OPTIONS = ("baseline", "chart", "crds", "kustomize", "policy", "scheduler_config", "snapshot", "src", "values")
 _MANIFEST_KEYS = frozenset(["apiVersion", "kind", "metadata"])
 _SNIFFED_BYTES = 1024 * 1024
 
@@ -63,14 +65,31 @@ def is_inside(path: str, boundary: Collection[str]) -> bool:
 
 
 def link_out_of_checkout(path: str) -> str:
-    """Return the link by which a path leaves its Git checkout, or "". A pull request can make any directory a link."""
+    """Return the link by which a path leaves its checkout, or "". A pull request can make any directory a link.
+
+    An unpacked archive has no `.git`. Then the current directory is the checkout of the relative paths below it.
+    """
+    current = [] if os.path.isabs(path) else [os.getcwd()]
     path = os.path.join(os.getcwd(), path)  # Unlike `abspath`, this keeps a link that precedes `..`.
     for link in filter(os.path.islink, [*reversed([*parents(path)]), path]):
         above = [directory := os.path.realpath(os.path.dirname(link)), *parents(directory)]
         checkout = [each for each in above if os.path.exists(os.path.join(each, GIT_DIRECTORY))][:1]
+        checkout = checkout or [each for each in current if each in above]
         if checkout and not is_inside(link, checkout):
             return link
     return ""
+
+
+def escaping_links(options: Mapping[str, Any]) -> Iterator[Problem]:
+    """Yield a problem for each path in the gate's options that leaves its checkout through a link."""
+    given = {name: options.get(name) for name in _PATH_OPTIONS}
+    reports = (each if isinstance(each, str) else mapping(each).get("path") for each in items(options.get("report")))
+    given["report"] = [os.path.dirname(text(each)) for each in reports]  # A report replaces a link of its own name.
+    for name, value in given.items():
+        paths = (os.path.expanduser(each) for each in items(value) or [value] if isinstance(each, str))
+        for link in dict.fromkeys(filter(None, map(link_out_of_checkout, paths))):
+            found = f"the link {os.path.relpath(link)} leads out of its checkout"
+            yield Problem(name, found, "the path of its target, if you trust it")
 
 
 class Selection:

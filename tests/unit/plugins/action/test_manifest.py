@@ -160,3 +160,13 @@ def test_return_values_selects_among_the_large_values(shown):
 
     assert {"eviction", "objects", "pods", "results", "rollouts", "survival"} == complete.keys() - selected.keys()
     assert selected.items() <= complete.items()
+
+
+@pytest.mark.parametrize("option", ["src", "snapshot", "policy", "report"])
+def test_s3_12_a_path_cannot_be_a_link_out_of_the_checkout(shown, tmp_path, option):
+    (tmp_path / "repo/.git").mkdir(parents=True)
+    (tmp_path / "repo/link").symlink_to(tmp_path)
+
+    result = run(definition=pod(), **{option: str(tmp_path / "repo/link/a.json")})
+
+    assert [(option, True)] == [(each["place"], "leads out" in each["found"]) for each in result["problems"]]

@@ -80,11 +80,20 @@ def test_s3_12_a_given_path_cannot_be_a_link_out_of_the_checkout(kubectl_gate, a
 
     code, output, errors = kubectl_gate(f"-f repo/web.yaml {argument}", files)
 
-    assert (2, "", [f"error: {argument.split()[0]}: the link repo/link leads out of its Git checkout"]) == (
+    assert (2, "", [f"error: {argument.split()[0]}: the link repo/link leads out of its checkout"]) == (
         code,
         output,
         [each.partition(" (")[0] for each in errors.splitlines()],
     )
+
+
+def test_s3_12_without_git_the_current_directory_is_the_checkout(kubectl_gate, monkeypatch):
+    Path("repo").mkdir()
+    Path("repo/link").symlink_to("../outside")
+    monkeypatch.chdir("repo")
+
+    assert "the link link leads out" in kubectl_gate("-f link", {"../outside/a.yaml": WEB})[2]
+    assert 0 == kubectl_gate("-f ../outside")[0]
 
 
 def test_a_given_path_may_be_a_link_to_a_checkout_or_within_it(kubectl_gate):
