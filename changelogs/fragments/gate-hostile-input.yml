@@ -7,9 +7,12 @@ security_fixes:
   - manifest - like kubectl, all modules read hidden directories except ``.git``, and the ``items`` of any kind. Use ``exclude`` to skip a directory.
   - manifest - a comment or an annotation no longer hides a built-in object in a plain directory.
     ``skipped_files`` names the manifests that a chart does not render.
-  - kubectl-gate - a path that leaves its Git checkout through a link is an error. Pass the target of the link instead.
+  - manifest, kubectl-gate - a path that leaves its checkout through a link is an error. Pass the target of the link instead.
+  - manifest - a run fails after 15 minutes of builds and checks, or after 128 MiB of output from helm and kustomize.
+  - manifest - the note ``object-dropped`` names each resource that a kustomization removes.
   - snapshot - the file has only checksums of the parameters and options for volume drivers, and only the annotations that the gate reads.
     Save your snapshots again, and replace the credentials that an earlier one has exposed.
 bugfixes:
+  - manifest - no warning about a Job behind a Service for metrics, or about a selector for pods that a ClusterRole lets an operator create.
   - manifest - a YAML merge key may have its tag, as in ``!!merge <<``.
   - kubectl-gate - an unexpected exception prints one line, and the exit code is 2.

@@ -13,7 +13,7 @@ from typing import Any
 from ...module_utils._input.processes import parallel_map
 from ...module_utils._kube.api.apply_methods import FLUX, FLUX_HELM
 from ...module_utils._kube.api.documents import Document
-from ...module_utils._kube.api.findings import ERROR, WARNING, Finding, sort_findings
+from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Subject, sort_findings
 from ...module_utils._kube.api.objects import Object, mapping, mappings
 from ...module_utils._kube.api.scopes import CLUSTER_SCOPED
 from ...module_utils._kube.api.workloads import api_group
@@ -21,8 +21,8 @@ from ...module_utils._kube.results.gate import GateResult, ReleaseResult
 from ...module_utils._kube.scheduling.cluster.snapshot import Snapshot, in_namespace
 from ...module_utils._kube.validation.custom.catalog import CRD
 from ...module_utils._kube.validation.objects.served_apis import is_built_in_group
-from ..policy.model import NOT_CHECKED
-from ..releases.files import identity
+from ..policy.model import DROPPED, NOT_CHECKED
+from ..releases.files import identity, is_manifest
 from ..releases.model import Build, Chart, Files
 from ..releases.places import Places
 from ..releases.repository import Repository
@@ -52,6 +52,7 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         single = _release_request(request, build, providers.beside(index), uses_flux)
         result = check(single)
         findings = _located(result, build, repository, single) if single.is_built else result.findings
+        findings = [*findings, *_dropped_findings(build)]
         return result._replace(findings=[each._replace(release=build.release.name) for each in findings])
 
     sizes = {index: len(each.documents.documents) for index, each in enumerate(request.builds)}
@@ -64,6 +65,14 @@ def check_releases(request: Request, repository: Repository, check: Callable[[Re
         for index, each in enumerate(request.builds)
     ]
     return merged._replace(releases=releases)
+
+
+def _dropped_findings(build: Build) -> Iterator[Finding]:
+    """The configuration of a built-in plugin is a resource, too, but never part of the output."""
+    for each in build.dropped:
+        if is_manifest(each.value) and each.value.get("apiVersion") != "builtin":
+            subject = Subject.from_object(each.value, each._asdict())
+            yield Finding(DROPPED, NOTE, subject, "the kustomization drops this resource, so it is not checked")
 
 
 def _reason(build: Build) -> str:

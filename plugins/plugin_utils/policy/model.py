@@ -18,7 +18,8 @@ NEEDS_NEW_NODE = "needs-new-node"
 UNBUILT = "unbuilt-kustomization"
 NOT_BUILT, NOT_CHECKED = "release-not-built", "release-not-checked"
 DUPLICATE_KEY, UNKNOWN_VALUE = "duplicate-key", "unknown-value"
-INPUT_RULES = frozenset([DUPLICATE_KEY, NOT_BUILT, NOT_CHECKED, UNKNOWN_VALUE])
+DROPPED = "object-dropped"
+INPUT_RULES = frozenset([DROPPED, DUPLICATE_KEY, NOT_BUILT, NOT_CHECKED, UNKNOWN_VALUE])
 WAIVER_EXPIRED, WAIVER_INVALID, WAIVER_UNUSED = "waiver-expired", "waiver-invalid", "waiver-unused"
 # The API server rejects invalid objects anyway, and a waiver must not waive its own errors.
 ALWAYS_ERRORS = frozenset(["invalid", "unreadable", WAIVER_EXPIRED, WAIVER_INVALID])

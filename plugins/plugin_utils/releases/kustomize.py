@@ -10,6 +10,7 @@ import os
 import re
 import shutil
 import tempfile
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -61,6 +62,7 @@ class Inputs:
     def __init__(self, source: Kustomization, repository: Repository) -> None:
         self.paths: set[str] = set()
         self.layers: list[str] = []
+        self.listed: set[str] = set()  # the paths in `resources`
         self.obstacle: Unavailable | None = None
         self.error: BuildError | None = None
         self.leaves_directory = self.has_plugins = False
@@ -107,6 +109,8 @@ class Inputs:
         for name in self._plugin_files(value, file):
             self._add(name, directory)
         self.layers.append(file)
+        names = (name for name in map(text, _entries(value, "resources", "bases")) if "\0" not in name)
+        self.listed.update(_resolved(name, directory) for name in names)
         self.has_plugins |= bool(_entries(value, *_PLUGINS))
         for chart in mappings(_entries(value, "helmCharts", "helmChartInflationGenerator")):
             if url := text(chart.get("repo")):
@@ -181,7 +185,20 @@ def build(release: Release, source: Kustomization, inputs: Inputs, repository: R
     loaded = load(definition=content)
     documents = [_with_origin(each, scratch, originals, repository, release) for each in loaded.documents]
     unreadable = [{**entry, "file": release.subject.file, "line": None} for entry in loaded.unreadable]
-    return Build(release, Documents(documents, unreadable, {}), layers=inputs.layers)
+    written = repository.documents(sorted({*inputs.listed, *inputs.resources})).documents
+    dropped = list(_dropped(written, documents))
+    return Build(release, Documents(documents, unreadable, {}), layers=inputs.layers, dropped=dropped)
+
+
+def _dropped(written: Sequence[Document], built: Sequence[Document]) -> Iterator[Document]:
+    """Yield the resources that the output lacks. A patch can rename one, so the number of its kind must fall, too."""
+
+    def group(document: Document) -> tuple[str, str]:
+        return os.path.abspath(document.file), document.value["kind"]
+
+    lost = Counter(map(group, written)) - Counter(map(group, built))
+    kept = {(group(each), each.line) for each in built} if lost else set()
+    return (each for each in written if lost and lost[group(each)] and (group(each), each.line) not in kept)
 
 
 def _resolved(name: str, directory: str) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from ...module_utils._kube.api.apply_methods import ApplyMethod
-from ...module_utils._kube.api.documents import Documents
+from ...module_utils._kube.api.documents import Document, Documents
 from ...module_utils._kube.api.findings import NOTE, Finding, Subject
 from ...module_utils._kube.api.objects import Object
 
@@ -89,6 +89,7 @@ class Build(NamedTuple):
     failure: Finding | None = None
     layers: Sequence[str] = ()
     assumed_apis: Sequence[str] = ()
+    dropped: Sequence[Document] = ()  # A kustomization lists them as resources, but its output lacks them.
 
 
 class BuildError(Exception):

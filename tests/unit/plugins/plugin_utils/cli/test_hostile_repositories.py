@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.quorum.kube.plugins.plugin_utils.releases import budget, discovery, programs
-from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, statuses
+from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, report, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import (
     BROKEN,
     argo,
@@ -255,3 +255,29 @@ def test_s3_14_an_application_set_has_a_budget(attack, expected, elements):
     spec = {"generators": [{"list": {"elements": elements}}], "template": {"metadata": {"name": "{{a}}{{a}}"}}}
 
     assert expected in attack({"a.yaml": manifest("argoproj.io/v1alpha1", "ApplicationSet", "a", spec=spec)})
+
+
+@pytest.mark.parametrize(
+    ("patch", "expected"),
+    [
+        (
+            {"$patch": "delete", "kind": "ConfigMap", "metadata": {"name": "a"}},
+            [("object-dropped", "b", "base/a.yaml")],
+        ),
+        ([{"op": "replace", "path": "/metadata/name", "value": "renamed"}], []),
+    ],
+    ids=["deleted", "renamed"],
+)
+def test_s3_16_an_object_that_a_kustomization_drops_is_named(kubectl_gate, patch, expected):
+    overlay = {"resources": ["../base"], "patches": [{"target": {"name": "b"}, "patch": json.dumps(patch)}]}
+    files = {
+        "base/kustomization.yaml": "resources: [a.yaml]",
+        "base/a.yaml": manifest("v1", "ConfigMap", "a") + manifest("v1", "ConfigMap", "b"),
+        "prod/kustomization.yaml": json.dumps(overlay),
+    }
+
+    found = report(kubectl_gate, "-R -f .", files)["findings"]
+
+    assert expected == [
+        (each["rule"], each["object"]["name"], os.path.normpath(each["source"]["file"])) for each in found
+    ]
