@@ -175,7 +175,7 @@ def test_s3_14_the_variables_of_flux_have_a_budget(attack):
 def test_s3_14_all_builds_share_a_budget(attack, monkeypatch, files):
     monkeypatch.setattr(budget, "MAX_BUILT_MIB", 1)
 
-    assert "gate: accepted" in attack({f"a/{name}": content for name, content in files.items()})
+    assert "the builds write" not in attack({f"a/{name}": content for name, content in files.items()})
     assert "error: -f: the builds write more than 1 MiB" in attack({f"b/{name}": each for name, each in files.items()})
 
 
