@@ -113,12 +113,12 @@
             cmd: "{{ operate_lab }} exec {{ maintained }} -- touch /run/reboot-required"
           changed_when: true
 
-        # A container exits when it reboots.
+        # A container exits when it reboots. That usually ends the sleep at once, and the timeout ends it otherwise.
         - name: Start the host again as soon as it is off
           ansible.builtin.shell:
             cmd: >-
-              {{ operate_lab }} exec {{ maintained }} -- sleep 1800;
-              until grep -e '{{ maintained }} .*exited' -e '{{ maintained }} .*stopped' <({{ operate_lab }} status); do sleep 1; done;
+              until grep -e '{{ maintained }} .*exited' -e '{{ maintained }} .*stopped' <({{ operate_lab }} status); do
+              timeout 20 {{ operate_lab }} exec {{ maintained }} -- sleep 15 || sleep 1; done;
               {{ operate_lab }} start {{ maintained }}
             executable: /bin/bash
           async: 1900
