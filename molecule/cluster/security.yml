@@ -101,16 +101,19 @@
     marker: /run/s3-01
     address: "{{ ansible_host }}\n, {{ ansible_host }} comment\"\nnetns add x\nnetns exec x touch {{ marker }}\n#"
     kubectl: [kubectl, --kubeconfig=/etc/kubernetes/kubelet.conf, --cache-dir=/run/quorum-kube-kubectl]
-    patch: [{op: replace, path: /status/addresses, value: [{type: InternalIP, address: "{{ address }}"}]}]
+    lie: {status: {addresses: [{type: InternalIP, address: "{{ address }}"}]}}
   tasks:
     - name: Lie with the kubelet's certificate
       block:
-        - name: Suspend the kubelet, which would correct the address, and set the address
+        - name: Suspend the kubelet, which would correct the address, and get the Node
+          ansible.builtin.shell: systemctl kill --signal=STOP kubelet && {{ kubectl | join(' ') }} get node/node-2 --output=json
+          register: node
+          changed_when: true
+
+        - name: Set the address
           ansible.builtin.command:
-            argv: "{{ item }}"
-          loop:
-            - [systemctl, kill, --signal=STOP, kubelet]
-            - "{{ kubectl + ['patch', 'node/node-2', '--subresource=status', '--type=json', '--patch', patch | to_json] }}"
+            argv: "{{ kubectl + ['replace', '--raw=/api/v1/nodes/node-2/status', '--filename=-'] }}"
+            stdin: "{{ node.stdout | from_json | combine(lie, recursive=true) | to_json }}"
           changed_when: true
 
         - name: Update the pod network of other nodes
