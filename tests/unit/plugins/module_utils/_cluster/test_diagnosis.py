@@ -42,6 +42,7 @@ NO_TOKEN = (
     "error: error execution phase preflight: couldn't validate the identity of the API Server: could not find "
     'a JWS signature in the cluster-info ConfigMap for token ID "abcdef"'
 )
+NO_API = 'E1130 10:00:00.1 7 event.go:368] "Unable to write event" err="dial tcp 10.0.0.1:6443: connection refused"'
 CGROUP = (
     'E1130 17:43:10.000001     911 run.go:72] "command failed" err="failed to run Kubelet: kubelet is configured '
     'to not run on a host using cgroup v1"'
@@ -55,7 +56,7 @@ RUNTIME_ERROR = (
 
 CASES = {
     "kubelet crash loop": (
-        evidence(UNHEALTHY, kubelet=CRASHING, journal=["I1130 starting", CGROUP, CGROUP]),
+        evidence(UNHEALTHY, kubelet=CRASHING, journal=["I1130 starting", CGROUP, CGROUP, NO_API]),
         KubeadmFailure(
             "the kubelet keeps crashing (5 times): failed to run Kubelet: kubelet is configured to not run "
             "on a host using cgroup v1",
