@@ -133,10 +133,7 @@ def cgroups(context: PreflightContext) -> Findings:
         if info["cgroup"] == "v2" and missing and not ignored:
             found = f"cgroup v2 without {', '.join(missing)}"
             expected = f"the controllers {', '.join(CGROUP_CONTROLLERS)}"
-            fix = (
-                "boot with no controller in cgroup v1 and with cgroup_enable=memory, "
-                "or set kubeadm_ignore_preflight_errors: [SystemVerification]"
-            )
+            fix = "boot with no controller in cgroup v1 and with cgroup_enable=memory; the kubelet needs them"
             yield PreflightFinding("cgroup", host.name, "kube_bootstrap", found, expected, fix)
 
 
