@@ -120,6 +120,7 @@
           - error master-2 etcd
           - error master-2 etcd
           - error master-2 kube_bootstrap
+          - error master-2 kube_vxlan_port
 
     - name: "K15, H10, S9, F6, M1, H5, F7, F10: a worker has many faults"
       ansible.builtin.include_tasks: steps/case.yml
