@@ -56,12 +56,9 @@ def _check_packages(host: Host, downloads: Downloads, sources: Mapping[str, Any]
         names_by_fix["distributions have an old etcd, so set kube_etcd: stacked"] = versioned
     problems = []
     for fix, wanted in names_by_fix.items():
-        try:
-            PackageManager(host, downloads).check(wanted)
-        except InputError as error:
-            problem = error.problems[0]
+        for problem in _problems(partial(PackageManager(host, downloads).check, wanted)):
             if sources["source"] != "packages" or problem.place != "packages" or "Failed to fetch" in problem.found:
-                raise
+                raise InputError([problem])
             expected = f"repositories with these versions; {fix}, or use kube_source: urls"
             problems.append(Problem("kube_source", problem.found, expected))
     if problems:

@@ -4,7 +4,7 @@
 """S3-02 to S3-06: the real playbooks, on a worker, a load balancer and an etcd member that lie in every result.
 
 If a playbook stops here because of a new module or field, give it a value in answers.py.
-All texts are lies at once, each with its own marker. tests/fuzz/hosts.py changes the other values, one field in each run.
+All texts are lies at once, each with its own marker. tests/fuzz/hosts.py changes the other values in turn.
 """
 
 from __future__ import annotations
