@@ -96,7 +96,7 @@ def test_reset_removes_the_etcd_record_of_this_cluster():
 )
 def test_s3_02_only_the_reset_of_a_member_deletes_the_etcd_record(variables, expected):
     values = next(task["vars"] for task in plays("reset")[0]["tasks"] if "etcd_source" in task.get("vars", {}))
-    site = {"groups": {"kube_control_plane": ["m1"]}, "__members": trust_as_template(values["__members"])}
+    site = {"groups": {"kube_control_plane": ["m1"]}, "__is_member": trust_as_template(values["__is_member"])}
 
     assert expected == templated(values["etcd_remove"], {**site, **variables})
 
