@@ -73,7 +73,7 @@ def set_up_node(name: str, network: PodNetwork, prefix: int) -> str:
             ip -n {name}-pod address add {subnet[2]}/{subnet.prefixlen} dev eth0 {nodad}
             ip -n {name}-pod link set eth0 up; ip -n {name}-pod route add default via {node.gateway}
             # kube-proxy and NetworkPolicy track every connection.
-            nft 'table inet track {{ chain all {{ type filter hook forward priority 0; ct state invalid drop; }}; }}'
+            nft 'table inet track {{ chain pods {{ type filter hook forward priority 0; ct state invalid drop; }}; }}'
         """
         inside(name, "sh", "-ec", script)
     return str(subnet[2])
