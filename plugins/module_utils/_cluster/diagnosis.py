@@ -79,7 +79,8 @@ def _kubelet_crash_loop(evidence: Evidence) -> Optional[KubeadmFailure]:
         return None
     matches = filter(None, map(_KLOG_ERROR.match, evidence.journal))
     errors = list(dict.fromkeys(match.group(1).strip('"') for match in matches))
-    errors = [error for error in errors if "dial tcp" not in error] or errors  # It survives without an API server.
+    # An unreachable API server does not crash the kubelet.
+    errors = [error for error in errors if "dial tcp" not in error] or errors
     reason = errors[-1] if errors else f"exit code {unit.get('ExecMainStatus', 'unknown')}"
     cause = f"the kubelet keeps crashing ({restarts + 1} times): {reason}"
     return KubeadmFailure(cause, "kubelet", (errors or list(evidence.journal))[-_LOG_LINES:])

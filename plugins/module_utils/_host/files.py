@@ -56,7 +56,7 @@ def set_permissions(host: Host, path: str, mode: int, uid: int = -1, gid: int = 
 def repair_directories(host: Host, path: str) -> bool:
     """Give the collection's directories above a file the mode 0755. Return whether one differed. Respect check mode.
 
-    That includes the directory of the records, which a run with no changes does not write.
+    Always repair STATE_DIR, too: it has no configuration file that would lead here.
     """
     managed = filter(_OPEN_DIRECTORIES.fullmatch, [*map(str, PurePosixPath(path).parents), STATE_DIR])
     repaired = [directory for directory in filter(host.exists, managed) if set_permissions(host, directory, 0o755)]

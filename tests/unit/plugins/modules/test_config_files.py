@@ -136,3 +136,13 @@ def test_g4_a_hardened_umask_changes_no_mode_and_an_earlier_one_is_repaired(host
         os.umask(umask)
 
     assert ([0o755, 0o755], [True, False]) == (created, changes)
+
+
+def test_g4_the_state_directory_gets_its_mode_although_no_file_is_in_it(host, run):
+    run(file())
+    host.write("/var/lib/quorum.kube/cluster.json", "{}")
+    directory = host.file("/var/lib/quorum.kube")
+    directory.chmod(0o700)
+
+    assert [True, False] == [run(file())["changed"] for _run in range(2)]
+    assert 0o40755 == directory.stat().st_mode
