@@ -9,26 +9,40 @@ import re
 from functools import cache, partial
 
 from ...api.findings import DEAD
-from ...api.objects import text
+from ...api.objects import mapping, string_map, text
+from ...api.selectors import selector_from_labels
 from ..framework.context import CheckContext
+from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.absence import unless_created
-from ..support.messages import did_you_mean, misspelled_name, not_found, similar_name
+from ..support.messages import did_you_mean, misspelled_name, not_found
 
 
 def check(context: CheckContext) -> Diagnostics:
     certain, domains = context.is_complete("Service"), cache(partial(_domains_of_pods, context))
+    headless = cache(partial(_headless_services, context))
     for obj in context.of_kind("StatefulSet"):
         if (name := text(obj.spec.get("serviceName"))) and not context.exists("Service", obj.namespace, name):
             names = context.names("Service", obj.namespace)
             typo = misspelled_name(name, names)
-            hint = did_you_mean(typo or similar_name(name, names))
+            hint = did_you_mean(typo or headless().get(obj, ""))
             message = f"{not_found('Service', obj.namespace, name, certain)}{hint}; the pods need it for DNS names"
             fix = "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"
             # The field was required until 1.33, so charts with other Services often fill it in and never use it.
             is_unused = bool(names) and not typo and (obj.namespace, name) not in domains()
             found = Diagnostic(obj, DEAD, "spec.serviceName", message, fix, note=not certain or is_unused)
             yield unless_created(context, found, "Service", obj.namespace, name)
+
+
+def _headless_services(context: CheckContext) -> dict[InputObject, str]:
+    """Return the name of a headless Service for each object whose pods have one."""
+    specs = ((key, mapping(each.get("spec"))) for key, each in context.after_apply("Service").items())
+    return {
+        workload.owner: name
+        for (namespace, name), spec in specs
+        if spec.get("clusterIP") == "None" and (labels := string_map(spec.get("selector")))
+        for workload in context.pods.select(namespace, selector_from_labels(labels))
+    }
 
 
 def _domains_of_pods(context: CheckContext) -> set[tuple[str, str]]:

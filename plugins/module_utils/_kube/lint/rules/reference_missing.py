@@ -13,7 +13,7 @@ from ..framework.objects import InputObject
 from ..framework.rule import RELEASE, Diagnostic, Diagnostics, Rule
 from ..support.absence import unless_created
 from ..support.messages import did_you_mean, misspelled_name, not_found
-from ..support.references import Reference, Target, other_scope, references
+from ..support.references import RBAC, Reference, Target, other_scope, references
 
 PRIORITY_LEVELS = "catch-all exempt global-default leader-election node-high system workload-high workload-low"
 # Every cluster has these, and the roles and classes whose names start with `system`.
@@ -35,6 +35,7 @@ class Release(NamedTuple):
     used: set[Target]
     namespaces: dict[tuple[str, str], str]  # by kind and name
     has_unbound_account: bool
+    has_unbound_role: bool
 
 
 def check(context: CheckContext) -> Diagnostics:
@@ -44,6 +45,7 @@ def check(context: CheckContext) -> Diagnostics:
         used,
         {(obj.kind, obj.name): obj.namespace for obj in context.objects},
         any(obj.identity not in used for obj in context.of_kind("ServiceAccount", "")),
+        any(obj.identity not in used for obj in context.of_kind("Role", RBAC)),
     )
     reported = set()
     for obj, reference in found:
@@ -83,9 +85,10 @@ def _missing(context: CheckContext, obj: InputObject, reference: Reference, rele
     message = f"{not_found(kind, namespace, name, certain)}{hint}; without it, {link.effect}"
     # Charts grant rights in advance to accounts that the user or a later release creates.
     is_early = link.path == "subjects[]" and not release.has_unbound_account
-    return Diagnostic(
-        obj, link.certainty if certain else DEAD, field, message, fix, not hint and (is_early or not certain)
-    )
+    # A release brings the Roles that it needs. Charts often keep a binding after its Role has become optional.
+    is_leftover = kind == "Role" and not release.has_unbound_role
+    is_note = not hint and (is_early or is_leftover or not certain)
+    return Diagnostic(obj, link.certainty if certain else DEAD, field, message, fix, is_note)
 
 
 RULE = Rule("reference-missing", scope=RELEASE, check=check)

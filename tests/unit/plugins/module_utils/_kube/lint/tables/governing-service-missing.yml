@@ -107,3 +107,33 @@
       field: spec.serviceName
       message: Service default/peers does not exist; the pods need it for DNS names
       fix: 'add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName'
+- case: a Service with a similar name belongs to other pods
+  input:
+    - {kind: Service, apiVersion: v1, metadata: {name: shop-dbadmin}, spec: {clusterIP: None, selector: {app: admin}}}
+    - &stateful_set
+      kind: StatefulSet
+      apiVersion: apps/v1
+      metadata: {name: db}
+      spec:
+        serviceName: shop-db
+        selector: {matchLabels: {app: db}}
+        template: {metadata: {labels: {app: db}}, spec: {containers: [{name: c}]}}
+  expected:
+    - severity: note
+      certainty: dead
+      object: StatefulSet default/db
+      field: spec.serviceName
+      message: Service default/shop-db is not in the manifests; the pods need it for DNS names
+      fix: "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"
+- case: the headless Service of the pods has another name
+  input:
+    - {kind: Service, apiVersion: v1, metadata: {name: clients}, spec: {selector: {app: db}, ports: [{port: 80}]}}
+    - {kind: Service, apiVersion: v1, metadata: {name: peers}, spec: {clusterIP: None, selector: {app: db}}}
+    - *stateful_set
+  expected:
+    - severity: note
+      certainty: dead
+      object: StatefulSet default/db
+      field: spec.serviceName
+      message: Service default/shop-db is not in the manifests (did you mean "peers"?); the pods need it for DNS names
+      fix: "add a headless Service (clusterIP: None) that selects the pods, or correct spec.serviceName"

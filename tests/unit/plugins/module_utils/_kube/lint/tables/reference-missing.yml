@@ -244,3 +244,33 @@
       message: PriorityLevelConfiguration operator is not in the manifests (did you mean "operators"?); without it,
         the API server ignores the FlowSchema
       fix: add the PriorityLevelConfiguration, or correct the name
+- case: a binding is left over from a Role that the release no longer has
+  input:
+    - &binding
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata: {name: web}
+      roleRef: {kind: Role, name: web}
+      subjects: []
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Role]}
+  expected:
+    - severity: note
+      certainty: dead
+      object: RoleBinding default/web
+      field: roleRef
+      message: Role default/web does not exist; without it, the binding grants nothing
+      fix: add the Role, or correct the name
+- case: the Role of the release has no binding
+  input:
+    - {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: reader}}
+    - *binding
+  cluster:
+    - {apiVersion: quorum.kube/v1, kind: ClusterSnapshot, kinds: [Role]}
+  expected:
+    - severity: warning
+      certainty: dead
+      object: RoleBinding default/web
+      field: roleRef
+      message: Role default/web does not exist; without it, the binding grants nothing
+      fix: add the Role, or correct the name
