@@ -12,7 +12,10 @@ security_fixes:
   - manifest - the note ``object-dropped`` names each resource that a kustomization removes.
   - snapshot - the file has only checksums of the parameters and options for volume drivers, and only the annotations that the gate reads.
     Save your snapshots again, and replace the credentials that an earlier one has exposed.
+  - manifest - a link can no longer leave the given directories through ``/proc`` or a very long path.
 bugfixes:
+  - manifest - a binding to a missing Role is a note, unless the release has a similar or an unbound Role.
+  - manifest - ``governing-service-missing`` no longer suggests the Service of other pods.
   - manifest - no warning about a Job behind a Service for metrics, or about a selector for pods that a ClusterRole lets an operator create.
   - manifest - a YAML merge key may have its tag, as in ``!!merge <<``.
   - kubectl-gate - an unexpected exception prints one line, and the exit code is 2.

@@ -1,5 +1,6 @@
 ---
 minor_changes:
+  - manifest, kubectl-gate - check the Argo CD Applications that are written in Jsonnet. This requires ``jsonnet`` in ``PATH``.
   - manifest - the new options ``chart``, ``values`` and ``create_namespace`` check a Helm chart as ``helm install`` renders it.
   - manifest - with ``state=gated``, the gate finds the charts, kustomizations and releases of Flux and Argo CD in ``src``,
     and builds and checks each alone. Findings name their ``release``, and the template or patch in ``source``.

@@ -47,6 +47,14 @@ def limit_memory(pid: int, mebibytes: int) -> None:
         resource.prlimit(pid, resource.RLIMIT_DATA, (mebibytes << 20,) * 2)
 
 
+def limit_files(pid: int, mebibytes: int) -> None:
+    """Make the writes of a child fail above a size of the file. Only Linux can do this, and a lower limit stays."""
+    import resource
+
+    with suppress(AttributeError, OSError, ValueError):
+        resource.prlimit(pid, resource.RLIMIT_FSIZE, (mebibytes << 20,) * 2)
+
+
 def _start(function: Callable[[Item], Result], items: Sequence[Item]) -> tuple[int, int]:
     """Return the ID of a child, and the pipe for its results."""
     import pickle

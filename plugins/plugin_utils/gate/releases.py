@@ -101,7 +101,7 @@ def _release_request(request: Request, build: Build, provided: Sequence[Object],
             builds=(),
             failures=[build.failure] if build.failure else [],
             crds=[*(Document(each, "", 1, None) for each in provided if each["kind"] == CRD), *request.crds],
-            is_built=not isinstance(release.source, Files),
+            is_built=not isinstance(release.source, Files) or release.source.jsonnet is not None,
             is_substituted=_is_substituted(build, uses_flux),
         )
     )

@@ -72,7 +72,7 @@ class Request(NamedTuple):
     repository: Repository | None = None
     builds: Sequence[Build] = ()
     failures: Sequence[Finding] = ()  # of the build
-    is_built: bool = False  # by helm or kustomize
+    is_built: bool = False  # by helm, jsonnet or kustomize
     is_substituted: bool = False  # Flux replaces the variables.
     crds: Sequence[Document] = ()
 

@@ -31,12 +31,14 @@ from .files import (
     parents,
 )
 from .kustomize import kustomization_file
-from .model import Chart, Files, Kustomization, Release, Unavailable, UnavailableError, Variables
+from .model import Chart, Files, Jsonnet, Kustomization, Release, Unavailable, UnavailableError, Variables
 from .repository import Repository, parse_mapping, read_mapping
 
 Source = Files | Kustomization | Chart | Unavailable
 _OVERRIDES = ("components", "images", "namePrefix", "nameSuffix", "patches")
 _BOOTSTRAP_SOURCE = "flux-system"  # `flux bootstrap` gives this name to the repository that it runs from.
+_VARIABLE = re.compile(r"\$(?:\{(\w+)\}|(\$|\d|\w+))", re.ASCII)
+_ANY_COMMIT = "abcdef01" * 5  # The commit that will be deployed does not exist yet.
 
 
 class Declaration(NamedTuple):
@@ -213,22 +215,58 @@ def _argo_source(declaration: Declaration, source: Object, sources: Sequence[Obj
         return path
     source = _with_overrides(source, path, declaration)
     if "plugin" in source:
-        return Unavailable(
-            "it needs a plugin of Argo CD, which the gate never runs", "check its output with -f -", path=path
-        )
+        return _argo_plugin(declaration, path, text(field_at(source, "plugin.name")))
     if os.path.isfile(os.path.join(path, CHART_FILE)) and "kustomize" not in source:
         return _argo_chart(declaration, path, mapping(source.get("helm")), sources)
     if kustomization_file(path):
         return Kustomization(path, _argo_overrides(mapping(source.get("kustomize"))))
     settings = mapping(source.get("directory"))
-    if os.path.isdir(path) and any(name.endswith(".jsonnet") for name in os.listdir(path)):
-        return Unavailable("it is written in Jsonnet", "check its output with -f -", path=path)
     files = (os.path.join(parent, name) for parent, _directories, found in os.walk(path) for name in found)
     names = sorted(os.path.relpath(file, path) for file in files)
     names = [name for name in names if settings.get("recurse") or os.sep not in name]
     names = [name for name in names if _matches(name, text(settings.get("include")) or "*")]
-    included = (os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude"))))
-    return Files(path, list(filter(repository.is_deployed, included)))
+    included = [os.path.join(path, name) for name in names if not _matches(name, text(settings.get("exclude")))]
+    programs = repository.selection.without_excluded([each for each in included if each.endswith(".jsonnet")])
+    jsonnet = _argo_jsonnet(declaration, source, path, programs) if programs else None
+    return Files(path, list(filter(repository.is_deployed, included)), jsonnet)
+
+
+def _argo_plugin(declaration: Declaration, path: str, name: str) -> Unavailable:
+    """The files of the directory are only the plugin's input, so a finding about them could be false."""
+    plugin = f"the plugin {name}" if name else "a plugin"
+    namespace = text(field_at(declaration.spec, "destination.namespace"))
+    command = "kubectl gate -f -" + (f" -n {namespace}" if re.fullmatch(r"[a-z0-9-]+", namespace) else "")
+    reason = f"it needs {plugin}, a command on the Argo CD server that the gate never runs"
+    return Unavailable(f"{reason}; pipe its output into `{command}`", path=path)
+
+
+def _argo_jsonnet(declaration: Declaration, source: Object, path: str, files: Sequence[str]) -> Jsonnet:
+    """Argo CD replaces the variables of its build environment in the values, and all others with nothing."""
+    settings = mapping(field_at(source, "directory.jsonnet"))
+    root = path.removesuffix(os.path.normpath(text(source.get("path")).lstrip("/")))
+    libraries = [os.path.normpath(os.path.join(root, text(each).lstrip("/"))) for each in items(settings.get("libs"))]
+    environment = {
+        "$": "$",
+        "ARGOCD_APP_NAME": declaration.subject.name,
+        "ARGOCD_APP_NAMESPACE": text(field_at(declaration.spec, "destination.namespace")),
+        "ARGOCD_APP_PROJECT_NAME": text(declaration.spec.get("project")),
+        "ARGOCD_APP_REVISION": _ANY_COMMIT,
+        "ARGOCD_APP_REVISION_SHORT": _ANY_COMMIT[:7],
+        "ARGOCD_APP_REVISION_SHORT_8": _ANY_COMMIT[:8],
+        "ARGOCD_APP_SOURCE_PATH": text(source.get("path")),
+        "ARGOCD_APP_SOURCE_REPO_URL": without_credentials(text(source.get("repoURL"))),
+        "ARGOCD_APP_SOURCE_TARGET_REVISION": text(source.get("targetRevision")),
+    }
+    arguments = [
+        (
+            f"--{flag}-{'code' if each.get('code') else 'str'}",
+            text(each.get("name")),
+            _VARIABLE.sub(lambda match: environment.get(match[1] or match[2], ""), text(each.get("value"))),
+        )
+        for key, flag in (("extVars", "ext"), ("tlas", "tla"))
+        for each in mappings(settings.get(key))
+    ]
+    return Jsonnet(files, [path, *libraries], arguments)
 
 
 def _with_overrides(source: Object, path: str, declaration: Declaration) -> Object:

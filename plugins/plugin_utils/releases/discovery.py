@@ -24,7 +24,7 @@ from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Docume
 from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, Finding, Place, Subject
 from ..policy.model import NOT_BUILT, NOT_CHECKED
-from . import helm, kustomize
+from . import helm, jsonnet, kustomize
 from .declarations import Declaration, declared_releases
 from .files import (
     CHART_FILE,
@@ -203,7 +203,9 @@ class Discovery:
         self._repository.budget.spend()
         try:
             if isinstance(source, Files):
-                return Build(release, self._repository.documents(source.files)), set(source.files)
+                paths, loaded = set(source.files), self._repository.documents(source.files)
+                loaded.documents.extend(jsonnet.evaluate(source.jsonnet, self._repository) if source.jsonnet else ())
+                return Build(release, loaded), paths
             if isinstance(source, Chart):
                 paths.update(helm.local_dependencies(source.path))
                 return helm.render(release, source, self._repository, self._cluster), paths

@@ -39,6 +39,8 @@ _TOOL_GROUPS = re.compile(
 _PATH_OPTIONS = ("baseline", "chart", "crds", "kustomize", "policy", "scheduler_config", "snapshot", "src", "values")
 _MANIFEST_KEYS = frozenset(["apiVersion", "kind", "metadata"])
 _SNIFFED_BYTES = 1024 * 1024
+_MAX_LINKS = 40  # as in Linux
+_PATH_MAX = os.pathconf(os.sep, "PC_PATH_MAX")
 
 
 def kind_of(value: Object) -> tuple[str, str]:
@@ -57,9 +59,30 @@ def parents(path: str) -> Iterator[str]:
         yield (path := parent)
 
 
+def real_path(path: str) -> str:
+    """Return a path after following its links, or "" if it is unknown what a program would open.
+
+    `os.path.realpath` stops following links in a loop and in a very long path. And `/proc/self/cwd` is another
+    directory for each process.
+    """
+    pending = (path if os.path.isabs(path) else os.path.join(os.getcwd(), path)).split(os.sep)[::-1]
+    real, links = os.sep, 0
+    while pending:
+        step = os.path.normpath(os.path.join(real, pending.pop()))
+        if step == "/proc" or "\0" in step or links > _MAX_LINKS or len(step.encode(errors="replace")) >= _PATH_MAX:
+            return ""
+        if os.path.islink(step):
+            target, links = os.readlink(step), links + 1
+            pending += reversed(target.split(os.sep))
+            real = os.sep if os.path.isabs(target) else real
+        else:
+            real = step
+    return real
+
+
 def is_inside(path: str, boundary: Collection[str]) -> bool:
     """Return whether a path lies in one of the real directories after following its links, and not in `.git`."""
-    real = "" if "\0" in path else os.path.realpath(path)
+    real = real_path(path)
     above = takewhile(lambda each: os.path.basename(each).lower() != GIT_DIRECTORY, [real, *parents(real)])
     return any(each in boundary for each in above)
 

@@ -22,7 +22,7 @@ from ...module_utils._kube.api.findings import WARNING
 from ...module_utils._kube.api.objects import Object, items, mapping, mappings, text
 from ...module_utils._kube.api.urls import without_credentials
 from ...module_utils._kube.api.workloads import flatten_list
-from .files import FLUX_KUSTOMIZATION, KUSTOMIZATION_FILES, identity, is_below, kind_of, parents
+from .files import FLUX_KUSTOMIZATION, KUSTOMIZATION_FILES, identity, is_below, kind_of, parents, real_path
 from .model import Build, BuildError, Kustomization, Release, Unavailable, UnavailableError
 from .programs import DEAD_PROXY, run_program
 from .repository import OUTSIDE_FIX, Repository, read_mapping
@@ -205,8 +205,8 @@ def _resolved(name: str, directory: str) -> str:
     """Return the path that kustomize opens. It resolves the links of a directory before it appends a name."""
     path = os.path.normpath(os.path.join(directory, name))
     opened = name if os.path.isabs(name) else os.path.normpath(os.path.join(os.path.realpath(directory), name))
-    real = os.path.realpath(opened)
-    return path if os.path.realpath(path) == real else real
+    real = real_path(opened)
+    return path if real_path(path) == real else real or opened
 
 
 def _has_late_merge(root: Any) -> bool:

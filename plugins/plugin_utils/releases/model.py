@@ -14,11 +14,20 @@ from ...module_utils._kube.api.findings import NOTE, Finding, Subject
 from ...module_utils._kube.api.objects import Object
 
 
+class Jsonnet(NamedTuple):
+    """Files to evaluate. The last of the `libraries` wins. Each of the `arguments` is a flag, a name and a value."""
+
+    files: Sequence[str]
+    libraries: Sequence[str]
+    arguments: Sequence[tuple[str, str, str]]
+
+
 class Files(NamedTuple):
-    """Manifests that need no build."""
+    """Manifests that need no build. Argo CD also deploys the `jsonnet` beside them."""
 
     path: str
     files: Sequence[str]
+    jsonnet: Jsonnet | None = None
 
 
 class Variables(NamedTuple):

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run `helm` and `kustomize` on files that a stranger may have written."""
+"""Run `helm`, `jsonnet` and `kustomize` on files that a stranger may have written."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ import subprocess
 from collections.abc import Sequence
 from tempfile import TemporaryFile
 
-from ...module_utils._input.processes import limit_memory
+from ...module_utils._input.processes import limit_files, limit_memory
 from .model import BuildError
 
 BUILD_SECONDS = 120
@@ -22,7 +22,7 @@ MAX_OUTPUT_MIB = 64
 _GO_LIMITS = {"GOMAXPROCS": "4", "GOMEMLIMIT": f"{MAX_MEMORY_MIB * 3 // 4}MiB"}
 _MAX_ERROR_BYTES = 64 * 1024
 _OUT_OF_MEMORY = re.compile(r"^(fatal error|runtime)\b.*(out of memory|cannot allocate|pthread_create)", re.MULTILINE)
-# Both programs are written in Go, which sends all requests but those for loopback to these proxies.
+# Helm and kustomize are written in Go, which sends all requests but those for loopback to these proxies.
 DEAD_PROXY = "127.0.0.1:0"  # Port 0 accepts no connection.
 _OFFLINE = {
     **dict.fromkeys(("HTTP_PROXY", "HTTPS_PROXY"), f"http://{DEAD_PROXY}"),
@@ -52,18 +52,21 @@ def run_program(command: Sequence[str], online: bool = False) -> bytes:
             )
         except (OSError, ValueError) as error:
             raise BuildError(f"{name} cannot start: {error}") from None
-        if _wait(process, name):
-            errors.seek(0)
-            raise BuildError(_reason(name, errors.read(_MAX_ERROR_BYTES).decode(errors="replace"), process.returncode))
-        if output.seek(0, os.SEEK_END) > MAX_OUTPUT_MIB << 20:
+        code = _wait(process, name, online)
+        if max(each.seek(0, os.SEEK_END) for each in (output, errors)) > MAX_OUTPUT_MIB << 20:
             raise BuildError(f"{name} writes more than {MAX_OUTPUT_MIB} MiB")
+        if code:
+            errors.seek(0)
+            raise BuildError(_reason(name, errors.read(_MAX_ERROR_BYTES).decode(errors="replace"), code))
         output.seek(0)
         return output.read()
 
 
-def _wait(process: subprocess.Popen[bytes], name: str) -> int:
+def _wait(process: subprocess.Popen[bytes], name: str, online: bool) -> int:
     try:
         limit_memory(process.pid, MAX_MEMORY_MIB)
+        if not online:  # A clone may be larger.
+            limit_files(process.pid, MAX_OUTPUT_MIB + 1)
         return process.wait(BUILD_SECONDS)
     except subprocess.TimeoutExpired:
         raise BuildError(f"{name} does not finish within {BUILD_SECONDS} seconds") from None

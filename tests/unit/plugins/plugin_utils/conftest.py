@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Provide the real helm and kustomize."""
+"""Provide the real helm, jsonnet and kustomize."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from pathlib import Path
 
 import pytest
 
-BUILDERS = ("helm", "kustomize")
+BUILDERS = ("helm", "jsonnet", "kustomize")
 FETCH = Path(__file__).resolve().parents[3] / "assets" / "fetch"
 
 
 @pytest.fixture(scope="session")
 def path_with_builders():
-    """Return a PATH with helm and kustomize. They are downloaded once if they are not installed."""
+    """Return a PATH with these programs. They are fetched once if they are not installed."""
     if all(map(shutil.which, BUILDERS)):
         return os.environ["PATH"]
     return os.pathsep.join([*subprocess.check_output([FETCH, *BUILDERS], text=True).splitlines(), os.environ["PATH"]])

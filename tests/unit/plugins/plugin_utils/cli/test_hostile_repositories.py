@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, The quorum.kube authors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A stranger's pull request must not make the real helm and kustomize read, download or run anything else."""
+"""A stranger's pull request must not make the real helm, jsonnet and kustomize read, download or run anything else."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.releases import budget, discovery, programs
+from ansible_collections.quorum.kube.plugins.plugin_utils.releases import budget, discovery, jsonnet, programs
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, report, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import (
     BROKEN,
@@ -74,6 +74,112 @@ def test_a_chart_cannot_read_the_credentials_of_git(attack, chart, file, links):
     output = attack({f"{chart}/{name}": content for name, content in files.items()}, links)
 
     assert (False, True) == (SECRET in output, "release-not-built" in output)
+
+
+def test_a_link_cannot_lead_through_the_directory_of_the_process(kubectl_gate, tmp_path, monkeypatch):
+    """It is the checkout for the gate, and the root directory for helm."""
+    Path("secret").write_text(SECRET)
+    Path("repo/app").mkdir(parents=True)
+    monkeypatch.chdir("repo")
+    Path("app/x").symlink_to(f"/proc/self/cwd{tmp_path}/secret")
+
+    output = kubectl_gate("-R -f .", {"app/Chart.yaml": METADATA, "app/templates/a.yaml": FAIL % "x"})[1]
+
+    assert (False, True) == (SECRET in output, "leads out" in output)
+
+
+def test_a_base_cannot_lead_through_the_directory_of_the_process(kubectl_gate, tmp_path, monkeypatch):
+    """The link `a/b` makes `../../.c` another path for kustomize than it seems."""
+    Path("repo/a").mkdir(parents=True)
+    monkeypatch.chdir("repo")
+    Path("a/b").symlink_to("../.d")
+    Path(".c").symlink_to(f"/proc/self/cwd{tmp_path}/out")
+    files = {"kustomization.yaml": "resources: [a/b/e]", ".d/e/kustomization.yaml": "resources: [../../.c]"}
+    files |= {"../out/kustomization.yaml": "resources: [a.yaml]", "../out/a.yaml": LEAK}
+
+    output = kubectl_gate("-R -f . --exclude .d", files)[1]
+
+    assert (False, True) == (SECRET in output, "is outside the given" in output)
+
+
+def test_a_link_cannot_hide_in_a_very_long_path(attack):
+    """Python cannot follow the last link, because the absolute path of its directory is too long."""
+    half = "/".join(["d" * 200] * 11)
+    Path("repo", half).mkdir(parents=True)
+    Path("repo/one").symlink_to(half)
+    Path("repo/one", half).mkdir(parents=True)
+    Path("repo/one/two").symlink_to(half)
+    Path("repo/one/two/out").symlink_to(os.path.abspath("out/a.yaml"))
+
+    output = attack({}, {"a.yaml": "one/two/out"})
+
+    assert (False, True) == (SECRET in output, "leads out" in output)
+
+
+def jsonnet_attack(code, files=None, links=None, **settings):
+    application = argo("a", "app", directory={"jsonnet": settings})
+    return {"a.yaml": application, "app/a.jsonnet": code, **(files or {})}, links
+
+
+JSONNET_ATTACKS = {
+    "absolute": jsonnet_attack("error importstr 'OUT/a.yaml'"),
+    "parent": jsonnet_attack('error importstr "../../out/a.yaml"'),
+    "bytes": jsonnet_attack("error std.decodeUTF8(importbin '../../out/a.yaml')"),
+    "code": jsonnet_attack("import '../../out/a.json'", {"../out/a.json": LEAK.removesuffix("---\n")}),
+    "git": jsonnet_attack("error importstr '../.git/config'"),
+    "process": jsonnet_attack("error importstr '/proc/self/cwdOUT/a.yaml'"),
+    "comments": jsonnet_attack("error importstr /* 'a' */ # 'b'\n // 'c'\n@'../../out/a.yaml'"),
+    "after a string": jsonnet_attack("local a = 'import /*'; error importstr '../../out/a.yaml' // */ 'a'"),
+    "escape": jsonnet_attack(r"error importstr '\u002e./\u002e./out/a.yaml'"),
+    "doubled quote": jsonnet_attack("error importstr @'a''/../../../out/a.yaml'"),
+    "nested": jsonnet_attack("import '../lib/b.txt'", {"lib/b.txt": "error importstr '../../out/a.yaml'"}),
+    "text, then code": jsonnet_attack("[importstr 'b', import 'b']", {"app/b": "error importstr '../../out/a.yaml'"}),
+    "link": jsonnet_attack("error importstr 'b'", links={"app/b": "../../out/a.yaml"}),
+    "link to a directory": jsonnet_attack("error importstr 'b/a.yaml'", links={"app/b": "../../out"}),
+    "link as the program": jsonnet_attack(
+        "[]", {"../out/b": f"error '{SECRET}'"}, links={"app/b.jsonnet": "../../out/b"}
+    ),
+    "parent of a link in Go": jsonnet_attack(
+        "error importstr 'b/../../../out/a.yaml'", {"app/c/d/e/f": ""}, {"app/b": "c/d/e"}
+    ),
+    "parent of a link in C++": jsonnet_attack("error importstr 'b/../out/a.yaml'", links={"app/b": ".."}),
+    "directory of a link": jsonnet_attack(
+        "[import 'c/d/b', import 'b']", {"app/c/d/b": "error importstr '../../out/a.yaml'"}, {"app/b": "c/d/b"}
+    ),
+    "library": jsonnet_attack("error importstr 'a.yaml'", libs=["../out"]),
+    "parent of a library": jsonnet_attack("error importstr '../out/a.yaml'", libs=["."]),
+    "link as a library": jsonnet_attack("error importstr 'a.yaml'", links={"lib": "../out"}, libs=["lib"]),
+    "variable": jsonnet_attack(
+        "error std.extVar('a')", extVars=[{"name": "a", "value": "importstr '.OUT/a.yaml'", "code": True}]
+    ),
+    "argument": jsonnet_attack(
+        "function(a) error a", tlas=[{"name": "a", "value": "importstr 'OUT/a.yaml'", "code": True}]
+    ),
+    "name of a variable": jsonnet_attack(
+        "error std.extVar('a')", extVars=[{"name": "a=importstr 'OUT/a.yaml' #", "code": True}]
+    ),
+}
+
+
+@pytest.mark.parametrize(("files", "links"), JSONNET_ATTACKS.values(), ids=JSONNET_ATTACKS)
+def test_jsonnet_cannot_import_from_another_place(attack, tmp_path, files, links):
+    output = attack({name: content.replace("OUT", f"{tmp_path}/out") for name, content in files.items()}, links)
+
+    assert (False, True) == (SECRET in output, "1 not checked" in output)
+
+
+def test_jsonnet_has_a_budget_for_imports(attack, monkeypatch):
+    monkeypatch.setattr(jsonnet, "MAX_IMPORTS", 50)
+    files, links = jsonnet_attack("[import 'b/a.jsonnet', import 'c/a.jsonnet']", links={"app/b": ".", "app/c": "."})
+
+    assert "it imports more than 50 files" in attack(files, links)
+
+
+def test_jsonnet_cannot_fill_the_disk_with_traces(attack, monkeypatch):
+    monkeypatch.setattr(programs, "MAX_OUTPUT_MIB", 1)
+    code = "local text = std.repeat('a', 10000); [std.trace(text, null) for each in std.range(1, 300)]"
+
+    assert "jsonnet writes more than 1 MiB" in attack(*jsonnet_attack(code))
 
 
 def test_a_comma_does_not_add_a_values_file(attack, tmp_path):
