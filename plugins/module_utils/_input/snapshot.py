@@ -13,7 +13,6 @@ from .._kube.api.documents import Document, Documents
 from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
 from .._kube.scheduling.framework import Profile
-from .._kube.scheduling.profiles import parse_profiles
 from .manifests import load_interned
 
 SNAPSHOT_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
@@ -129,4 +128,6 @@ def _read_profiles(config: Any) -> Optional[dict[str, Profile]]:
         config = documents[0].value
     if not isinstance(config, Mapping):
         raise InputError([Problem("scheduler_config", str(config), "a mapping or the path of a file")])
+    from .._kube.scheduling.profiles import parse_profiles
+
     return parse_profiles(config)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from datetime import date
 from fnmatch import fnmatchcase
 from itertools import product
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...module_utils._kube.api.findings import NOTE, Finding, Subject, sort_findings
 from ...module_utils._kube.api.objects import Object, mapping
@@ -19,8 +19,10 @@ from ...module_utils._kube.results.workload import WorkloadReport, subject_of
 from ...module_utils._kube.scheduling.cluster.snapshot import in_namespace
 from ...module_utils._kube.validation.objects.served_apis import BUILT_IN_KINDS
 from .model import ALWAYS_ERRORS, Policy, PolicyTest, Rule
-from .requirements.requirement import Violation
 from .waivers import ANNOTATION, apply_waivers
+
+if TYPE_CHECKING:
+    from .requirements.requirement import Violation
 
 
 class RuleResult(NamedTuple):
@@ -93,6 +95,8 @@ def _evaluate_rule(
 
 
 def _violations(rule: Rule, workload: WorkloadReport | None) -> Iterator[Violation]:
+    from .requirements.requirement import Violation
+
     if rule.deny:
         condition = rule.match if rule.match and rule.deny.expression == "`true`" else rule.deny
         message = f"the policy denies {' '.join(condition.expression.split())}"

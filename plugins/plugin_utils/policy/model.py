@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...module_utils._kube.lint.engine import FINDING_RULES
 from ...module_utils._kube.lint.framework.rule import TRAP
-from .requirements.requirement import Requirement
-from .requirements.survive_node_loss import SurviveNodeLoss
+
+if TYPE_CHECKING:
+    from .requirements.requirement import Requirement
 
 POLICY_PREFIX = "policy/"
 NEEDS_NEW_NODE = "needs-new-node"
@@ -67,4 +68,8 @@ class Policy(NamedTuple):
     @property
     def node_losses(self) -> set[int]:
         """The numbers of lost nodes that the gate must simulate for the rules."""
+        if not self.rules:
+            return set()
+        from .requirements.survive_node_loss import SurviveNodeLoss
+
         return {each.nodes for rule in self.rules for each in rule.requirements if isinstance(each, SurviveNodeLoss)}

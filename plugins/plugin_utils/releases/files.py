@@ -68,7 +68,10 @@ def real_path(path: str) -> str:
     pending = (path if os.path.isabs(path) else os.path.join(os.getcwd(), path)).split(os.sep)[::-1]
     real, links = os.sep, 0
     while pending:
-        step = os.path.normpath(os.path.join(real, pending.pop()))
+        if (name := pending.pop()) in ("", os.curdir, os.pardir):
+            real = os.path.dirname(real) if name == os.pardir else real
+            continue
+        step = real.rstrip(os.sep) + os.sep + name
         if step == "/proc" or "\0" in step or links > _MAX_LINKS or len(step.encode(errors="replace")) >= _PATH_MAX:
             return ""
         if os.path.islink(step):

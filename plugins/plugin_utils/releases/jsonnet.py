@@ -78,7 +78,7 @@ class _Imports:
         for match in _IMPORT.finditer(code):
             self._repository.budget.spend()
             name = (match["literal"] or "")[1:-1]
-            if match["unusual"] or re.search(r"[\\\0\ufffd]", name):
+            if match["unusual"] or any(each in name for each in "\\\0\ufffd"):
                 reason = f"{origin} has an import whose path the gate cannot read"
                 raise UnavailableError(reason, "write the path in quotes and without escapes", WARNING)
             for start in (directory, *self._libraries) if name else ():

@@ -205,6 +205,8 @@ def _resolved(name: str, directory: str) -> str:
     """Return the path that kustomize opens. It resolves the links of a directory before it appends a name."""
     path = os.path.normpath(os.path.join(directory, name))
     opened = name if os.path.isabs(name) else os.path.normpath(os.path.join(os.path.realpath(directory), name))
+    if opened == path:
+        return path
     real = real_path(opened)
     return path if real_path(path) == real else real or opened
 

@@ -24,7 +24,8 @@ SYNC, OPTION = "argocd.argoproj.io/sync-options", "ServerSideApply=true"
 
 
 def check(context: CheckContext) -> Diagnostics:
-    for obj in context.by_identity.values():
+    # JSON needs up to six bytes for a character, and the annotations count twice. Most objects are far too small.
+    for obj in (each for each in context.by_identity.values() if 12 * len(repr(each.value)) > LIMIT):
         if (method := context.method_of(obj)).annotates and (size := _size(obj)) > LIMIT:
             fix = "use kubectl apply --server-side, and give the gate the same option"
             if method == ARGO_CD:

@@ -20,10 +20,7 @@ from ..metadata import validate_generic_meta
 from ..objects.any_object import not_served_errors
 from ..options import options_for
 from ..schema.check import schema_errors, unknown_fields
-from .custom_resource import pruned_nulls, resource_warnings, validate_resource
 from .decoding import Definition, all_schemas, decode_definition, schema_of
-from .definition import definition_warnings, validate_definition
-from .keywords import structure_errors
 from .pruning import TooManyDefaultsError, UnknownField
 from .rules import CelRule, RuleValidator, blocks_rules, cel_rules
 
@@ -113,6 +110,8 @@ class Catalog:
         return self._decoded[id(crd)]
 
     def _check_crd(self, context: ValidationContext, crd: Object) -> CustomResult:
+        from .definition import definition_warnings, validate_definition
+
         spec, type_errors, unknown = self._decode(crd)
         if type_errors:
             return CustomResult(type_errors)
@@ -126,6 +125,9 @@ class Catalog:
         return CustomResult(context.errors, warnings, [*map(UnknownField, unknown)], rules)
 
     def _check_resource(self, context: ValidationContext, manifest: Object, crd: Object) -> Optional[CustomResult]:
+        from .custom_resource import pruned_nulls, resource_warnings, validate_resource
+        from .keywords import structure_errors
+
         spec, type_errors, _unknown = self._decode(crd)
         named = [each for each in spec.get("versions", ()) if "name" in each]
         if type_errors or not named:
