@@ -27,12 +27,13 @@ from .files import (
     CHART_FILE,
     FLUX_KUSTOMIZATION,
     HELM_RELEASE,
+    is_below,
     kind_of,
     parents,
 )
 from .kustomize import kustomization_file
 from .model import Chart, Files, Jsonnet, Kustomization, Release, Unavailable, UnavailableError, Variables
-from .repository import Repository, parse_mapping, read_mapping
+from .repository import Repository, absolute, parse_mapping, read_mapping
 
 Source = Files | Kustomization | Chart | Unavailable
 _OVERRIDES = ("components", "images", "namePrefix", "nameSuffix", "patches")
@@ -237,7 +238,9 @@ def _argo_plugin(declaration: Declaration, path: str, name: str) -> Unavailable:
     namespace = text(field_at(declaration.spec, "destination.namespace"))
     command = "kubectl gate -f -" + (f" -n {namespace}" if re.fullmatch(r"[a-z0-9-]+", namespace) else "")
     reason = f"it needs {plugin}, a command on the Argo CD server that the gate never runs"
-    return Unavailable(f"{reason}; pipe its output into `{command}`", path=path)
+    # Otherwise one new file with `path: .` would hide itself and the whole repository.
+    hidden = "" if is_below(absolute(declaration.document.file), path) else path
+    return Unavailable(f"{reason}; pipe its output into `{command}`", path=hidden)
 
 
 def _argo_jsonnet(declaration: Declaration, source: Object, path: str, files: Sequence[str]) -> Jsonnet:

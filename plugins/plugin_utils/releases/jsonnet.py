@@ -78,7 +78,7 @@ class _Imports:
         for match in _IMPORT.finditer(code):
             self._repository.budget.spend()
             name = (match["literal"] or "")[1:-1]
-            if match["unusual"] or any(each in name for each in "\\\0\ufffd"):
+            if match["unusual"] or re.search(r"[\\\0\ud800-\udfff\ufffd]", name):
                 reason = f"{origin} has an import whose path the gate cannot read"
                 raise UnavailableError(reason, "write the path in quotes and without escapes", WARNING)
             for start in (directory, *self._libraries) if name else ():
@@ -87,6 +87,7 @@ class _Imports:
                     self._add_file(each, not match["data"], f"{origin} imports {name[:200]}, which is")
 
     def _add_file(self, file: str, is_code: bool, subject: str) -> None:
+        self._repository.budget.spend()
         real = real_path(file)
         if real and (os.path.isdir(real) or not os.path.exists(real)):
             return
@@ -116,9 +117,8 @@ def _objects(output: bytes, file: str) -> Iterator[Document]:
 def _explained(error: BuildError, file: str, repository: Repository) -> BuildError:
     """Point to the innermost step of the stack trace that is in the repository."""
     message = str(error)
-    steps = (
-        each for each in re.finditer(r"(?<!\S)(/[^\s:]+):\(?(\d+):[\d:()-]+", message) if repository.contains(each[1])
-    )
+    places = re.finditer(r"(?<!\S)(/[^\s:]+):\(?(\d{1,9}):[\d:()-]+", message)
+    steps = (each for each in places if repository.contains(each[1]) and repository.contains(os.path.normpath(each[1])))
     if not (step := next(steps, None)):
         return BuildError(message, error.fix, "" if error.fix else repository.shown(file))
     reason = message[: step.start()] if message.startswith("RUNTIME ERROR") else message[step.end() :]

@@ -78,7 +78,8 @@ def _wait(process: subprocess.Popen[bytes], name: str, online: bool) -> int:
 def _reason(name: str, errors: str, code: int) -> str:
     if _OUT_OF_MEMORY.search(errors):
         return f"{name} needs more than {MAX_MEMORY_MIB} MiB of memory"
-    reason = errors[max(errors.find("Error: "), 0) :].removeprefix("Error: ").partition("\nUse --debug")[0]
+    start = errors.find("RUNTIME ERROR: " if name == "jsonnet" else "Error: ")  # after warnings and traces
+    reason = errors[max(start, 0) :].removeprefix("Error: ").partition("\nUse --debug")[0]
     return " ".join(reason.split()) or f"{name} fails with exit code {code}"
 
 

@@ -13,6 +13,7 @@ import tarfile
 from pathlib import Path
 
 import pytest
+import yaml
 from ansible_collections.quorum.kube.plugins.plugin_utils.releases import budget, discovery, jsonnet, programs
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.reports import findings, report, statuses
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.cli.test_repositories import (
@@ -166,6 +167,26 @@ def test_jsonnet_cannot_import_from_another_place(attack, tmp_path, files, links
     output = attack({name: content.replace("OUT", f"{tmp_path}/out") for name, content in files.items()}, links)
 
     assert (False, True) == (SECRET in output, "1 not checked" in output)
+
+
+def test_jsonnet_cannot_import_a_name_that_go_decodes_differently(attack):
+    """Python opens the byte 0xFF for this surrogate, and Go the replacement character."""
+    files, links = jsonnet_attack(
+        "error std.extVar('a')",
+        links={"app/\ufffd": "../../out/a.yaml"},
+        extVars=[{"name": "a", "value": "importstr 'NAME'", "code": True}],
+    )
+    files["a.json"] = json.dumps(yaml.safe_load(files.pop("a.yaml").removesuffix("---\n"))).replace("NAME", r"\udcff")
+
+    output = attack(files, links)
+
+    assert (False, True) == (SECRET in output, "1 not checked" in output)
+
+
+def test_a_plugin_cannot_hide_the_directory_of_its_own_application(kubectl_gate):
+    files = {"shop/apps/a.yaml": argo("a", ".", plugin={"name": "a"}), "shop/web/a.yaml": BROKEN}
+
+    assert 1 == kubectl_gate("-R -f shop", files)[0]
 
 
 def test_jsonnet_has_a_budget_for_imports(attack, monkeypatch):

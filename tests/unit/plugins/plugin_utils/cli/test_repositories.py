@@ -446,6 +446,8 @@ def test_jsonnet_gets_the_settings_of_its_application(kubectl_gate):
     ("code", "message", "file", "line"),
     [
         ("import 'b.libsonnet'", "no name", "app/b.libsonnet", 2),
+        ("error 'Config Error: low'", "Config Error: low", "app/a.jsonnet", 1),
+        ("local a = std.trace('hello', {});\na.b", "Field does not exist: b", "app/a.jsonnet", 2),
         ("\n[name]", "Unknown variable: name", "app/a.jsonnet", 2),
         ("{web: {kind: 'Pod'}}", "its output is no manifest: kind is missing", "app/a.jsonnet", None),
     ],
