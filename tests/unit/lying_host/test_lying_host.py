@@ -28,10 +28,11 @@ SOURCES = (
     "cni-plugins-v1.10.0/bridge",
 )
 # ansible-playbook with the lab's caches. It imports the answers once, instead of in the process of each task.
+# runpy.run_path would replace sys.argv[0], by which the caches recognize the program.
 LAUNCHER = f"""
-import runpy, sys, answers
+import pathlib, runpy, sys, answers
 sys.argv[0] = "ansible-playbook"
-runpy.run_path({str(ROOT / "molecule/lab/controller/sitecustomize.py")!r})
+exec(pathlib.Path({str(ROOT / "molecule/lab/controller/sitecustomize.py")!r}).read_text("utf-8"), {{}})
 runpy.run_module("ansible.cli.playbook", run_name="__main__")
 """
 RUNS = (
