@@ -154,10 +154,17 @@ def wait_for_pod_network(node):
 
 
 def test_f2_node_local_dns_survives_the_add_on_phase_of_kubeadm_upgrade():
-    on("master-1", "kubeadm upgrade node phase addon coredns")
-    deployment, service = get("--namespace=kube-system", "deployment/coredns", "service/kube-dns")
+    def replicas_and_distribution():
+        deployment, service = get("--namespace=kube-system", "deployment/coredns", "service/kube-dns")
+        return deployment["spec"]["replicas"], service["spec"].get("trafficDistribution")
 
-    assert (0, "PreferSameNode") == (deployment["spec"]["replicas"], service["spec"].get("trafficDistribution"))
+    on("master-1", "kubeadm upgrade node phase addon coredns")
+
+    # Before 1.36, no MutatingAdmissionPolicy keeps the field, and the next run restores it.
+    if int(json.loads(kubectl("get", "--raw=/version"))["minor"].rstrip("+")) < 36:
+        assert (0, None) == replicas_and_distribution()
+        playbook("quorum.kube.kubeadm", "--tags=kubeadm_network")
+    assert (0, "PreferSameNode") == replicas_and_distribution()
 
 
 class Outage(NamedTuple):
