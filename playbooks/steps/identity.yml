@@ -1,5 +1,6 @@
 ---
 # Registers __run. A host that does not respond stays in the run, and the playbook decides what that means.
+# If it responds later, check_late_hosts repeats the check before each module.
 - name: Get the cluster of the host
   quorum.kube.cluster_identity:
   register: __identity

@@ -18,7 +18,7 @@ from ..plugin_utils.inventory.variables import parse_variable
 from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight import downgrade_ignored
 from ..plugin_utils.runs.holder import lease_seconds, this_run
-from ..plugin_utils.runs.identity import as_line, cluster_ca, foreign_hosts, parse_identity, pending_rollbacks
+from ..plugin_utils.runs.identity import Expected, as_line, cluster_ca, parse_identity
 from ..plugin_utils.runs.reset import PARTS, Reset, selected_parts
 from ..plugin_utils.topology_fact import fact_problems
 
@@ -54,9 +54,9 @@ class ActionModule(ActionBase):
         name, results = settings["kube_cluster_name"], _results(variables["hostvars"], hosts, options["excluded"])
         identities = {host: parse_identity(each["identity"]) for host, each in results.items()}
 
-        findings = list(foreign_hosts(name, control_plane, identities))
-        findings += pending_rollbacks(identities) if playbook in STOPPED_BY_ROLLBACK else ()
-        for finding in downgrade_ignored(settings["kube_preflight_ignore"], findings):
+        ca_cert_hash = cluster_ca(name, control_plane, identities)
+        expected = Expected(name, ca_cert_hash, allows_rollback=playbook not in STOPPED_BY_ROLLBACK)
+        for finding in downgrade_ignored(settings["kube_preflight_ignore"], expected.findings(identities)):
             (errors.append if finding.severity == ERROR else self._display.warning)(as_line(finding))
         parts = selected_parts(variables["ansible_run_tags"], variables["ansible_skip_tags"])
         reset = Reset(name, hosts, parts, control_plane, cluster_hosts(groups, ["etcd"]), results)
@@ -69,7 +69,6 @@ class ActionModule(ActionBase):
         # A node has the CA itself. Without word from the whole control plane, a recorded hash stays.
         nodes = cluster_hosts(groups, ["kube_control_plane", "kube_node"])
         checked = [host for host in hosts if host in results]
-        ca_cert_hash = cluster_ca(name, control_plane, identities)
         is_known = bool(ca_cert_hash) or results.keys() >= set(control_plane)
         records = {host: {"name": name, "ca_cert_hash": "" if host in nodes else ca_cert_hash} for host in checked}
         return {
@@ -79,6 +78,9 @@ class ActionModule(ActionBase):
             "lease_seconds": lease_seconds(variables["hostvars"][host] for host in {*control_plane, *hosts}),
             "break_lock": settings["kube_break_lock"],
             "checked": checked,
+            "unchecked": [host for host in cluster_hosts(groups) if host not in results],
+            "expected": expected._asdict(),
+            "ignored": settings["kube_preflight_ignore"],
             "records": {
                 host: record
                 for host, record in records.items()

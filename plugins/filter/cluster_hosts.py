@@ -15,6 +15,7 @@ description:
   - Use it for C(hosts) of a play. Unlike a host pattern, it causes no warning about a missing group.
   - From then on, the tasks of this collection discard the facts that hosts return. Other tasks keep theirs.
   - From then on, any task fails if a host names a temporary directory that sftp would read as a command.
+  - From then on, the tasks of this collection check the cluster of a host that has missed the run's first check.
 positional: names
 options:
   _input:
@@ -48,12 +49,14 @@ from collections.abc import Iterable, Mapping
 
 from ..plugin_utils.host_facts import discard_facts
 from ..plugin_utils.inventory.hostvars import GROUPS, cluster_hosts
+from ..plugin_utils.runs.late_hosts import check_late_hosts
 from ..plugin_utils.uploads import check_uploads
 
 
 def play_hosts(groups: Mapping[str, Iterable[str]], names: Iterable[str] = GROUPS) -> list[str]:
     # Every playbook selects its hosts with this filter, so it runs in the main process and before the first task.
     discard_facts()
+    check_late_hosts()
     check_uploads()
     return cluster_hosts(groups, names)
 

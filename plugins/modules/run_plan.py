@@ -41,6 +41,9 @@ holder: {type: dict, returned: success, description: "This run, for M(quorum.kub
 lease_seconds: {type: int, returned: success, description: How long the lock must last without a renewal.}
 break_lock: {type: bool, returned: success, description: Value of C(kube_break_lock).}
 checked: {type: list, elements: str, returned: success, description: The hosts that have responded.}
+unchecked: {type: list, elements: str, returned: success, description: The hosts to check before each module.}
+expected: {type: dict, returned: success, description: What that check requires.}
+ignored: {type: list, elements: str, returned: success, description: Value of C(kube_preflight_ignore).}
 records: {type: dict, returned: success, description: The new record of each host whose record is missing or outdated.}
 awaits_ca: {type: bool, returned: success, description: Whether a record lacks the hash of a future CA.}
 has_all_parts: {type: bool, returned: success, description: Whether the tags select all parts of a reset.}

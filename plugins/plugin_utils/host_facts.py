@@ -25,6 +25,12 @@ _SETUP_FACTS = ("ansible_distribution", "ansible_distribution_version", "ansible
 _INTERPRETER = "discovered_interpreter_python"
 
 
+def is_collection_task(action: ActionBase) -> bool:
+    """Return whether the task is in a playbook or a role of this collection."""
+    task_file = Path(action._task.get_path().rpartition(":")[0]).resolve()
+    return any(map(task_file.is_relative_to, _TASK_DIRECTORIES))
+
+
 @functools.cache
 def discard_facts() -> None:
     """From now on, discard the facts that hosts return to the tasks of this collection. Other tasks keep theirs.
@@ -36,8 +42,7 @@ def discard_facts() -> None:
     @functools.wraps(execute_module)
     def execute_without_facts(action: ActionBase, module_name: str | None = None, *args: Any, **kwargs: Any) -> Any:
         result = execute_module(action, module_name, *args, **kwargs)
-        task_file = Path(action._task.get_path().rpartition(":")[0]).resolve()
-        if any(map(task_file.is_relative_to, _TASK_DIRECTORIES)):
+        if is_collection_task(action):
             allowed = [*(_SETUP_FACTS if module_name == _SETUP else ()), _INTERPRETER]
             facts = result.pop("ansible_facts", None)
             if isinstance(facts, dict) and not action._task.run_once:

@@ -8,13 +8,26 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from ...module_utils._cluster.identity import Identity
 from ..inventory.findings import PreflightFinding
 
 OTHER_CLUSTER = "other-cluster"
 _INVALID = "(invalid)"
+
+
+class Expected(NamedTuple):
+    """What a run requires of each host."""
+
+    name: str
+    ca_cert_hash: str
+    allows_rollback: bool
+
+    def findings(self, identities: Mapping[str, Identity]) -> list[PreflightFinding]:
+        """Report the hosts that the run must not change."""
+        rollbacks = () if self.allows_rollback else pending_rollbacks(identities)
+        return [*_other_clusters(self.name, self.ca_cert_hash, identities), *rollbacks]
 
 
 def parse_identity(data: Any) -> Identity:
@@ -40,7 +53,10 @@ def foreign_hosts(
     name: str, control_plane: Iterable[str], identities: Mapping[str, Identity]
 ) -> Iterator[PreflightFinding]:
     """Report the hosts with another name or another CA. A blank host fits every cluster."""
-    ca_cert_hash = cluster_ca(name, control_plane, identities)
+    return _other_clusters(name, cluster_ca(name, control_plane, identities), identities)
+
+
+def _other_clusters(name: str, ca_cert_hash: str, identities: Mapping[str, Identity]) -> Iterator[PreflightFinding]:
     fix = "check the inventory and the host's address; see docs/concurrent_runs.md"
     for host, identity in identities.items():
         has_other_ca = ca_cert_hash and identity.ca_cert_hash not in ("", ca_cert_hash)

@@ -131,6 +131,7 @@ def shell_output(host, command):
     return f"{directory[0]}=/tmp/{directory[0]}\n" if directory and "mkdir" in command else "/root\n"
 
 
+CA_HASH = "sha256:" + "a" * 64
 OMIT = object()
 FACTS = ("ansible_sftp_executable", "kube_admin_kubeconfig", "kubeadm_super_admin_kubeconfig")
 NO_PROBLEMS = {"problems": Fixed([])}
@@ -142,6 +143,12 @@ def b64(text):
 
 def clock():
     return Record(started=time.time(), ended=time.time())
+
+
+def cluster_identity(host, _options):
+    identity = {"name": "guide", "ca_cert_hash": CA_HASH, "pending_rollback": False}
+    identity.update(json.loads(os.environ.get("IDENTITIES", "{}")).get(host, {}))
+    return {"identity": Fixed(identity), "record": {}}
 
 
 def host_info(host, _options):
@@ -277,7 +284,7 @@ LOAD_BALANCER = {
 OS_FACTS = {"pkg_mgr": "apt", "distribution": "Debian", "distribution_version": "12", "os_family": "Debian"}
 ANSWERS = {
     "api_security": {"state": OMIT},
-    "cluster_identity": {"identity": {}, "record": {}},
+    "cluster_identity": cluster_identity,
     "cluster_lock": {"conflict": OMIT},
     "command": command,
     "container_runtime_info": {

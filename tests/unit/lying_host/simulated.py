@@ -11,6 +11,7 @@ import re
 from pathlib import Path
 
 import answers
+from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.connection import ConnectionBase
 
 DOCUMENTATION = r"""
@@ -21,6 +22,7 @@ author: The quorum.kube authors (@quorum-kube)
 options:
   log: {description: File that gets a line for everything that a host receives., vars: [{name: simulated_log}]}
   address: {description: Address of the host., default: an unknown host, vars: [{name: ansible_host}]}
+  down: {description: Whether the host is unreachable., type: bool, default: false, vars: [{name: simulated_down}]}
 """
 
 
@@ -48,6 +50,8 @@ class Connection(ConnectionBase):
 
     def exec_command(self, cmd, in_data=None, sudoable=True):
         host = self._host()
+        if self.get_option("down"):
+            raise AnsibleConnectionFailure(f"{host} is down")
         if match := re.search(rb"""^ *params=(['"].*ANSIBLE_MODULE_ARGS.*['"]),$""", in_data or b"", re.MULTILINE):
             options = json.loads(ast.literal_eval(match[1].decode()))["ANSIBLE_MODULE_ARGS"]
             module = options["_ansible_module_name"].rpartition(".")[2]

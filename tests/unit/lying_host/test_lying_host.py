@@ -160,6 +160,47 @@ def test_s3_03_a_worker_cannot_choose_who_issues_its_credentials(controller, mon
     assert "node-1 cannot join" in errors(process)
 
 
+LATE = {"simulated_down": "{{ inventory_hostname == 'node-1' and __run is not defined }}"}
+
+
+@pytest.mark.parametrize(
+    ("identity", "argument", "expected"),
+    [
+        pytest.param({"name": "prod"}, f"-e{json.dumps(LATE)}", "prod with CA sha256:a", id="late"),
+        pytest.param(
+            {"ca_cert_hash": "sha256:" + "b" * 64}, f"-e{json.dumps(LATE)}", "guide with CA sha256:b", id="CA"
+        ),
+        pytest.param({"name": "prod"}, "--limit=master-1", "prod with CA sha256:a", id="excluded delegate"),
+    ],
+)
+def test_g6_a_foreign_host_that_has_missed_the_check_gets_no_other_module(
+    controller, monkeypatch, identity, argument, expected
+):
+    monkeypatch.setenv("IDENTITIES", json.dumps({"node-1": identity}))
+
+    process, received = run(controller, "quorum.kube.hosts", "-ehosts_update_excluded_hosts=true", argument)
+
+    assert {"shell", "cluster_identity"} == {entry["kind"] for entry in received if entry["host"] == "node-1"}
+    assert f"node-1: the host belongs to the cluster {expected}" in errors(process)
+    assert "(expected the cluster guide with CA sha256:a" in errors(process)
+
+
+@pytest.mark.parametrize(
+    ("name", "variables", "skipped"),
+    [
+        pytest.param("guide", LATE, set(), id="late"),
+        pytest.param("prod", {**LATE, "kube_preflight_ignore": ["other-cluster"]}, set(), id="ignored"),
+        pytest.param("guide", {"simulated_down": "{{ inventory_hostname == 'node-1' }}"}, {"node-1"}, id="down"),
+    ],
+)
+def test_g6_a_run_continues_after_a_host_has_missed_the_check(controller, monkeypatch, name, variables, skipped):
+    monkeypatch.setenv("IDENTITIES", json.dumps({"node-1": {"name": name}}))
+
+    received = run(controller, "quorum.kube.hosts", f"-e{json.dumps(variables)}")[1]
+
+    assert ADDRESSES.keys() - skipped == {entry["host"] for entry in received if entry["kind"] == "hosts_file"}
+
+
 OWN_PLAYBOOK = """
 - hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
   gather_facts: false
