@@ -14,8 +14,8 @@ from ansible.errors import AnsibleError
 from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._cluster.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._backup.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
+from ..module_utils._base.errors import InputError, Problem
 from ..plugin_utils.backup import archive, checks
 from ..plugin_utils.backup.plan import MIB, describe_backup, describe_restore, plan_backup, plan_restore, saved_settings
 from ..plugin_utils.plain import plain

@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._cluster.health import as_data
+from ..module_utils._status.health import as_data
 from ..plugin_utils.plain import plain
 from ..plugin_utils.renewal_plan import plan_renewal, problems, render
 

@@ -11,9 +11,9 @@ from typing import Any
 import yaml
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._cluster.backup import encryption_config_path
-from ..module_utils._cluster.static_pods import API_SERVER, manifest_path
-from ..module_utils._cluster.stopped import STOPPED_MANIFESTS
+from ..module_utils._backup.backup import encryption_config_path
+from ..module_utils._kubeadm.static_pods import API_SERVER, manifest_path
+from ..module_utils._kubeadm.stopped import STOPPED_MANIFESTS
 from ..plugin_utils.backup.encryption import key_problems
 from ..plugin_utils.plain import plain
 

@@ -14,8 +14,8 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.color import ANSIBLE_COLOR
 
-from ..module_utils._kube.api.errors import InputError
-from ..module_utils._kube.api.log_text import one_line, without_commands
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.log_text import one_line, without_commands
 from ..module_utils._kube.results.gate import GATED
 from ..plugin_utils.gate.k8s_results import ModuleFailedError, ansible_diff
 from ..plugin_utils.gate.options import DETAILS, GATE_ARGUMENT_SPEC, GateOptions

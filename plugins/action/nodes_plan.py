@@ -11,7 +11,7 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
 from ..plugin_utils.inventory.hostvars import REMOVED_GROUP, read_inventory
 from ..plugin_utils.inventory.topology import Topology, parse_topology
 from ..plugin_utils.nodes.context import failure

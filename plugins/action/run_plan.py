@@ -11,7 +11,7 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._kube.api.errors import Problem
+from ..module_utils._base.errors import Problem
 from ..plugin_utils.inventory.findings import ERROR, PreflightFinding
 from ..plugin_utils.inventory.hostvars import cluster_hosts
 from ..plugin_utils.inventory.variables import parse_variable

@@ -11,8 +11,8 @@ from typing import Any
 from ansible import constants
 from ansible.plugins.action import ActionBase
 
-from ..module_utils._cluster.drain import has_managed_cordon
-from ..module_utils._cluster.upgrade_state import NodeState
+from ..module_utils._nodes.drain import has_managed_cordon
+from ..module_utils._upgrade.state import NodeState
 from ..plugin_utils.inventory.findings import ERROR
 from ..plugin_utils.plain import plain
 from ..plugin_utils.preflight.table import summary, table

@@ -30,7 +30,7 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils._cluster.kubeadm_config import init_config, join_config
+from ..module_utils._kubeadm.config import init_config, join_config
 
 
 def kubeadm_config(settings: Mapping[str, Any], purpose: str) -> list[dict[str, Any]]:

@@ -34,7 +34,7 @@ from typing import Any
 
 import yaml
 
-from ..module_utils._cluster.x509 import validity
+from ..module_utils._base.x509 import validity
 
 
 def kubeconfig_outdated(saved: str, current: str) -> bool:

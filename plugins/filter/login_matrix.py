@@ -24,7 +24,7 @@ RETURN = r"""
 _value: {type: list, elements: str, description: Lines of the table.}
 """
 
-from ..module_utils._hosts.matrix import login_matrix
+from ..module_utils._ssh_trust.matrix import login_matrix
 
 
 class FilterModule:

@@ -32,8 +32,8 @@ import base64
 
 import yaml
 
-from ..module_utils._cluster.kubeadm_config import kubeconfig
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._kubeadm.config import kubeconfig
 
 
 def plain_kubeconfig(text: str, server: str) -> str:

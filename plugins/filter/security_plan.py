@@ -30,8 +30,8 @@ from typing import Any
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils._cluster.security_plan import ServerState, plan
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._security.plan import ServerState, plan
 
 
 def security_plan(states: Mapping[str, Any], requested: Mapping[str, Any]) -> dict[str, Any]:

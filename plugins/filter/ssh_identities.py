@@ -24,7 +24,7 @@ RETURN = r"""
 _value: {type: list, elements: dict, description: The option C(identities) of M(quorum.kube.ssh_trust_peers).}
 """
 
-from ..module_utils._hosts.ssh_lines import named_identities
+from ..module_utils._ssh_trust.ssh_lines import named_identities
 
 
 class FilterModule:

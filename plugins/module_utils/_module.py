@@ -11,9 +11,9 @@ from typing import Any, Callable, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ._host.host import Host
-from ._kube.api.errors import InputError
-from ._kube.api.log_text import without_commands
+from ._base.errors import InputError
+from ._base.log_text import without_commands
+from ._linux.host import Host
 
 Params = Mapping[str, Any]
 Result = Mapping[str, Any]

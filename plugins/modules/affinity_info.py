@@ -134,10 +134,10 @@ unreadable:
 
 from typing import Any
 
-from ..module_utils._host.host import Host
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ..module_utils._kube.api.documents import Document
 from ..module_utils._kube.results.validity import ValidityChecker
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, run
 
 

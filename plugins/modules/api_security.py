@@ -54,11 +54,11 @@ count: {type: int, returned: with O(step=secrets), description: Number of Secret
 
 from typing import Any
 
-from ..module_utils._cluster.security import Settings, new_key
-from ..module_utils._host import security
-from ..module_utils._host.cluster_state import host_lock
-from ..module_utils._host.host import Host
+from ..module_utils._kubeadm.host.cluster_state import host_lock
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._security.host import security
+from ..module_utils._security.security import Settings, new_key
 
 ARGUMENT_SPEC = {
     "step": {

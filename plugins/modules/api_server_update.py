@@ -44,15 +44,15 @@ RETURN = r"""
 restarted: {type: bool, returned: success, description: Whether the etcd endpoints of the API server have changed.}
 """
 
-from ..module_utils._cluster.membership import etcd_servers, with_etcd_servers
-from ..module_utils._cluster.x509 import alternative_names
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.x509 import alternative_names
 from ..module_utils._etcd.members import health_error
-from ..module_utils._host import control_plane
-from ..module_utils._host.cluster_state import PKI, host_lock
-from ..module_utils._host.host import Host
-from ..module_utils._host.membership import API_MANIFEST, Hosts, etcd_client, update_cert_sans
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._kubeadm.host import control_plane
+from ..module_utils._kubeadm.host.cluster_state import PKI, host_lock
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._nodes.host.membership import API_MANIFEST, Hosts, etcd_client, update_cert_sans
+from ..module_utils._nodes.membership import etcd_servers, with_etcd_servers
 
 ARGUMENT_SPEC = {
     "node_name": {"type": "str"},

@@ -47,14 +47,14 @@ removed: {type: list, elements: str, returned: success, description: Files of th
 
 import os
 
-from ..module_utils._cluster import metrics_server
-from ..module_utils._cluster.bundle import INDEX, PACKAGES, Index, image_files, parse_index, system_name
-from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
-from ..module_utils._host.bundle import checksum, download_image, download_packages, skopeo
-from ..module_utils._host.host import Host
-from ..module_utils._host.upgrade.release import config_flag
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._addons import metrics_server
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._bundle.bundle import INDEX, PACKAGES, Index, image_files, parse_index, system_name
+from ..module_utils._bundle.host.bundle import checksum, download_image, download_packages, skopeo
+from ..module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._upgrade.host.release import config_flag
 
 ARGUMENT_SPEC = {
     "directory": {"type": "path", "required": True},

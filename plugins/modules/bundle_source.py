@@ -44,10 +44,10 @@ import os
 import shutil
 from contextlib import suppress
 
-from ..module_utils._cluster.bundle import INDEX, PACKAGES, Index, needed_files, parse_index, system_name
-from ..module_utils._host.bundle import HOST_DIR, add_apt_source, checksum, remove_apt_source
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._bundle.bundle import INDEX, PACKAGES, Index, needed_files, parse_index, system_name
+from ..module_utils._bundle.host.bundle import HOST_DIR, add_apt_source, checksum, remove_apt_source
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

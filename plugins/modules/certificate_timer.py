@@ -32,14 +32,14 @@ written: {type: list, elements: str, returned: with O(enabled=true), description
 
 import json
 
-from ..module_utils._cluster.renewal import OPTIONS, Settings, parse_settings, timer_interval, timer_settings
-from ..module_utils._host.certificate_timer import SERVICE
-from ..module_utils._host.config_files import write_config_files
-from ..module_utils._host.health import TIMER_SETTINGS
-from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service
-from ..module_utils._host.zip_application import python, write_application
+from ..module_utils._certificates.host.timer import SERVICE
+from ..module_utils._certificates.renewal import OPTIONS, Settings, parse_settings, timer_interval, timer_settings
+from ..module_utils._linux.config_files import write_config_files
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
+from ..module_utils._linux.zip_application import python, write_application
 from ..module_utils._module import Params, Result, run
+from ..module_utils._status.host.health import TIMER_SETTINGS
 
 ARGUMENT_SPEC = {**OPTIONS, "enabled": {"type": "bool", "default": True}}
 

@@ -41,7 +41,7 @@ import os
 import stat
 from typing import Any, Optional
 
-from ..module_utils._cluster.backup import (
+from ..module_utils._backup.backup import (
     CHUNK_BYTES,
     COMPONENTS,
     SavedFile,
@@ -50,13 +50,13 @@ from ..module_utils._cluster.backup import (
     required_files,
     with_manual_changes,
 )
-from ..module_utils._cluster.kubeadm_config import ETCD_FILES, KUBEADM
 from ..module_utils._etcd.paths import BACKUP_SCRIPT
 from ..module_utils._etcd.urls import CLIENT_PORT
-from ..module_utils._host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
-from ..module_utils._host.control_plane import cluster_configuration, kubectl, local_api_server, parse_yaml
-from ..module_utils._host.host import Host
-from ..module_utils._host.info import listening
+from ..module_utils._kubeadm.config import ETCD_FILES, KUBEADM
+from ..module_utils._kubeadm.host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
+from ..module_utils._kubeadm.host.control_plane import cluster_configuration, kubectl, local_api_server, parse_yaml
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.info import listening
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {"snapshot": {"type": "path"}, "offset": {"type": "int", "default": 0}}

@@ -33,7 +33,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-identity: {type: dict, returned: success, description: C(Identity) of C(module_utils/_cluster/identity.py).}
+identity: {type: dict, returned: success, description: C(Identity) of C(module_utils/_identity/identity.py).}
 record: {type: dict, returned: success, description: The record before any change. Empty if the host has none.}
 etcd: {type: str, returned: success, description: V(external) or V(stacked) if an etcd member runs.}
 has_keys: {type: bool, returned: success, description: Whether the host has the key of the cluster CA.}
@@ -42,8 +42,15 @@ directory: {type: str, returned: if it has saved keys, description: Where the co
 
 import json
 
-from ..module_utils._host.host import Host
-from ..module_utils._host.identity import IDENTITY, has_keys, read_identity, read_mapping, running_etcd, save_keys
+from ..module_utils._identity.host.identity import (
+    IDENTITY,
+    has_keys,
+    read_identity,
+    read_mapping,
+    running_etcd,
+    save_keys,
+)
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

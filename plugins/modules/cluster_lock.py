@@ -39,8 +39,8 @@ lease: {type: dict, returned: success, description: C(holder) and C(seconds_left
 conflict: {type: str, returned: if another run has the lock, description: The message that names this run.}
 """
 
-from ..module_utils._host.cluster_lock import LEASE_SECONDS, release, take
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
+from ..module_utils._lock.host.cluster_lock import LEASE_SECONDS, release, take
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

@@ -57,13 +57,13 @@ import os
 import shutil
 from typing import Any
 
-from ..module_utils._clients.timeouts import duration
-from ..module_utils._cluster.backup import RESTORE_DIR, RESTORE_SNAPSHOT, Backup, RestoreState, unpack
+from ..module_utils._backup.backup import RESTORE_DIR, RESTORE_SNAPSHOT, Backup, RestoreState, unpack
+from ..module_utils._backup.host.restore import STAGED, read_staged, restore_member, stacked_data_dir
+from ..module_utils._base.host.timeouts import duration
 from ..module_utils._etcd.paths import INITIAL_ENV
-from ..module_utils._host.cluster_state import host_lock, read_host_state, ready_api_servers
-from ..module_utils._host.control_plane import kubectl
-from ..module_utils._host.host import Host
-from ..module_utils._host.restore import STAGED, read_staged, restore_member, stacked_data_dir
+from ..module_utils._kubeadm.host.cluster_state import host_lock, read_host_state, ready_api_servers
+from ..module_utils._kubeadm.host.control_plane import kubectl
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

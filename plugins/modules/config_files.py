@@ -42,8 +42,8 @@ RETURN = r"""
 written: {type: list, elements: str, returned: success, description: Files whose content or permissions changed.}
 """
 
-from ..module_utils._host.config_files import FILE_OPTIONS, write_config_files
-from ..module_utils._host.host import Host
+from ..module_utils._linux.config_files import FILE_OPTIONS, write_config_files
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {"files": {"type": "list", "elements": "dict", "required": True, "options": FILE_OPTIONS}}

@@ -41,8 +41,8 @@ import tarfile
 from concurrent.futures import ThreadPoolExecutor, wait
 from typing import Any
 
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

@@ -52,14 +52,19 @@ is_node: {type: bool, returned: always, description: Whether the host has joined
 import os
 import re
 
-from ..module_utils._cluster.runtime import runtime_problems
-from ..module_utils._host.distribution import runtime_packages
-from ..module_utils._host.host import Host
-from ..module_utils._host.packages import package_of
-from ..module_utils._host.runtime import BUILD_VERSION, find_oci_runtime, read_runtime_state, read_version
-from ..module_utils._host.services import Service
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._container_runtime.host.runtime import (
+    BUILD_VERSION,
+    find_oci_runtime,
+    read_runtime_state,
+    read_version,
+)
+from ..module_utils._container_runtime.runtime import runtime_problems
+from ..module_utils._linux.distribution import runtime_packages
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
 from ..module_utils._module import Params, Result, run
+from ..module_utils._packages.host.packages import package_of
 
 BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
 

@@ -40,11 +40,11 @@ log: {type: list, elements: str, returned: failure, description: Last errors in 
 import json
 import secrets
 
-from ..module_utils._clients.timeouts import duration
-from ..module_utils._host.health import MANIFESTS, kubectl
-from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service
+from ..module_utils._base.host.timeouts import duration
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
 from ..module_utils._module import Params, Result, run
+from ..module_utils._status.host.health import MANIFESTS, kubectl
 
 ARGUMENT_SPEC = {
     "image": {"type": "str", "required": True},

@@ -40,10 +40,10 @@ import re
 import signal
 from contextlib import suppress
 
-from ..module_utils._clients.timeouts import duration
-from ..module_utils._cluster.stopped import STOPPED_MANIFESTS
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.host.timeouts import duration
+from ..module_utils._kubeadm.stopped import STOPPED_MANIFESTS
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.listeners import listeners
 

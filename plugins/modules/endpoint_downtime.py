@@ -50,12 +50,12 @@ errors: {type: dict, returned: success, description: Number of failures by messa
 from collections import Counter
 from collections.abc import Callable
 
-from ..module_utils._clients.https import HttpClient, tls_context
-from ..module_utils._host.host import Clock, Host
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.parameters import PORTS, out_of_range
+from ..module_utils._linux.host import Clock, Host
+from ..module_utils._load_balancer.downtime import longest_downtime
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.downtime import longest_downtime
-from ..module_utils._net.parameters import PORTS, out_of_range
+from ..module_utils._net.host.https import HttpClient, tls_context
 
 ARGUMENT_SPEC = {
     "host": {"type": "str", "required": True},

@@ -86,13 +86,13 @@ from concurrent.futures import ThreadPoolExecutor
 from itertools import cycle, islice
 from typing import Any, NamedTuple
 
-from ..module_utils._clients.endpoint import ProbeRequest, failed_attempt, is_local, resolve
-from ..module_utils._clients.https import tls_context
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.parameters import PORTS, out_of_range
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.endpoint import Backend, BackendResult, certificate_summary, count_errors, diagnose, latency
-from ..module_utils._net.parameters import PORTS, out_of_range
+from ..module_utils._net.host.endpoint import ProbeRequest, failed_attempt, is_local, resolve
+from ..module_utils._net.host.https import tls_context
 
 ARGUMENT_SPEC = {
     "host": {"type": "str", "required": True},

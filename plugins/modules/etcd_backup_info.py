@@ -36,8 +36,8 @@ from typing import Any, Optional
 
 from ..module_utils._etcd.backup import BackupState
 from ..module_utils._etcd.paths import BACKUP_SETTINGS
-from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC: dict[str, Any] = {}

@@ -83,10 +83,10 @@ member_state:
   type: str
 """
 
-from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient
+from ..module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient
+from ..module_utils._etcd.host.data import read_data_owner
 from ..module_utils._etcd.member_state import member_state, obsolete_data_state
-from ..module_utils._host.etcd_data import read_data_owner
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

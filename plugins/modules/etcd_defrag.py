@@ -38,11 +38,11 @@ steps: {type: list, elements: str, returned: always, description: Required steps
 sizes: {type: dict, returned: success, description: Database size of each member in bytes C(before) and C(after).}
 """
 
-from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient, EtcdError, RejectedError
+from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._etcd.defrag import Step, blocking_errors, list_databases, plan_defrag
+from ..module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient, EtcdError, RejectedError
 from ..module_utils._etcd.members import decimal_id, parse_status
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

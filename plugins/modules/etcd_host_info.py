@@ -57,16 +57,16 @@ import re
 import stat
 from pathlib import Path
 
-from ..module_utils._cluster.backup import RESTORE_SNAPSHOT
+from ..module_utils._backup.backup import RESTORE_SNAPSHOT
 from ..module_utils._etcd.declared import member_problems, version_problems
 from ..module_utils._etcd.flags import build_flags
+from ..module_utils._etcd.host.state import PACKAGED, read_state, read_version
 from ..module_utils._etcd.host_problems import DesiredMember, host_problems
 from ..module_utils._etcd.install import BINARIES, Source, package_names, source_problems
 from ..module_utils._etcd.paths import BACKUP_SCRIPTS, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
-from ..module_utils._host.etcd_state import PACKAGED, read_state, read_version
-from ..module_utils._host.holds import read_holds
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._packages.host.holds import read_holds
 
 ARGUMENT_SPEC = {
     "version": {"type": "str"},

@@ -39,10 +39,10 @@ certificates: {type: dict, returned: success, description: PEM certificate for t
 import os
 import pwd
 
-from ..module_utils._host.files import repair_directories, set_permissions
-from ..module_utils._host.host import Host
-from ..module_utils._host.ssh_keygen import new_key
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._linux.files import repair_directories, set_permissions
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.ssh_keygen import new_key
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

@@ -47,16 +47,16 @@ log: {type: list, elements: str, returned: failure to join, description: Last li
 
 from typing import Any
 
-from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient, EtcdError, RejectedError
-from ..module_utils._clients.timeouts import scaled
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.host.timeouts import scaled
 from ..module_utils._etcd.cluster import EtcdCluster
+from ..module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient, EtcdError, RejectedError
+from ..module_utils._etcd.host.restart import LocalMember, transfer_leadership
 from ..module_utils._etcd.members import by_peer_url, decimal_id
 from ..module_utils._etcd.membership import START, initial_cluster, membership_view, plan_join, plan_removal
 from ..module_utils._etcd.paths import INITIAL_ENV
 from ..module_utils._etcd.quorum import ADD, PROMOTE, REMOVE
-from ..module_utils._host.etcd_restart import LocalMember, transfer_leadership
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

@@ -45,7 +45,7 @@ import json
 from typing import Any
 
 from ..module_utils._etcd.declared import restore_problems
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

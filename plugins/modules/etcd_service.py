@@ -51,12 +51,12 @@ waiting_for: {type: list, elements: str, returned: always, description: Members 
 log: {type: list, elements: str, returned: failure to start, description: Last lines of the unit's journal.}
 """
 
-from ..module_utils._clients.etcd import CLIENT_OPTIONS, EtcdClient
+from ..module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient
+from ..module_utils._etcd.host.restart import LocalMember, RestartError, check_restart, transfer_leadership
 from ..module_utils._etcd.paths import UNIT
-from ..module_utils._host.etcd_restart import LocalMember, RestartError, check_restart, transfer_leadership
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.unit_state import Unit, required_verbs
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.unit_state import Unit, required_verbs
 
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,

@@ -182,14 +182,14 @@ unreadable:
 
 from typing import Any, Optional
 
-from ..module_utils._host.host import Host
+from ..module_utils._base.errors import Problem
 from ..module_utils._input.manifest_options import parse_bytes
 from ..module_utils._input.manifests import load
-from ..module_utils._kube.api.errors import Problem
 from ..module_utils._kube.api.versions import parse_feature_gates
 from ..module_utils._kube.kubelet import thresholds
 from ..module_utils._kube.kubelet.eviction import DiskLayout
 from ..module_utils._kube.results.eviction import NodePods
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {

@@ -35,9 +35,16 @@ firewalls: {type: list, elements: str, returned: success, description: Firewalls
 name_address: {type: str, returned: with O(settings), description: Address of the endpoint's name in /etc/hosts.}
 """
 
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
+from ..module_utils._load_balancer.external_lb import (
+    COMPONENTS,
+    HostState,
+    drop_chains,
+    firewalld_rule,
+    plan,
+    required_changes,
+)
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.external_lb import COMPONENTS, HostState, drop_chains, firewalld_rule, plan, required_changes
 
 ARGUMENT_SPEC = {
     "nft": {"type": "path", "required": True},

@@ -40,16 +40,16 @@ files: {type: list, elements: str, returned: without O(settings), description: "
 import os
 import sys
 
-from ..module_utils._host.config_files import checksums
-from ..module_utils._host.distribution import disabled_selinux_boolean
-from ..module_utils._host.host import Host
-from ..module_utils._host.info import listening
-from ..module_utils._host.packages import removable_packages
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._linux.config_files import checksums
+from ..module_utils._linux.distribution import disabled_selinux_boolean
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.info import listening
+from ..module_utils._linux.installation import Installation
+from ..module_utils._load_balancer.haproxy import Settings
 from ..module_utils._module import Params, Result, run
 from ..module_utils._net.endpoint import parse_backends
-from ..module_utils._net.haproxy import Settings
-from ..module_utils._net.installation import Installation
+from ..module_utils._packages.host.packages import removable_packages
 
 ARGUMENT_SPEC = {
     "binary": {"type": "path", "required": True},

@@ -48,9 +48,9 @@ servers:
 import socket
 from typing import Optional
 
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
+from ..module_utils._load_balancer.haproxy import Server, isolation, parse_servers
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.haproxy import Server, isolation, parse_servers
 
 ARGUMENT_SPEC = {
     "socket": {"type": "path", "default": "/run/haproxy/admin.sock"},

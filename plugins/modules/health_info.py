@@ -32,19 +32,20 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-health: {type: dict, returned: success, description: The fields of C(HostHealth) in C(module_utils/_cluster/health.py).}
+health: {type: dict, returned: success, description: The fields of C(HostHealth) in C(module_utils/_status/health.py).}
 clock: {type: dict, returned: success, description: When the module C(started) and C(ended) on the clock of the host.}
 controller_clock: {type: dict, returned: always, description: The same on the clock of the Ansible controller.}
 """
 
-from ..module_utils._clients.endpoint import is_local
-from ..module_utils._cluster.health import HostHealth, as_data
-from ..module_utils._host import connections, health, info, next_start, resilience, swap
-from ..module_utils._host.endpoint_usage import read_change_record
-from ..module_utils._host.host import Host
-from ..module_utils._host.identity import read_identity
-from ..module_utils._host.services import keepalived_stands_by, keepalived_state
+from ..module_utils._endpoint_change.host.usage import read_change_record
+from ..module_utils._identity.host.identity import read_identity
+from ..module_utils._linux import info, swap
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import keepalived_stands_by, keepalived_state
 from ..module_utils._module import Params, Result, run
+from ..module_utils._net.host.endpoint import is_local
+from ..module_utils._status.health import HostHealth, as_data
+from ..module_utils._status.host import connections, health, next_start, resilience
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},

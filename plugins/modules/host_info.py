@@ -225,23 +225,23 @@ import socket
 import threading
 from typing import Any
 
-from ..module_utils._clients.timeouts import scaled
-from ..module_utils._cluster.backup import RESTORE_DIR
-from ..module_utils._cluster.endpoint import Endpoint
-from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
-from ..module_utils._host import info, network_probe
-from ..module_utils._host.endpoint_usage import endpoint_state
-from ..module_utils._host.health import certificates
-from ..module_utils._host.host import Host
-from ..module_utils._host.identity import read_identity
-from ..module_utils._host.packages import wait_for_cloud_init
-from ..module_utils._host.role_checks import check_role
-from ..module_utils._host.services import keepalived_stands_by
-from ..module_utils._host.sources import check_sources
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._backup.backup import RESTORE_DIR
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.host.timeouts import scaled
+from ..module_utils._base.parameters import PORTS, not_addresses, out_of_range
+from ..module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
+from ..module_utils._endpoint_change.endpoint import Endpoint
+from ..module_utils._endpoint_change.host.usage import endpoint_state
+from ..module_utils._identity.host.identity import read_identity
+from ..module_utils._linux import host_facts, info
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import keepalived_stands_by
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net import host_facts
-from ..module_utils._net.parameters import PORTS, not_addresses, out_of_range
+from ..module_utils._net.host import network_probe
+from ..module_utils._packages.host.packages import wait_for_cloud_init
+from ..module_utils._preflight.host.role_checks import check_role
+from ..module_utils._preflight.host.sources import check_sources
+from ..module_utils._status.host.health import certificates
 
 RESOLVE_SECONDS = 1.5
 ROUTER = {

@@ -55,12 +55,12 @@ import socket
 from collections.abc import Sequence
 from typing import Any
 
-from ..module_utils._host.files import FileChanges, read_exact
-from ..module_utils._host.host import Host
-from ..module_utils._hosts.cloud_init import DROP_IN_TEXT, PLACEHOLDERS, find_settings
-from ..module_utils._hosts.entries import HostsEntry, parse_entries, with_system_name
-from ..module_utils._hosts.hosts_text import with_block, without_block
-from ..module_utils._hosts.managed_block import managed_indexes, split_lines
+from ..module_utils._base.managed_block import managed_indexes, split_lines
+from ..module_utils._etc_hosts.cloud_init import DROP_IN_TEXT, PLACEHOLDERS, find_settings
+from ..module_utils._etc_hosts.entries import HostsEntry, parse_entries, with_system_name
+from ..module_utils._etc_hosts.hosts_text import with_block, without_block
+from ..module_utils._linux.files import FileChanges, read_exact
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 CLOUD_CONFIG = "/etc/cloud/cloud.cfg"

@@ -40,14 +40,14 @@ checksums: {type: list, elements: str, returned: with O(settings), description: 
 files: {type: list, elements: str, returned: without O(settings), description: "Files to remove, in this order."}
 """
 
-from ..module_utils._host.config_files import checksums
-from ..module_utils._host.host import Host
-from ..module_utils._host.info import interfaces
-from ..module_utils._host.packages import removable_packages
+from ..module_utils._linux.config_files import checksums
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.info import interfaces
+from ..module_utils._linux.installation import Installation
+from ..module_utils._load_balancer.keepalived import configured_instances, vrrp_instance
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.installation import Installation
 from ..module_utils._net.interfaces import interface_for, routed_peers
-from ..module_utils._net.keepalived import configured_instances, vrrp_instance
+from ..module_utils._packages.host.packages import removable_packages
 
 ARGUMENT_SPEC = {
     "binary": {"type": "path", "required": True},

@@ -43,8 +43,8 @@ unavailable: {type: list, elements: str, returned: success, description: Each fa
 import os
 import re
 
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

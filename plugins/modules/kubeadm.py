@@ -96,11 +96,13 @@ import os
 import secrets
 from typing import Any
 
-from ..module_utils._cluster.backup import restore_config
-from ..module_utils._cluster.kubeadm_config import external_etcd, kubeconfig, with_discovery_file, with_secrets
-from ..module_utils._cluster.next_step import second_cluster_problems
-from ..module_utils._host import kube_proxy, restore
-from ..module_utils._host.cluster_state import (
+from ..module_utils._addons.host import kube_proxy
+from ..module_utils._backup.backup import restore_config
+from ..module_utils._backup.host import restore
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.urls import url
+from ..module_utils._kubeadm.config import external_etcd, kubeconfig, with_discovery_file, with_secrets
+from ..module_utils._kubeadm.host.cluster_state import (
     RECORD,
     host_lock,
     listening_addresses,
@@ -108,12 +110,11 @@ from ..module_utils._host.cluster_state import (
     record_start,
     record_success,
 )
-from ..module_utils._host.host import Host
-from ..module_utils._host.kubeadm import Kubeadm, reset_host
-from ..module_utils._host.security import secure_new_cluster
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._kubeadm.host.kubeadm import Kubeadm, reset_host
+from ..module_utils._kubeadm.next_step import second_cluster_problems
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.urls import url
+from ..module_utils._security.host.security import secure_new_cluster
 
 KUBEADM_ARGS = {"init": ["init", "--skip-token-print"], "join": ["join"]}
 

@@ -57,11 +57,11 @@ managed: {type: bool, returned: with O(step=verify), description: Whether the co
 
 from typing import Any
 
-from ..module_utils._cluster.endpoint import Endpoint, differences
-from ..module_utils._host import endpoint_change
-from ..module_utils._host.cluster_state import host_lock
-from ..module_utils._host.endpoint_usage import is_managed, read_usage
-from ..module_utils._host.host import Host
+from ..module_utils._endpoint_change.endpoint import Endpoint, differences
+from ..module_utils._endpoint_change.host import steps as endpoint_change
+from ..module_utils._endpoint_change.host.usage import is_managed, read_usage
+from ..module_utils._kubeadm.host.cluster_state import host_lock
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 STEPS = ["verify", "check", "certificate", "probe", "node", "cluster", "finish"]

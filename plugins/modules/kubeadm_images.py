@@ -35,9 +35,9 @@ RETURN = r"""
 missing: {type: list, elements: str, returned: without O(pull), description: Images that the node needs and lacks.}
 """
 
-from ..module_utils._host.host import Host
-from ..module_utils._host.upgrade.release import Release
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._upgrade.host.release import Release
 
 ARGUMENT_SPEC = {
     "version": {"type": "str", "required": True},

@@ -74,19 +74,19 @@ problems: {type: list, elements: str, returned: success, description: Why the ho
 import os
 import sys
 
-from ..module_utils._cluster.membership import etcd_servers
-from ..module_utils._cluster.next_step import ENDPOINT, ApiServer, NextStep, next_step
-from ..module_utils._cluster.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
-from ..module_utils._cluster.versions import FIX, parse_version, skew_problems
-from ..module_utils._cluster.x509 import alternative_names
-from ..module_utils._host import swap
-from ..module_utils._host.cluster_state import PKI, read_host_state, ready_api_servers
-from ..module_utils._host.distribution import kubelet_resolver
-from ..module_utils._host.host import Host
-from ..module_utils._host.runtime import kubernetes_versions
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.x509 import alternative_names
+from ..module_utils._container_runtime.host.runtime import kubernetes_versions
+from ..module_utils._kubeadm.host.cluster_state import PKI, read_host_state, ready_api_servers
+from ..module_utils._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
+from ..module_utils._kubeadm.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
+from ..module_utils._kubeadm.versions import FIX, parse_version, skew_problems
+from ..module_utils._linux import swap
+from ..module_utils._linux.distribution import kubelet_resolver
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.host_facts import memory_bytes
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.host_facts import memory_bytes
+from ..module_utils._nodes.membership import etcd_servers
 
 CONTROLLER_MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml"
 ETCD_UNIT = "/etc/systemd/system/etcd.service"

@@ -69,16 +69,16 @@ import json
 import os
 from typing import Any
 
-from ..module_utils._cluster.renewal import Settings
-from ..module_utils._cluster.security import FILES
-from ..module_utils._host.certificate_files import sign_kubelet_client
-from ..module_utils._host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
-from ..module_utils._host.files import read_exact
-from ..module_utils._host.host import Host
-from ..module_utils._host.kubeadm import STACKED_ETCD_MANIFEST
-from ..module_utils._host.membership import remove_predecessors, update_cert_sans
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._certificates.host.files import sign_kubelet_client
+from ..module_utils._certificates.renewal import Settings
+from ..module_utils._kubeadm.host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
+from ..module_utils._kubeadm.host.kubeadm import STACKED_ETCD_MANIFEST
+from ..module_utils._linux.files import read_exact
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._nodes.host.membership import remove_predecessors, update_cert_sans
+from ..module_utils._security.security import FILES
 
 AUTOMATIC_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/")
 

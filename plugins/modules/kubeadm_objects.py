@@ -42,15 +42,15 @@ objects: {type: list, elements: str, returned: success, description: The changed
 import json
 from typing import Optional
 
-from ..module_utils._clients.timeouts import duration
-from ..module_utils._cluster.dns import POLICY_API, POLICY_NAME, Change, Dns, Object, admission_policy, find_dns
-from ..module_utils._cluster.node_defaults import with_controller_manager_flags
-from ..module_utils._host import kube_proxy
-from ..module_utils._host.control_plane import cluster_configuration, kubectl, patch_cluster_configuration
-from ..module_utils._host.host import Host
-from ..module_utils._host.policy_access import set_policy_access
-from ..module_utils._host.security import record_default_level
+from ..module_utils._addons.dns import POLICY_API, POLICY_NAME, Change, Dns, Object, admission_policy, find_dns
+from ..module_utils._addons.host import kube_proxy
+from ..module_utils._base.host.timeouts import duration
+from ..module_utils._kubeadm.host.control_plane import cluster_configuration, kubectl, patch_cluster_configuration
+from ..module_utils._kubeadm.node_defaults import with_controller_manager_flags
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._network_policy.host.access import set_policy_access
+from ..module_utils._security.host.security import record_default_level
 
 ARGUMENT_SPEC = {
     "policy_nodes": {"type": "list", "elements": "str"},

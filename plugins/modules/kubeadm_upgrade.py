@@ -49,13 +49,13 @@ RETURN = r"""
 
 import signal
 
-from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
-from ..module_utils._host.cluster_state import host_lock
-from ..module_utils._host.host import Host
-from ..module_utils._host.upgrade.release import Release
-from ..module_utils._host.upgrade.rollback import RolledBackError
-from ..module_utils._host.upgrade.steps import NodeUpgrade
+from ..module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
+from ..module_utils._kubeadm.host.cluster_state import host_lock
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._upgrade.host.release import Release
+from ..module_utils._upgrade.host.rollback import RolledBackError
+from ..module_utils._upgrade.host.steps import NodeUpgrade
 
 STEPS = ["recover", "stage", "preflight", "etcd", "control_plane", "kubelet", "addons", "dns", "clean"]
 ARGUMENT_SPEC = {

@@ -42,14 +42,14 @@ approved: {type: list, elements: str, returned: success, description: The approv
 
 import ssl
 
-from ..module_utils._clients.https import HttpClient, tls_context
-from ..module_utils._clients.timeouts import duration
-from ..module_utils._cluster.expiry import KUBELET_PORT, KUBELET_SIGNED, parse_certificate
-from ..module_utils._cluster.kubelet_csrs import allowed_names
-from ..module_utils._host import kubelet_csrs
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.host.timeouts import duration
+from ..module_utils._certificates.expiry import KUBELET_PORT, KUBELET_SIGNED, parse_certificate
+from ..module_utils._certificates.host import kubelet_csrs
+from ..module_utils._certificates.kubelet_csrs import allowed_names
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._net.host.https import HttpClient, tls_context
 
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "required": True},

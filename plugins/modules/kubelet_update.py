@@ -59,17 +59,17 @@ pending: {type: dict, returned: in check mode if an update is due, description: 
 import json
 from typing import Any
 
-from ..module_utils._cluster.allocatable import reservation_problems
-from ..module_utils._cluster.membership import control_plane_node
-from ..module_utils._host import control_plane
-from ..module_utils._host.config_files import FILE_OPTIONS, write_config_files
-from ..module_utils._host.host import Host
-from ..module_utils._host.kubeadm import remove_pod_network
-from ..module_utils._host.services import Service, fingerprint_files
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._kubeadm.allocatable import reservation_problems
+from ..module_utils._kubeadm.host import control_plane
+from ..module_utils._kubeadm.host.kubeadm import remove_pod_network
+from ..module_utils._linux.config_files import FILE_OPTIONS, write_config_files
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.host_facts import memory_bytes
+from ..module_utils._linux.services import Service, fingerprint_files
+from ..module_utils._linux.unit_state import required_verbs
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.host_facts import memory_bytes
-from ..module_utils._net.unit_state import required_verbs
+from ..module_utils._nodes.membership import control_plane_node
 
 ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},

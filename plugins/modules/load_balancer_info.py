@@ -33,12 +33,12 @@ units:
   sample: {"haproxy": {"active": "active", "sub": "running", "text": "active (running)"}}
 """
 
-from ..module_utils._clients.endpoint import is_local
-from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.parameters import not_addresses
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.parameters import not_addresses
+from ..module_utils._net.host.endpoint import is_local
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},

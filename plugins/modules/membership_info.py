@@ -33,19 +33,19 @@ EXAMPLES = r"""
 
 RETURN = r"""
 can_hold_vip: {type: bool, returned: success, description: Whether haproxy and keepalived run on the host.}
-cluster: {type: dict, returned: with an API, description: C(Membership) of C(module_utils/_cluster/membership.py).}
+cluster: {type: dict, returned: with an API, description: C(Membership) of C(module_utils/_nodes/membership.py).}
 etcd_tls: {type: list, elements: str, returned: with an API, description: "Paths of CA, certificate and key."}
 """
 
-from ..module_utils._cluster.health import as_data
-from ..module_utils._cluster.membership import Membership, member_states
-from ..module_utils._host.control_plane import api_error, local_api_server, wait_for
-from ..module_utils._host.health import admission_error
-from ..module_utils._host.host import Host
-from ..module_utils._host.membership import etcd_client, read_nodes
-from ..module_utils._host.services import Service
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._kubeadm.host.control_plane import api_error, local_api_server, wait_for
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
 from ..module_utils._module import Params, Result, run
+from ..module_utils._nodes.host.membership import etcd_client, read_nodes
+from ..module_utils._nodes.membership import Membership, member_states
+from ..module_utils._status.health import as_data
+from ..module_utils._status.host.health import admission_error
 
 ARGUMENT_SPEC = {
     "api_servers": {"type": "list", "elements": "dict", "required": True},

@@ -38,13 +38,13 @@ objects: {type: list, elements: str, returned: success, description: The changed
 import json
 from collections.abc import Sequence
 
-from ..module_utils._cluster.drain import is_ready
-from ..module_utils._cluster.metrics_server import NAME, Object, checksum, is_managed, objects
-from ..module_utils._host.control_plane import kubectl
-from ..module_utils._host.health import has_signed_kubelet
-from ..module_utils._host.host import Host
-from ..module_utils._host.node import get
+from ..module_utils._addons.metrics_server import NAME, Object, checksum, is_managed, objects
+from ..module_utils._kubeadm.host.control_plane import kubectl
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._nodes.drain import is_ready
+from ..module_utils._nodes.host.node import get
+from ..module_utils._status.host.health import has_signed_kubelet
 
 ARGUMENT_SPEC = {
     "enabled": {"type": "bool", "default": True},

@@ -37,16 +37,16 @@ written: {type: list, elements: str, returned: with O(enabled=true), description
 import os
 from contextlib import suppress
 
-from ..module_utils._cluster.policy_table import NO_TABLE
-from ..module_utils._host.config_files import write_config_files
-from ..module_utils._host.host import Host
-from ..module_utils._host.policy_service import BOOT_RULES, ENFORCING, RUNTIME_DIR, SERVICE, load
-from ..module_utils._host.services import Service, fingerprint_files
-from ..module_utils._host.zip_application import python, write_application
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._kube.validation.formats import parse_cidr
+from ..module_utils._linux.config_files import write_config_files
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service, fingerprint_files
+from ..module_utils._linux.unit_state import required_verbs
+from ..module_utils._linux.zip_application import python, write_application
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.unit_state import required_verbs
+from ..module_utils._network_policy.host.service import BOOT_RULES, ENFORCING, RUNTIME_DIR, SERVICE, load
+from ..module_utils._network_policy.table import NO_TABLE
 
 ARGUMENT_SPEC = {
     "enabled": {"type": "bool", "default": True},

@@ -54,18 +54,18 @@ kubelet_pem: {type: str, returned: for V(sign), description: Certificate and pri
 
 import signal
 
-from ..module_utils._cluster.expiry import Kind, kind
-from ..module_utils._cluster.health import as_data
-from ..module_utils._cluster.renewal import OPTIONS, Settings, parse_settings
-from ..module_utils._host import certificate_renewal
-from ..module_utils._host.certificate_files import sign_kubelet_client
-from ..module_utils._host.certificate_timer import SERVICE
-from ..module_utils._host.cluster_state import PKI, ca_cert_hash, host_lock
-from ..module_utils._host.health import certificates, components
-from ..module_utils._host.host import Host
-from ..module_utils._host.services import Service
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._certificates.expiry import Kind, kind
+from ..module_utils._certificates.host import renewal as certificate_renewal
+from ..module_utils._certificates.host.files import sign_kubelet_client
+from ..module_utils._certificates.host.timer import SERVICE
+from ..module_utils._certificates.renewal import OPTIONS, Settings, parse_settings
+from ..module_utils._kubeadm.host.cluster_state import PKI, ca_cert_hash, host_lock
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
 from ..module_utils._module import Params, Result, run
+from ..module_utils._status.health import as_data
+from ..module_utils._status.host.health import certificates, components
 
 ARGUMENT_SPEC = {
     **OPTIONS,

@@ -54,9 +54,9 @@ RETURN = r"""
 pods: {type: list, elements: str, returned: with O(state=drained), description: The evicted pods as C(namespace/name).}
 """
 
-from ..module_utils._host.host import Host
-from ..module_utils._host.node import Node
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._nodes.host.node import Node
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},

@@ -186,13 +186,13 @@ unjoined:
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..module_utils._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
-from ..module_utils._clients.kube_api import connect
-from ..module_utils._host.host import Host
-from ..module_utils._host.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._kube.api.versions import default_feature_gates
 from ..module_utils._kube.nodes.declarations import DeclarationParser, DesiredNode
+from ..module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
+from ..module_utils._kube_api.kube_api import connect
+from ..module_utils._kube_api.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 NODE_SPEC = {

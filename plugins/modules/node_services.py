@@ -39,13 +39,13 @@ services: {type: list, elements: str, returned: success, description: What was s
 
 from collections.abc import Iterable
 
-from ..module_utils._host import control_plane
-from ..module_utils._host.health import components
-from ..module_utils._host.host import Host
-from ..module_utils._host.resilience import service_error
-from ..module_utils._host.services import Service
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._kubeadm.host import control_plane
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import Service
 from ..module_utils._module import Params, Result, run
+from ..module_utils._status.host.health import components
+from ..module_utils._status.host.resilience import service_error
 
 ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["started", "stopped"], "required": True},

@@ -50,13 +50,13 @@ has_label_records: {type: bool, returned: success, description: Whether the role
 import json
 from typing import Any
 
-from ..module_utils._clients.timeouts import duration
-from ..module_utils._cluster.pod_network import Node, parse_nodes
-from ..module_utils._host.control_plane import kubectl
-from ..module_utils._host.host import Host
-from ..module_utils._host.pod_network import current_network
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.host.timeouts import duration
+from ..module_utils._kubeadm.host.control_plane import kubectl
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._pod_network.host.pod_network import current_network
+from ..module_utils._pod_network.pod_network import Node, parse_nodes
 
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "required": True},

@@ -46,10 +46,10 @@ import os
 import re
 import signal
 
-from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
-from ..module_utils._host.host import Host
-from ..module_utils._host.packages import KEEP_FILES, PackageManager
+from ..module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._packages.host.packages import KEEP_FILES, PackageManager
 
 ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["ignored", "installed", "listed"], "required": True},

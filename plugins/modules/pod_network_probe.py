@@ -44,9 +44,9 @@ heard: {type: dict, returned: with V(collect), description: "Senders by source a
 
 import ipaddress
 
-from ..module_utils._host.host import Host
-from ..module_utils._host.pod_network import send_probes, start_listener, stop_listener
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._pod_network.host.pod_network import send_probes, start_listener, stop_listener
 
 NODE_OPTIONS = {
     "network": {"type": "str", "choices": ["routed", "vxlan"], "required": True},

@@ -42,10 +42,17 @@ removed: {type: list, elements: str, returned: success, description: Files of mi
 import os
 from contextlib import suppress
 
-from ..module_utils._cluster.mirrors import CA_PREFIX, DOWNLOADS_OPTION, HEADER, HOSTS_DIR, Downloads, containerd_files
-from ..module_utils._host.files import file_diff, set_permissions
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._downloads.mirrors import (
+    CA_PREFIX,
+    DOWNLOADS_OPTION,
+    HEADER,
+    HOSTS_DIR,
+    Downloads,
+    containerd_files,
+)
+from ..module_utils._linux.files import file_diff, set_permissions
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

@@ -63,12 +63,12 @@ import zlib
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
-from ..module_utils._cluster.mirrors import DOWNLOADS_OPTION, Downloads
-from ..module_utils._cluster.releases import PROJECTS
-from ..module_utils._host.distribution import has_selinux
-from ..module_utils._host.downloads import CACHE_DIR, fetch_archive, host_archive
-from ..module_utils._host.host import TEMP_PREFIX, Host, copy_flushed
-from ..module_utils._kube.api.errors import InputError, Problem, ProblemCollector
+from ..module_utils._base.errors import InputError, Problem, ProblemCollector
+from ..module_utils._downloads.host.artifacts import CACHE_DIR, fetch_archive, host_archive
+from ..module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
+from ..module_utils._downloads.releases import PROJECTS
+from ..module_utils._linux.distribution import has_selinux
+from ..module_utils._linux.host import TEMP_PREFIX, Host, copy_flushed
 from ..module_utils._module import Params, Result, run
 
 RELEASE_OPTIONS = {

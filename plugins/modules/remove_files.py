@@ -33,7 +33,7 @@ removed: {type: list, elements: str, returned: success, description: Removed pat
 import os
 import shutil
 
-from ..module_utils._host.host import Host
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

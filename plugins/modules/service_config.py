@@ -60,9 +60,9 @@ pid: {type: int, returned: always, description: ID of the main process.}
 log: {type: list, elements: str, returned: failure, description: Last lines of the unit's journal.}
 """
 
-from ..module_utils._host.config_files import FILE_OPTIONS, write_config_files
-from ..module_utils._host.host import Host
-from ..module_utils._host.services import converge
+from ..module_utils._linux.config_files import FILE_OPTIONS, write_config_files
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.services import converge
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {

@@ -74,10 +74,10 @@ import filecmp
 import os
 import tempfile
 
-from ..module_utils._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
-from ..module_utils._clients.snapshot_writer import write_snapshot
-from ..module_utils._host.host import Host
-from ..module_utils._kube.api.errors import InputError, Problem
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
+from ..module_utils._kube_api.snapshot_writer import write_snapshot
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 

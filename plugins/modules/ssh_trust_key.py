@@ -47,10 +47,12 @@ revokes: {type: bool, returned: with O(state=present), description: Whether sshd
 import os
 import pwd
 
-from ..module_utils._host.files import acting_as, read_exact, set_permissions
-from ..module_utils._host.host import Host
-from ..module_utils._host.ssh_keygen import new_key
-from ..module_utils._host.ssh_trust import (
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._linux.files import acting_as, read_exact, set_permissions
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.ssh_keygen import new_key
+from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust.host.openssh import (
     NEXT_SUFFIX,
     OPTIONS,
     TrustOptions,
@@ -58,10 +60,8 @@ from ..module_utils._host.ssh_trust import (
     parse_options,
     sshd_settings,
 )
-from ..module_utils._hosts.ssh_lines import key_owner, parse_key
-from ..module_utils._hosts.sshd import Settings, login_problems, port, revoked_keys_path
-from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust.ssh_lines import key_owner, parse_key
+from ..module_utils._ssh_trust.sshd import Settings, login_problems, port, revoked_keys_path
 
 ARGUMENT_SPEC = {
     **OPTIONS,

@@ -40,10 +40,11 @@ unreachable_hosts: {type: list, elements: str, returned: success, description: O
 from concurrent.futures import ThreadPoolExecutor
 from typing import Optional, cast
 
-from ..module_utils._clients.timeouts import duration, scaled
-from ..module_utils._host.files import acting_as
-from ..module_utils._host.host import TIMED_OUT, Host
-from ..module_utils._host.ssh_trust import (
+from ..module_utils._base.host.timeouts import duration, scaled
+from ..module_utils._linux.files import acting_as
+from ..module_utils._linux.host import TIMED_OUT, Host
+from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust.host.openssh import (
     IDENTITIES,
     NEXT_SUFFIX,
     OPTIONS,
@@ -52,11 +53,10 @@ from ..module_utils._host.ssh_trust import (
     read_block,
     sshd_settings,
 )
-from ..module_utils._hosts.matrix import OK
-from ..module_utils._hosts.ssh_lines import NOT_CONTACTED, SSH_PORT, unexpected_sources
-from ..module_utils._hosts.sshd import authorized_keys_path
-from ..module_utils._hosts.trust import Peer, Trust
-from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust.matrix import OK
+from ..module_utils._ssh_trust.ssh_lines import NOT_CONTACTED, SSH_PORT, unexpected_sources
+from ..module_utils._ssh_trust.sshd import authorized_keys_path
+from ..module_utils._ssh_trust.trust import Peer, Trust
 
 ATTEMPTS = 3
 PARALLEL_LOGINS = 16

@@ -39,9 +39,13 @@ not_contacted: {type: list, elements: str, returned: with O(state=present), desc
 
 from typing import Any, Optional
 
-from ..module_utils._host.files import FileChanges, acting_as
-from ..module_utils._host.host import Host
-from ..module_utils._host.ssh_trust import (
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.managed_block import SplitFile, insert_block, join_lines
+from ..module_utils._linux.files import FileChanges, acting_as
+from ..module_utils._linux.host import Host
+from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust import ssh_lines
+from ..module_utils._ssh_trust.host.openssh import (
     DROP_IN_HEADER,
     IDENTITIES,
     MARKER,
@@ -52,11 +56,7 @@ from ..module_utils._host.ssh_trust import (
     read_block,
     sshd_settings,
 )
-from ..module_utils._hosts import ssh_lines
-from ..module_utils._hosts.managed_block import SplitFile, insert_block, join_lines
-from ..module_utils._hosts.sshd import authorized_keys_path, key_file_problems
-from ..module_utils._kube.api.errors import InputError
-from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust.sshd import authorized_keys_path, key_file_problems
 
 KNOWN_HOSTS = "/etc/ssh/ssh_known_hosts"
 CLIENT_CONFIG = "/etc/ssh/ssh_config"

@@ -38,9 +38,12 @@ revoked: {type: int, returned: success, description: Number of revoked keys.}
 reloaded: {type: bool, returned: success, description: Whether sshd was reloaded.}
 """
 
-from ..module_utils._host.files import FileChanges, acting_as, read_exact, set_permissions
-from ..module_utils._host.host import Host
-from ..module_utils._host.ssh_trust import (
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.managed_block import insert_block, join_lines
+from ..module_utils._linux.files import FileChanges, acting_as, read_exact, set_permissions
+from ..module_utils._linux.host import Host
+from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust.host.openssh import (
     DROP_IN_HEADER,
     IDENTITIES,
     MARKER,
@@ -50,11 +53,8 @@ from ..module_utils._host.ssh_trust import (
     read_block,
     sshd_settings,
 )
-from ..module_utils._hosts.managed_block import insert_block, join_lines
-from ..module_utils._hosts.ssh_lines import obsolete_keys, revoked_keys
-from ..module_utils._hosts.sshd import Settings, authorized_keys_path, revoked_keys_path
-from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._module import Params, Result, run
+from ..module_utils._ssh_trust.ssh_lines import obsolete_keys, revoked_keys
+from ..module_utils._ssh_trust.sshd import Settings, authorized_keys_path, revoked_keys_path
 
 SERVER_CONFIG = "/etc/ssh/sshd_config"
 DROP_INS = "/etc/ssh/sshd_config.d"

@@ -30,8 +30,8 @@ EXAMPLES = r"""
 RETURN = r"""
 """
 
-from ..module_utils._host import swap
-from ..module_utils._host.host import Host
+from ..module_utils._linux import swap
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
 
 ARGUMENT_SPEC = {"state": {"type": "str", "choices": ["disabled", "restored"], "required": True}}

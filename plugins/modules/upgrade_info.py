@@ -36,8 +36,9 @@ import re
 import shutil
 from typing import Any
 
-from ..module_utils._cluster.drain import has_managed_cordon, is_ready
-from ..module_utils._cluster.static_pods import (
+from ..module_utils._container_runtime.host.runtime import kubernetes_versions, read_version
+from ..module_utils._kubeadm.host.control_plane import cluster_configuration, kubectl
+from ..module_utils._kubeadm.static_pods import (
     API_SERVER,
     COMPONENTS,
     defined_component,
@@ -45,13 +46,12 @@ from ..module_utils._cluster.static_pods import (
     manifest_path,
     manifest_tag,
 )
-from ..module_utils._cluster.upgrade_state import NodeState
-from ..module_utils._host import health
-from ..module_utils._host.control_plane import cluster_configuration, kubectl
-from ..module_utils._host.host import Host
-from ..module_utils._host.runtime import kubernetes_versions, read_version
-from ..module_utils._host.upgrade.release import config_flag, node_configuration
+from ..module_utils._linux.host import Host
 from ..module_utils._module import Params, Result, run
+from ..module_utils._nodes.drain import has_managed_cordon, is_ready
+from ..module_utils._status.host import health
+from ..module_utils._upgrade.host.release import config_flag, node_configuration
+from ..module_utils._upgrade.state import NodeState
 
 ARGUMENT_SPEC = {
     "node_name": {"type": "str", "required": True},

@@ -49,13 +49,13 @@ import struct
 import time
 from collections.abc import Iterator
 
-from ..module_utils._host.host import Host
-from ..module_utils._host.info import interfaces
-from ..module_utils._host.services import Service, keepalived_stands_by
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.parameters import not_addresses, parse_address
+from ..module_utils._linux.host import Host
+from ..module_utils._linux.info import interfaces
+from ..module_utils._linux.services import Service, keepalived_stands_by
+from ..module_utils._load_balancer.keepalived import VipState, active_routers, vip_problems
 from ..module_utils._module import Params, Result, run
-from ..module_utils._net.keepalived import VipState, active_routers, vip_problems
-from ..module_utils._net.parameters import not_addresses, parse_address
 from ..module_utils._net.vrrp import PROTOCOL, Advertisement, parse_packet
 
 ARGUMENT_SPEC = {

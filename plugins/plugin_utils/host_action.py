@@ -13,9 +13,9 @@ from urllib.request import getproxies_environment
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action.normal import ActionModule as NormalAction
 
-from ..module_utils._clients.timeouts import FACTOR
-from ..module_utils._cluster.mirrors import Downloads, parse_proxy
-from ..module_utils._kube.api.errors import InputError
+from ..module_utils._base.errors import InputError
+from ..module_utils._base.host.timeouts import FACTOR
+from ..module_utils._downloads.mirrors import Downloads, parse_proxy
 from .inventory.findings import PreflightFinding
 from .inventory.topology import LOCAL_NAMES
 from .inventory.variables import parse_variable

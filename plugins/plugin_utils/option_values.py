@@ -12,7 +12,7 @@ from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ..module_utils._kube.api.errors import Problem
+from ..module_utils._base.errors import Problem
 
 MAX_SHOWN_LENGTH = 120
 # The texts that mean the same in a configuration file, in a module and after the filters bool, int and float.

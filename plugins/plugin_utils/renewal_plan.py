@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ..module_utils._cluster import clocks
-from ..module_utils._cluster.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring, is_due
-from ..module_utils._cluster.health import Certificate
-from ..module_utils._kube.api.errors import Problem
+from ..module_utils._base import clocks
+from ..module_utils._base.errors import Problem
+from ..module_utils._certificates.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring, is_due
+from ..module_utils._status.health import Certificate
 from .status.certificates import read_admin_certificate, timestamp
 from .table import table
 

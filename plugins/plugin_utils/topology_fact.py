@@ -9,10 +9,10 @@ import os
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
-from ..module_utils._cluster.versions import PAUSE_VERSIONS
-from ..module_utils._kube.api.errors import InputError, Problem
-from ..module_utils._net.external_lb import plan
-from ..module_utils._net.urls import url
+from ..module_utils._base.errors import InputError, Problem
+from ..module_utils._base.urls import url
+from ..module_utils._kubeadm.versions import PAUSE_VERSIONS
+from ..module_utils._load_balancer.external_lb import plan
 from .inventory.findings import ERROR
 from .inventory.hostvars import cluster_hosts, read_inventory
 from .inventory.topology import API_PORT, ClusterHost, Topology

@@ -18,15 +18,15 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from ansible_collections.quorum.kube.plugins.module_utils._hosts.entries import parse_entries
-from ansible_collections.quorum.kube.plugins.module_utils._hosts.hosts_text import with_block
-from ansible_collections.quorum.kube.plugins.module_utils._hosts.ssh_lines import (
+from ansible_collections.quorum.kube.plugins.module_utils._etc_hosts.entries import parse_entries
+from ansible_collections.quorum.kube.plugins.module_utils._etc_hosts.hosts_text import with_block
+from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.ssh_lines import (
     authorized_keys,
     client_config,
     known_hosts,
     parse_identities,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._hosts.trust import parse_trust
+from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.trust import parse_trust
 
 SMALL, LARGE = 100, 1000
 # Linear growth, with a margin for noise.

@@ -19,8 +19,8 @@ import tempfile
 from contextlib import ExitStack
 from pathlib import Path
 
-from ansible_collections.quorum.kube.plugins.module_utils._cluster import pod_network
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.pod_network import BRIDGE, Node, PodNetwork
+from ansible_collections.quorum.kube.plugins.module_utils._pod_network import pod_network
+from ansible_collections.quorum.kube.plugins.module_utils._pod_network.pod_network import BRIDGE, Node, PodNetwork
 
 LIMIT, ROUNDS, MIB = 0.7, 5, 2048
 FAMILIES = {

@@ -17,9 +17,9 @@ from typing import Any, NamedTuple
 
 import pytest
 import urllib3
-from ansible_collections.quorum.kube.plugins.module_utils._host.host import Host
-from ansible_collections.quorum.kube.plugins.module_utils._host.node_labels import NodeReconciler
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.node_labels import NodeReconciler
+from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
 from ansible_collections.quorum.kube.plugins.modules.node_labels import ARGUMENT_SPEC, work
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client

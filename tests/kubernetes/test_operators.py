@@ -12,12 +12,12 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api, snapshot_writer
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.documents import Document
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.operators import CUSTOM_KINDS, GATEWAY_API
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.engine import run_rules
 from ansible_collections.quorum.kube.plugins.module_utils._kube.lint.framework.context import CheckContext
 from ansible_collections.quorum.kube.plugins.module_utils._kube.scheduling.cluster.snapshot import Snapshot
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kube_api, snapshot_writer
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.kubernetes.reader import TIMEOUT_SECONDS, reader_token

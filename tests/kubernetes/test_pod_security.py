@@ -10,12 +10,12 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.security import admission_file
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import prune_object
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import NEWEST_MINOR, FeatureGates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.pod_security.default_level import (
     DEFAULT_LEVEL_LABEL,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._security.security import admission_file
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client, Response
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must

@@ -15,12 +15,16 @@ import subprocess
 import time
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients.mirror import Mirror
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.policy_table import NO_TABLE, Node
-from ansible_collections.quorum.kube.plugins.module_utils._host import policy_service
-from ansible_collections.quorum.kube.plugins.module_utils._host.control_plane import kubectl
-from ansible_collections.quorum.kube.plugins.module_utils._host.policy_access import set_policy_access
-from ansible_collections.quorum.kube.plugins.module_utils._host.policy_service import BOOT_RULES, KUBECONFIG, RULES
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.control_plane import kubectl
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host import service as policy_service
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.access import set_policy_access
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.informer import Mirror
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.service import (
+    BOOT_RULES,
+    KUBECONFIG,
+    RULES,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE, Node
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._clients import api_reader, kube_api, snapshot_writer
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api import api_reader, kube_api, snapshot_writer
 from ansible_collections.quorum.kube.tests.kubernetes import faults
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must

@@ -11,7 +11,7 @@ import subprocess
 from urllib.parse import quote
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.mirrors import HOSTS_DIR, Downloads, parse_mirrors
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import HOSTS_DIR, Downloads, parse_mirrors
 from ansible_collections.quorum.kube.plugins.modules import registry_mirrors
 from ansible_collections.quorum.kube.tests.offline.servers import ASSETS, PASSWORD, USERNAME, VERSIONS, containerd
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost

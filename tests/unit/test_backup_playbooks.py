@@ -19,7 +19,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.backup import pack
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import pack
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -178,7 +178,7 @@ def test_s3_09_etcd_restore_tests_the_keys_behind_the_manifest(project):
     }
     (project.directory / "kube-apiserver.yaml").write_text(yaml.safe_dump(pod))
     (project.directory / "encryption.yaml").write_text(encryption_config(KEY))
-    project.replace("module_utils/_cluster/stopped.py", f"STOPPED_MANIFESTS = {str(project.directory)!r}")
+    project.replace("module_utils/_kubeadm/stopped.py", f"STOPPED_MANIFESTS = {str(project.directory)!r}")
     tasks = [
         {
             "include_role": {"name": "quorum.kube.etcd", "tasks_from": "restore_keys"},

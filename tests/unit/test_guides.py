@@ -9,7 +9,7 @@ import re
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.node_defaults import kubelet_drop_in
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.node_defaults import kubelet_drop_in
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.variables import VARIABLES
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.checks import ports
 

@@ -14,7 +14,7 @@ ROOT = Path(__file__).resolve().parents[2]
 DIRECTORIES = ("changelogs", "docs", "examples", "playbooks", "plugins", "roles")
 RULES = [line.split("  =>  ") for line in (ROOT / "tests/unit/vocabulary.txt").read_text(encoding="utf-8").splitlines()]
 # These two strings are data in /var/lib/quorum.kube/kubeadm.json on existing hosts.
-HOST_DATA = {"plugins/module_utils/_host/cluster_state.py": r'"take_back"|"authority"'}
+HOST_DATA = {"plugins/module_utils/_kubeadm/host/cluster_state.py": r'"take_back"|"authority"'}
 
 
 @pytest.fixture(name="lines", scope="module")

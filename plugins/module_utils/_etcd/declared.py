@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
-from .._kube.api.errors import Problem
+from .._base.errors import Problem
 from .flags import extra_flag_problems
 from .urls import peer_url
 from .versions import parse_version, support_problems

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .._kube.api.errors import InputError, Problem
+from .._base.errors import InputError, Problem
 from .paths import CA_CERT, PKI_DIR
 from .urls import METRICS_PORT, client_url, peer_url
 from .versions import MinorVersion, format_minor, parse_version, support_problems

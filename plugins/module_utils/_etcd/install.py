@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from .._kube.api.errors import Problem
+from .._base.errors import Problem
 
 BINARIES = ("etcd", "etcdctl", "etcdutl")
 

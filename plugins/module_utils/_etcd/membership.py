@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import NamedTuple, Optional
 
-from .._kube.api.errors import InputError, Problem
+from .._base.errors import InputError, Problem
 from .cluster import EtcdCluster
 from .members import Member, MemberList, by_id, by_peer_url
 from .quorum import ADD, PROMOTE, REMOVE, Voters, quorum_problem

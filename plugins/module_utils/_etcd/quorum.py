@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
-from .._kube.api.errors import Problem
+from .._base.errors import Problem
 
 ADD = "add"
 PROMOTE = "promote"

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from .._kube.api.errors import InputError, Problem
+from .._base.errors import InputError, Problem
 from .cluster import EtcdCluster
 from .versions import NEWEST, SUPPORTED, Version, describe_issues, format_minor, parse_version, support_problems
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from .._net.urls import url
+from .._base.urls import url
 
 CLIENT_PORT = 2379
 PEER_PORT = 2380

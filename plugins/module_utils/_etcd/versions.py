@@ -9,7 +9,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple, Optional
 
-from .._kube.api.errors import Problem
+from .._base.errors import Problem
 
 MinorVersion = tuple[int, int]
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from .._base.errors import InputError, Problem, ProblemCollector
 from .._kube.api.documents import Documents
-from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.api.names import dns1123_label_errors
 from .._kube.api.quantity import QuantityError, parse_quantity
 from .._kube.api.template_paths import parse_template_paths

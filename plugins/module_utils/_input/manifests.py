@@ -15,8 +15,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any, BinaryIO, Optional
 
+from .._base.errors import InputError, Problem
 from .._kube.api.documents import DEFINITION, STDIN, Document, Documents, HelmSource
-from .._kube.api.errors import InputError, Problem
 from .._kube.api.interning import Interner
 from .._kube.api.objects import Object
 from .._kube.api.workloads import flatten_list

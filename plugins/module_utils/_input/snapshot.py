@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from .._clients.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
+from .._base.errors import InputError, Problem, ProblemCollector
 from .._kube.api.documents import Document, Documents
-from .._kube.api.errors import InputError, Problem, ProblemCollector
 from .._kube.scheduling.cluster.snapshot import Snapshot
 from .._kube.scheduling.framework import Profile
+from .._kube_api.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from .manifests import load_interned
 
 SNAPSHOT_ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
@@ -65,7 +65,7 @@ def read_cluster(options: ClusterOptions) -> ClusterInput:
     if options.live and offline:
         collector.problems.append(Problem("live", f"true together with {offline}", "a live cluster or a snapshot"))
     elif options.live and not options.access.reader:
-        from .._clients.kube_api import check_access
+        from .._kube_api.kube_api import check_access
 
         collector.collect(lambda: check_access(options.access), None)
     objects = [*(document.value for document in files.documents), *options.cluster_objects]
@@ -85,7 +85,7 @@ def fetch_live(cluster: ClusterInput) -> ClusterInput:
     if cluster.access.reader:
         lists, warnings, version = cluster.access.reader.live_objects()
     else:
-        from .._clients.kube_api import live_objects
+        from .._kube_api.kube_api import live_objects
 
         lists, warnings, version = live_objects(cluster.access)
     return cluster._replace(snapshot=Snapshot(lists, cluster.snapshot.complete, version), warnings=warnings)

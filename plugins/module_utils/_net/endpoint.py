@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from statistics import median
 from typing import Any, NamedTuple, Optional
 
-from .parameters import parse_address
+from .._base.parameters import parse_address
 
 OK = "ok"
 TIMEOUT = "timeout"

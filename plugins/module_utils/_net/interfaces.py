@@ -9,8 +9,8 @@ import ipaddress
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from .._kube.api.errors import InputError, Problem
-from .parameters import parse_address
+from .._base.errors import InputError, Problem
+from .._base.parameters import parse_address
 
 
 def interface_for(target: str, interfaces: Iterable[Mapping[str, Any]]) -> str:

@@ -21,8 +21,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
-from ...module_utils._cluster.backup import Backup, SavedFile
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._backup.backup import Backup, SavedFile
+from ...module_utils._base.errors import InputError, Problem
 from . import vault
 
 TIME_FORMAT = "%Y%m%dT%H%M%SZ"

@@ -11,9 +11,9 @@ from pathlib import Path
 
 from ansible.errors import AnsibleActionFail
 
-from ...module_utils._cluster.backup import ENCRYPTION_FLAG, required_files
+from ...module_utils._backup.backup import ENCRYPTION_FLAG, required_files
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.certificates import trusts_other_ca
-from ...module_utils._kube.api.errors import InputError, Problem
 from ..ca import CertificateAuthority
 from . import archive, encryption
 

@@ -16,7 +16,7 @@ from contextlib import suppress
 
 import yaml
 
-from ...module_utils._kube.api.errors import Problem
+from ...module_utils._base.errors import Problem
 
 with suppress(ImportError):  # ansible-core depends on it; only the import test of ansible-test runs without it
     from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes

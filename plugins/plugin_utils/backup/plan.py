@@ -9,8 +9,8 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._cluster.backup import Backup, RestoreState
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._backup.backup import Backup, RestoreState
+from ...module_utils._base.errors import InputError, Problem
 from ..inventory.findings import abbreviate
 from .vault import PASSWORD_OPTIONS
 

@@ -17,7 +17,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import IO, Any
 
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem
 
 try:
     from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes

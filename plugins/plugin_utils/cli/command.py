@@ -15,12 +15,12 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, TextIO
 
-from ...module_utils._clients.api_reader import ApiReader
+from ...module_utils._base.errors import InputError, Problem
+from ...module_utils._base.log_text import one_line
 from ...module_utils._input.manifests import StandardInput, files_at
 from ...module_utils._input.processes import usable_cores
-from ...module_utils._kube.api.errors import InputError, Problem
-from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
+from ...module_utils._kube_api.api_reader import ApiReader
 from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..gate.run import Detail, run_gate
 from ..releases.files import CHART_FILE, KUSTOMIZATION_FILES, escaping_links

@@ -18,7 +18,7 @@ from typing import Any
 from urllib.parse import SplitResult, quote, unquote, urlencode, urlsplit
 from urllib.request import getproxies, proxy_bypass
 
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.objects import items, mapping
 from .kubeconfig import Context, Credentials, credentials_of
 

@@ -15,8 +15,8 @@ import subprocess
 from pathlib import Path
 from typing import NamedTuple
 
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._input.yaml_text import parse_yaml
-from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.objects import Object, items, mapping, mappings, text
 
 _EXEC_EXTENSION = "client.authentication.k8s.io/exec"

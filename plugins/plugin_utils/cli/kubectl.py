@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import Any
 
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.objects import Object
 
 PARALLEL_REQUESTS = 4

@@ -11,7 +11,7 @@ import re
 from collections import Counter
 from pathlib import Path
 
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, mappings, text
 from ...module_utils._kube.results.gate import GATED, GateResult

@@ -9,9 +9,9 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import date
 
+from ...module_utils._base.errors import InputError
 from ...module_utils._kube.api.documents import Document
 from ...module_utils._kube.api.edits import EditingFix
-from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.lint.engine import run_rules
 from ...module_utils._kube.lint.framework.context import CheckContext

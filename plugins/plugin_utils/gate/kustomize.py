@@ -11,10 +11,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._input.manifests import load
 from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
-from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, WARNING, Finding, Subject
 from ...module_utils._kube.api.objects import Object, items, mapping, mappings, string_map, text
 from ...module_utils._kube.api.scopes import CLUSTER_SCOPED

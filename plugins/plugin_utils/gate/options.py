@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._clients.access import ACCESS_ARGUMENT_SPEC
 from ...module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ...module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options
 from ...module_utils._input.snapshot import ClusterOptions
 from ...module_utils._kube.api.apply_methods import CLIENT_SIDE, PATCH, SERVER_SIDE, ApplyMethod
 from ...module_utils._kube.results.gate import ABSENT, GATED, PRESENT
 from ...module_utils._kube.results.schedule import ScheduleOptions
+from ...module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC
 
 DETAILS = ["eviction", "findings", "objects", "pods", "results", "rollouts", "survival"]
 """The return values that grow with the input."""

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
+from ...module_utils._base.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.objects import mapping, text
 from ...module_utils._kube.results.gate import GateResult
 from ..reports import FORMATS

@@ -12,11 +12,11 @@ from os.path import abspath, exists, expanduser, isfile
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from ...module_utils._base.errors import InputError, Problem, ProblemCollector
 from ...module_utils._input.manifest_options import ManifestInput, parse_bytes
 from ...module_utils._input.snapshot import ClusterInput, fetch_live, read_cluster, read_crds
 from ...module_utils._kube.api.apply_methods import CLIENT_SIDE, SERVER_SIDE
 from ...module_utils._kube.api.documents import DEFINITION, Document, Documents
-from ...module_utils._kube.api.errors import InputError, Problem, ProblemCollector
 from ...module_utils._kube.api.findings import Finding
 from ...module_utils._kube.api.versions import NEWEST_MINOR, OLDEST_MINOR, default_feature_gates, parse_feature_gates
 from ...module_utils._kube.kubelet.cgroups import NodeMemory

@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from typing import Any
 
-from ...module_utils._clients.kube_api import connect, list_objects
 from ...module_utils._input.schedule_options import schedule_request
 from ...module_utils._input.snapshot import fetch_live, read_cluster
 from ...module_utils._kube.api.documents import Document, Documents
@@ -20,6 +19,7 @@ from ...module_utils._kube.results.apply import ObjectResult, RolloutFailure, Ro
 from ...module_utils._kube.results.gate import PRESENT
 from ...module_utils._kube.results.schedule import Placement, ScheduleOptions, schedule_report
 from ...module_utils._kube.scheduling.cluster.owners import owners_of
+from ...module_utils._kube_api.kube_api import connect, list_objects
 from .request import Request
 from .rollout_status import STATUS_VIEWERS, rollout_status
 

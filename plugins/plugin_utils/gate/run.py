@@ -12,8 +12,8 @@ from enum import Enum, auto
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._input.manifests import source_name
-from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, Finding, Subject
 from ...module_utils._kube.results.apply import ObjectResult
 from ...module_utils._kube.results.gate import GATED, GateResult

@@ -11,8 +11,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ...module_utils._base.errors import InputError
 from ...module_utils._kube.api.edits import with_changes
-from ...module_utils._kube.api.errors import InputError
 from ...module_utils._kube.api.findings import Finding, Subject
 from ...module_utils._kube.api.objects import Object
 from ...module_utils._kube.results.gate import GateResult

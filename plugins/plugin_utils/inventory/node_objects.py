@@ -9,12 +9,12 @@ from collections.abc import Iterable, Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
-from ...module_utils._cluster.allocatable import allocatable_amounts
-from ...module_utils._cluster.node_defaults import ETCD_DEFAULT_QUOTA, kubelet_drop_in
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.objects import HOSTNAME
 from ...module_utils._kube.api.quantity import parse_quantity
 from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS
+from ...module_utils._kubeadm.allocatable import allocatable_amounts
+from ...module_utils._kubeadm.node_defaults import ETCD_DEFAULT_QUOTA, kubelet_drop_in
 from ..plain import plain
 from .hostvars import GROUPS, InventoryHost, Unresolved, cluster_hosts, read_inventory
 from .nodes import InventoryNode, parse_nodes

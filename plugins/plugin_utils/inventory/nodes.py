@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._kube.api.versions import default_feature_gates
 from ...module_utils._kube.nodes.declarations import EMPTY_DECLARATION, AbsentTaint, DeclarationParser, NodeDeclaration
 from ...module_utils._kube.scheduling.cluster.node import CONTROL_PLANE_KEYS

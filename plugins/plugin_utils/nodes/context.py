@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._cluster.drain import admission_problem
-from ...module_utils._cluster.membership import Membership, MemberState, NodeState
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.urls import peer_url
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._nodes.drain import admission_problem
+from ...module_utils._nodes.membership import Membership, MemberState, NodeState
 from ..inventory.topology import Topology
 
 

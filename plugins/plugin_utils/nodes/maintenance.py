@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.quorum import Voters
-from ...module_utils._kube.api.errors import InputError, Problem
 from ..inventory.findings import abbreviate
 from ..inventory.topology import Topology
 from .context import NodesContext, count, nodes_context

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ...module_utils._cluster.membership import MemberState
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.quorum import REMOVE, Voters, quorum_problem, voters_after
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._nodes.membership import MemberState
 from ..inventory.topology import Topology
 from .context import NodesContext, count, failure, nodes_context
 

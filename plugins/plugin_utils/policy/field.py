@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping
 from difflib import get_close_matches
 from typing import Any, NamedTuple
 
-from ...module_utils._kube.api.errors import Problem
+from ...module_utils._base.errors import Problem
 
 
 class Field(NamedTuple):

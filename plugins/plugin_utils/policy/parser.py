@@ -12,8 +12,8 @@ from collections.abc import Collection, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._input.yaml_text import parse_yaml
-from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, SEVERITIES
 from .expressions import check_expressions, descendants, field_path
 from .field import Field, closest, suggest

@@ -9,8 +9,8 @@ from collections.abc import Collection
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
-from ...module_utils._net.external_lb import plan
-from ...module_utils._net.urls import host_port
+from ...module_utils._base.urls import host_port
+from ...module_utils._load_balancer.external_lb import plan
 from ..inventory.addresses import parse_address
 from ..inventory.findings import INVENTORY, PreflightFinding, abbreviate
 from ..inventory.topology import API_PORT, Topology

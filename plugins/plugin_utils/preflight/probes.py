@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ...module_utils._cluster.endpoint import Endpoint
+from ...module_utils._base.errors import InputError
+from ...module_utils._endpoint_change.endpoint import Endpoint
 from ...module_utils._etcd.urls import CLIENT_PORT, PEER_PORT
-from ...module_utils._kube.api.errors import InputError
-from ...module_utils._net.external_lb import plan
+from ...module_utils._load_balancer.external_lb import plan
 from ..inventory.hostvars import Inventory
 from ..inventory.topology import API_PORT, ClusterHost, Topology, parse_topology
 from .role_settings import role_settings

@@ -12,7 +12,7 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from jinja2 import Template
 
-from ...module_utils._cluster.bundle import INDEX
+from ...module_utils._bundle.bundle import INDEX
 from ..inventory.hostvars import Unresolved
 from ..inventory.topology import API_PORT, ClusterHost, Topology
 from ..option_values import value_errors

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import time
 
-from ...module_utils._kube.api.errors import InputError, Problem
+from ...module_utils._base.errors import InputError, Problem
 
 MAX_SECONDS = 900
 MAX_BUILT_MIB = 128

@@ -17,11 +17,11 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 from pathlib import Path
 
+from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._input.manifests import load
 from ...module_utils._input.processes import usable_cores
 from ...module_utils._kube.api.apply_methods import HELM
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
-from ...module_utils._kube.api.errors import InputError, Problem
 from ...module_utils._kube.api.findings import ERROR, Finding, Place, Subject
 from ..policy.model import NOT_BUILT, NOT_CHECKED
 from . import helm, jsonnet, kustomize

@@ -12,10 +12,10 @@ from fnmatch import fnmatchcase
 from itertools import takewhile
 from typing import Any
 
+from ...module_utils._base.errors import Problem
 from ...module_utils._input.json_text import parse_json
 from ...module_utils._input.yaml_text import parse_yaml
 from ...module_utils._kube.api.documents import INLINE_SOURCES, Document, Documents
-from ...module_utils._kube.api.errors import Problem
 from ...module_utils._kube.api.objects import Object, field_at, items, mapping, text
 from ...module_utils._kube.api.snapshot_fields import KIND as SNAPSHOT_KIND
 from ...module_utils._kube.api.workloads import api_group

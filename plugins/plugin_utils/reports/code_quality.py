@@ -13,8 +13,8 @@ import json
 import os
 from collections import Counter
 
+from ...module_utils._base.log_text import safe_json
 from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING
-from ...module_utils._kube.api.log_text import safe_json
 from ...module_utils._kube.results.gate import GateResult
 from .wording import one_paragraph
 

@@ -10,9 +10,9 @@ from __future__ import annotations
 
 import os
 
+from ...module_utils._base.log_text import one_line
 from ...module_utils._kube.api.documents import INLINE_SOURCES
 from ...module_utils._kube.api.findings import ERROR, NOTE, WARNING, Finding, Place
-from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
 from .wording import one_paragraph
 

@@ -14,7 +14,7 @@ import json
 from pathlib import Path
 from string import Template
 
-from ...module_utils._kube.api.log_text import safe_json
+from ...module_utils._base.log_text import safe_json
 from ...module_utils._kube.results.gate import GateResult
 from .page_data import page_data
 from .wording import plural, release_status

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 
-from ...module_utils._kube.api.log_text import safe_json
+from ...module_utils._base.log_text import safe_json
 from ...module_utils._kube.results.gate import GateResult
 
 # Without the content of applied objects, which may be secret.

@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from xml.sax.saxutils import escape, quoteattr
 
+from ...module_utils._base.log_text import one_line
 from ...module_utils._kube.api.findings import ERROR, Finding
-from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GateResult
 
 

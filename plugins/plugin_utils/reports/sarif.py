@@ -16,9 +16,9 @@ from pathlib import PurePath
 from typing import Any
 from urllib.parse import quote
 
+from ...module_utils._base.log_text import safe_json
 from ...module_utils._kube.api.documents import INLINE_SOURCES
 from ...module_utils._kube.api.findings import SEVERITIES, Finding, Place
-from ...module_utils._kube.api.log_text import safe_json
 from ...module_utils._kube.lint.engine import FINDING_RULES
 from ...module_utils._kube.lint.framework.rule import TRAP
 from ...module_utils._kube.results.gate import GateResult

@@ -12,8 +12,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, dropwhile
 from typing import NamedTuple
 
+from ...module_utils._base.log_text import one_line
 from ...module_utils._kube.api.findings import NOTE, Finding, Subject
-from ...module_utils._kube.api.log_text import one_line
 from ...module_utils._kube.results.gate import GATED, GateResult, ReleaseResult
 from ...module_utils._kube.results.schedule import NO, UNKNOWN, WAITING
 from ...module_utils._kube.results.workload import WorkloadReport

@@ -16,7 +16,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from ...module_utils._host.cluster_lock import LEASE_SECONDS
+from ...module_utils._lock.host.cluster_lock import LEASE_SECONDS
 from ..inventory.variables import parse_variable
 from ..plain import plain
 

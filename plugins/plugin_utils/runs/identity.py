@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._cluster.identity import Identity
+from ...module_utils._identity.identity import Identity
 from ..inventory.findings import PreflightFinding
 
 OTHER_CLUSTER = "other-cluster"

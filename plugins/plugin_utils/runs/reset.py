@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ...module_utils._base.errors import Problem
 from ...module_utils._etcd.quorum import Voters
-from ...module_utils._kube.api.errors import Problem
 
 PARTS = (
     "node_labels",

@@ -9,8 +9,8 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
-from ...module_utils._cluster.expiry import describe
-from ...module_utils._cluster.health import Certificate, Node, as_data
+from ...module_utils._certificates.expiry import describe
+from ...module_utils._status.health import Certificate, Node, as_data
 from ..table import table
 from .certificates import timestamp
 from .checks import endpoint, etcd, hosts, kubernetes, next_start, outlook, resilience

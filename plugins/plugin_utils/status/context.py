@@ -9,8 +9,8 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any, NamedTuple, Union, get_args, get_origin, get_type_hints
 
-from ...module_utils._cluster import clocks
-from ...module_utils._cluster.health import Certificate, ClusterHealth, HostHealth, UnitHealth
+from ...module_utils._base import clocks
+from ...module_utils._status.health import Certificate, ClusterHealth, HostHealth, UnitHealth
 
 API_BACKEND = "kube_api"
 EXCLUDED = "excluded from this run"

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ...module_utils._cluster.allocatable import eviction_threshold
-from ...module_utils._cluster.drain import blockers, has_managed_cordon, is_ready
-from ...module_utils._cluster.upgrade_state import NodeState
-from ...module_utils._cluster.versions import Version, supported
 from ...module_utils._etcd.urls import peer_url
+from ...module_utils._kubeadm.allocatable import eviction_threshold
+from ...module_utils._kubeadm.versions import Version, supported
+from ...module_utils._nodes.drain import blockers, has_managed_cordon, is_ready
+from ...module_utils._upgrade.state import NodeState
 from ..inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding
 from ..preflight import downgrade_ignored
 from ..preflight.checks.system import LAST_CGROUP_V1_VERSION

@@ -10,9 +10,9 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from ...module_utils._cluster.static_pods import COMPONENTS, manifest_path, manifest_tag
-from ...module_utils._cluster.upgrade_state import NodeState
-from ...module_utils._cluster.versions import Version, parse_version
+from ...module_utils._kubeadm.static_pods import COMPONENTS, manifest_path, manifest_tag
+from ...module_utils._kubeadm.versions import Version, parse_version
+from ...module_utils._upgrade.state import NodeState
 from ..inventory.findings import PreflightFinding
 
 Findings = Iterator[PreflightFinding]

@@ -9,8 +9,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from ...module_utils._cluster.versions import Version
 from ...module_utils._kube.api.findings import NOTE, Finding
+from ...module_utils._kubeadm.versions import Version
 from ..gate.checks import run_checks
 from ..gate.options import GATE_ARGUMENT_SPEC, GateOptions
 from ..gate.request import read_request

@@ -9,12 +9,12 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ...module_utils._cluster.static_pods import COMPONENTS, manifest_path
-from ...module_utils._kube.api.errors import InputError
+from ...module_utils._base.errors import InputError
 from ...module_utils._kube.api.feature_gates import GATES
 from ...module_utils._kube.api.versions import parse_feature_gates
 from ...module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ...module_utils._kube.validation.objects.served_apis import has_api_version
+from ...module_utils._kubeadm.static_pods import COMPONENTS, manifest_path
 from ..inventory.findings import WARNING, PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping
 

@@ -24,7 +24,7 @@ def chosen(name):
         ("molecule/site/verify.yml", {"site", "chaos", "ip6"}),
         ("molecule/etcd/writer.py", {"etcd", "etcd_upgrade", "operate"}),
         ("playbooks/maintenance.yml", {"operate", "preflight"}),
-        ("plugins/module_utils/_host/upgrade/steps.py", {"operate"}),
+        ("plugins/module_utils/_upgrade/host/steps.py", {"operate"}),
         ("molecule/lab/lab.py", SCENARIOS),
     ],
 )

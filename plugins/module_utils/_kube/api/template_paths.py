@@ -13,7 +13,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional, Union
 
-from .errors import InputError, Problem
+from ..._base.errors import InputError, Problem
 
 Step = Union[str, int, "_Wildcard"]
 Path = tuple[Step, ...]

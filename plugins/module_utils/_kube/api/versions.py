@@ -15,7 +15,7 @@ from difflib import get_close_matches
 from functools import cache
 from typing import Any, NamedTuple, Optional
 
-from .errors import InputError, Problem
+from ..._base.errors import InputError, Problem
 from .feature_gates import DEPENDENCIES, GATES
 
 OLDEST_MINOR, NEWEST_MINOR = 28, 37

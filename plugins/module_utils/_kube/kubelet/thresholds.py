@@ -12,7 +12,7 @@ from __future__ import annotations
 import struct
 from typing import Any, NamedTuple, Optional
 
-from ..api.errors import Problem
+from ..._base.errors import Problem
 from ..api.objects import integer, mapping, mappings
 from ..api.quantity import BINARY_SI, DECIMAL_SI, ZERO, Quantity
 from .usage import quantity_option

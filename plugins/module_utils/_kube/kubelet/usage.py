@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ..api.errors import Problem
+from ..._base.errors import Problem
 from ..api.objects import Object, int_or_default, mapping, mappings
 from ..api.quantity import ZERO, Quantity, QuantityError, parse_quantity
 

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
-from ..api.errors import Problem
+from ..._base.errors import Problem
 from ..api.objects import Taint
 from ..api.versions import FeatureGates
 from ..validation.context import FieldValidator, ValidationContext

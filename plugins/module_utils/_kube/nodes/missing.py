@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
 from typing import NamedTuple
 
-from ..api.errors import Problem
+from ..._base.errors import Problem
 from ..api.objects import Object, mapping, mappings, text
 from .declarations import DesiredNode
 

@@ -13,7 +13,7 @@ import json
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
-from ..api.errors import InputError, Problem
+from ..._base.errors import InputError, Problem
 from ..api.objects import Object, mapping, mappings, string_map, text
 from .declarations import RECORD_PREFIX, NodeDeclaration
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..api.errors import InputError, Problem
+from ..._base.errors import InputError, Problem
 from ..api.objects import Object, mapping, mappings
 from ..api.versions import FeatureGates
 from ..api.workloads import pod_templates

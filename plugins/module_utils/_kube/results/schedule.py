@@ -9,8 +9,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from ..._base.errors import InputError, Problem
 from ..api.documents import Document, Documents
-from ..api.errors import InputError, Problem
 from ..api.objects import HOSTNAME
 from ..api.versions import FeatureGates
 from ..api.workloads import PodTemplateRef, TemplatePaths, is_workload, pod_templates

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..api.errors import InputError, Problem
+from ..._base.errors import InputError, Problem
 from ..api.objects import int_or_default, items, mapping, mappings, text
 from .cluster.terms import PREFERRED, REQUIRED, node_terms, preferred_node_terms, spread_constraint
 from .filtering import FILTER_PLUGINS

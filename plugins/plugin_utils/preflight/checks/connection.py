@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ....module_utils._hosts.trust import DEFAULT_MESH, login_rule
+from ....module_utils._ssh_trust.trust import DEFAULT_MESH, login_rule
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
 from ...inventory.topology import ClusterHost
 from ..context import Findings, HostInfo, PreflightContext

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from ipaddress import ip_address
 
-from ....module_utils._kube.api.errors import InputError
-from ....module_utils._net.external_lb import parse_load_balancer
+from ....module_utils._base.errors import InputError
+from ....module_utils._load_balancer.external_lb import parse_load_balancer
 from ...inventory.findings import INVENTORY, PreflightFinding, invalid_value
 from ...inventory.topology import API_PORT, Topology
 from ..context import Findings, PreflightContext

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ....module_utils._cluster.backup import RESTORE_DIR
-from ....module_utils._cluster.stopped import STOPPED_FIX, STOPPED_MANIFESTS
+from ....module_utils._backup.backup import RESTORE_DIR
+from ....module_utils._base.errors import Problem
 from ....module_utils._etcd.declared import ca_host_problems, version_problems
-from ....module_utils._kube.api.errors import Problem
+from ....module_utils._kubeadm.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from ...ca import key_problems
 from ...inventory.findings import INVENTORY, PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.topology import ClusterHost, Topology

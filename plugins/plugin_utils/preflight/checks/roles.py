@@ -9,12 +9,12 @@ import os
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from ....module_utils._cluster.next_step import second_cluster_problems
-from ....module_utils._hosts.entries import HostsEntry, parse_entries, with_system_name
-from ....module_utils._hosts.hosts_text import with_block
-from ....module_utils._hosts.trust import parse_trust
-from ....module_utils._kube.api.errors import InputError, Problem
-from ....module_utils._net.external_lb import plan
+from ....module_utils._base.errors import InputError, Problem
+from ....module_utils._etc_hosts.entries import HostsEntry, parse_entries, with_system_name
+from ....module_utils._etc_hosts.hosts_text import with_block
+from ....module_utils._kubeadm.next_step import second_cluster_problems
+from ....module_utils._load_balancer.external_lb import plan
+from ....module_utils._ssh_trust.trust import parse_trust
 from ...inventory.findings import WARNING, PreflightFinding, merge_duplicates
 from ...inventory.topology import ClusterHost, Topology
 from ..context import Findings, HostInfo, PreflightContext

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from ....module_utils._cluster import clocks
-from ....module_utils._cluster.versions import parse_version
+from ....module_utils._base import clocks
+from ....module_utils._kubeadm.versions import parse_version
 from ...inventory.findings import ERROR, WARNING, PreflightFinding
 from ...inventory.topology import ClusterHost
 from ..context import Findings, PreflightContext

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
 
-from ....module_utils._cluster.static_pods import image_tag
+from ....module_utils._kubeadm.static_pods import image_tag
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.hostvars import Unresolved
 from ...inventory.topology import Topology

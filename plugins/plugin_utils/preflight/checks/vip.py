@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ....module_utils._kube.api.errors import InputError
+from ....module_utils._base.errors import InputError
+from ....module_utils._load_balancer.keepalived import STRAY_VIP, STRAY_VIP_FIX
 from ....module_utils._net.interfaces import interface_for
-from ....module_utils._net.keepalived import STRAY_VIP, STRAY_VIP_FIX
 from ...inventory.findings import INVENTORY, WARNING, PreflightFinding
 from ..context import Findings, HostInfo, PreflightContext, assigned_addresses
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ....module_utils._net.keepalived import STRAY_VIP, STRAY_VIP_FIX
+from ....module_utils._load_balancer.keepalived import STRAY_VIP, STRAY_VIP_FIX
 from ..context import EXCLUDED, StatusContext, group_by_error
 
 

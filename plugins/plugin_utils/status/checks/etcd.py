@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ....module_utils._cluster.membership import removal_command
-from ....module_utils._cluster.stopped import STOPPED_FIX, STOPPED_MANIFESTS
 from ....module_utils._etcd.urls import peer_url
+from ....module_utils._kubeadm.stopped import STOPPED_FIX, STOPPED_MANIFESTS
+from ....module_utils._nodes.membership import removal_command
 from ..context import StatusContext, group_by_error
 
 MAX_QUOTA_PERCENT = 85

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date, datetime, timezone
 
-from ....module_utils._cluster.api_health import format_taint
-from ....module_utils._cluster.expiry import HORIZON_DAYS
-from ....module_utils._cluster.versions import parse_version
+from ....module_utils._certificates.expiry import HORIZON_DAYS
+from ....module_utils._kubeadm.versions import parse_version
+from ....module_utils._status.api_health import format_taint
 from ..context import StatusContext, group_by_error
 
 END_OF_LIFE = {

@@ -9,20 +9,20 @@ import json
 import stat
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.security import (
+from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.pod_security.default_level import (
+    DEFAULT_LEVEL_LABEL,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._security.host.security import (
+    record_default_level,
+    secure_new_cluster,
+    stored_keys,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._security.security import (
     ENCRYPTION,
     FILES,
     POD_SECURITY,
     Settings,
     admission_file,
-)
-from ansible_collections.quorum.kube.plugins.module_utils._host.security import (
-    record_default_level,
-    secure_new_cluster,
-    stored_keys,
-)
-from ansible_collections.quorum.kube.plugins.module_utils._kube.validation.pod_security.default_level import (
-    DEFAULT_LEVEL_LABEL,
 )
 from ansible_collections.quorum.kube.plugins.modules import api_security
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.backup import CHUNK_BYTES, RESTORE_DIR, pack
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import CHUNK_BYTES, RESTORE_DIR, pack
 from ansible_collections.quorum.kube.plugins.modules import cluster_backup_info, cluster_restore
 
 

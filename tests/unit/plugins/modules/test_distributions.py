@@ -9,8 +9,8 @@ import os
 import shutil
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.kubeadm_config import proxy_mode
-from ansible_collections.quorum.kube.plugins.module_utils._host import info
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import proxy_mode
+from ansible_collections.quorum.kube.plugins.module_utils._linux import info
 from ansible_collections.quorum.kube.plugins.modules import container_runtime_info, kubeadm_info, release_binaries
 
 RHEL = 'ID_LIKE="rhel centos fedora"'

@@ -6,8 +6,12 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.endpoint import Endpoint, differences, pinned_pods
-from ansible_collections.quorum.kube.plugins.module_utils._host.endpoint_usage import read_usage
+from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.endpoint import (
+    Endpoint,
+    differences,
+    pinned_pods,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.host.usage import read_usage
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_endpoint
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._host.upgrade.release import STAGING
+from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import STAGING
 from ansible_collections.quorum.kube.plugins.modules import kubeadm_upgrade
 
 STAGED = f"{STAGING}/kubernetes-v1.34.3"

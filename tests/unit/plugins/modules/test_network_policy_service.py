@@ -9,8 +9,8 @@ import subprocess
 import sys
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.policy_table import NO_TABLE
-from ansible_collections.quorum.kube.plugins.module_utils._host import policy_service
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host import service as policy_service
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE
 from ansible_collections.quorum.kube.plugins.modules import network_policy_service as module
 
 NODE = {"node_name": "node-1", "subnet": "10.244.3.0/24"}

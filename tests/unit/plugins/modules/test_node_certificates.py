@@ -12,17 +12,17 @@ import sys
 import time
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.expiry import (
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import (
     API_SERVER,
     KUBELET_CLIENT,
     KUBELET_SERVING,
     KUBELET_SIGNED,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import DAY, YEAR, Certificate
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.renewal import Settings, timer_settings
-from ansible_collections.quorum.kube.plugins.module_utils._host.certificate_timer import renew
-from ansible_collections.quorum.kube.plugins.module_utils._host.cluster_state import PKI, RECORD
-from ansible_collections.quorum.kube.plugins.module_utils._host.health import ADMIN_CONF, TIMER_SETTINGS
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.timer import renew
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.renewal import Settings, timer_settings
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import PKI, RECORD
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import DAY, YEAR, Certificate
+from ansible_collections.quorum.kube.plugins.module_utils._status.host.health import ADMIN_CONF, TIMER_SETTINGS
 from ansible_collections.quorum.kube.plugins.modules import certificate_timer, cluster_lock, node_certificates
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate

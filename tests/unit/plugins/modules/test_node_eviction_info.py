@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.module_utils._clients.kubelet import KubeletStats
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.kubelet.eviction import DiskLayout
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api.kubelet import KubeletStats
 from ansible_collections.quorum.kube.plugins.modules.node_eviction_info import node_result
 
 POD = {

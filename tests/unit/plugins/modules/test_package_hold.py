@@ -10,8 +10,8 @@ import shutil
 import subprocess
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._host.holds import DNF_CONFIG
-from ansible_collections.quorum.kube.plugins.module_utils._host.upgrade.release import Release
+from ansible_collections.quorum.kube.plugins.module_utils._packages.host.holds import DNF_CONFIG
+from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
 from ansible_collections.quorum.kube.plugins.modules import (
     container_runtime_info,
     os_updates,

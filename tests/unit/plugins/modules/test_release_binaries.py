@@ -14,8 +14,12 @@ from contextlib import ExitStack
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients import download
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.mirrors import Downloads, parse_mirrors, parse_proxy
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.host import download
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import (
+    Downloads,
+    parse_mirrors,
+    parse_proxy,
+)
 from ansible_collections.quorum.kube.plugins.modules import release_binaries
 
 DEAD = "http://127.0.0.1:1"

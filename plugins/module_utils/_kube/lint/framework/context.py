@@ -9,9 +9,9 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from functools import cached_property
 from typing import Optional
 
+from ...._base.errors import InputError
 from ...api.apply_methods import ApplyMethod, default_method, method_for
 from ...api.documents import Document
-from ...api.errors import InputError
 from ...api.objects import NAMESPACE_NAME, PodTerm, mapping, string_map
 from ...api.operator_pods import with_operator_pods
 from ...api.selectors import EVERYTHING, Selector, selects

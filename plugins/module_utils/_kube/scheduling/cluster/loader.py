@@ -8,7 +8,7 @@ from __future__ import annotations
 import gc
 from collections.abc import Iterable, Iterator
 
-from ...api.errors import InputError, Problem
+from ...._base.errors import InputError, Problem
 from ...api.objects import mapping, string_map, text
 from ...api.versions import FeatureGates
 from ...resources.defaulting import default_pod_spec

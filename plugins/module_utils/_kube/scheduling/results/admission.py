@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ...api.errors import InputError, Problem
+from ...._base.errors import InputError, Problem
 from ...api.objects import NO_EXECUTE, int_or_default, mapping, mappings, string_map, text
 from ...api.quantity import QuantityError, parse_quantity
 from ...api.versions import FeatureGates

@@ -14,7 +14,7 @@ from itertools import combinations
 from math import comb
 from typing import Any, NamedTuple, Optional
 
-from ...api.errors import InputError, Problem
+from ...._base.errors import InputError, Problem
 from ...api.objects import mapping, mappings
 from ...api.workloads import PodTemplateRef
 from ..cluster.cache import Cluster

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.flags import build_flags
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 MEMBER = {"name": "m1", "address": "10.77.0.1"}
 SETTINGS = {

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import (
     MembershipChange,
@@ -15,7 +16,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership impor
     plan_removal,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import parse_version
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 
 def peer(number):

@@ -10,12 +10,10 @@ import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients.etcd import (
-    RejectedError,
-    parse_response,
-)
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.defrag import blocking_errors, list_databases
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.client import RejectedError, parse_response
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
     by_peer_url,
     health_error,
@@ -25,7 +23,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
 )
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import MembershipView, plan_join
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import NEWEST, parse_version
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.modules.etcd_member import TRANSIENT
 
 DIRECTORY = Path(__file__).parent / "recorded"

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import Member, MemberList, parse_status
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.upgrade import (
@@ -13,7 +14,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.upgrade import (
     plan_cluster_upgrade,
     plan_upgrade,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 
 OLD = {"m1": "3.5.33", "m2": "3.5.33", "m3": "3.5.33"}
 NEW = {"m1": "3.6.14", "m2": "3.6.14", "m3": "3.6.14"}

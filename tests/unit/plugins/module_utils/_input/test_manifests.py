@@ -13,9 +13,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import yaml
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._input import yaml_text
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load, load_interned
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from hypothesis import given
 from hypothesis import strategies as st
 

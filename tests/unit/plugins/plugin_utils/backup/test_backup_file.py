@@ -12,8 +12,8 @@ import tracemalloc
 
 import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.backup import Backup, SavedFile
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup, SavedFile
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.backup import archive, vault
 
 ANSIBLE = VaultLib([("default", VaultSecret(b"right"))])

@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.backup import Backup, RestoreState
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import Backup, RestoreState
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.backup.plan import plan_backup, plan_restore, saved_settings
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 

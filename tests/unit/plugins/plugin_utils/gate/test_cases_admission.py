@@ -11,7 +11,7 @@ from random import Random
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import (
     CHECKOUT,
     case_objects,

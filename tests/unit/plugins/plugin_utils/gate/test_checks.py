@@ -8,7 +8,7 @@ from __future__ import annotations
 from datetime import date
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.findings import ERROR, Finding, Subject
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.checks import run_checks
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.request import read_request

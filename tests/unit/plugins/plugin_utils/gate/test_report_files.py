@@ -9,7 +9,7 @@ import json
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem, ProblemCollector
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem, ProblemCollector
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.report_files import (
     DIRECTORY,
     UNUSED_FILE,

@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._clients import kube_api
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.snapshot_fields import snapshot_header
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api import kube_api
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate import request as gate_request
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.request import read_request
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import options

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.gate import PRESENT
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate import rollout, run
 from ansible_collections.quorum.kube.plugins.plugin_utils.gate.k8s_results import ansible_diff

@@ -9,11 +9,11 @@ import re
 
 import pytest
 from ansible._internal._datatag._tags import VaultedValue
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifest_options import ARGUMENT_SPEC
 from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_options import (
     SCHEDULE_ARGUMENT_SPEC,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.modules import schedule_info
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.node_objects import (

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.policy.parser import read_policy
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gate.updates import app, resource
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import policy_findings, run_default

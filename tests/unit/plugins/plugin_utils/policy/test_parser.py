@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.policy.model import SCHEDULING_RULES, Policy
 from ansible_collections.quorum.kube.plugins.plugin_utils.policy.parser import PRESETS_FILE, read_policy
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.gated import CHECKOUT

@@ -8,7 +8,7 @@ from __future__ import annotations
 import subprocess
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import Unresolved, read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import check_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight.role_options import role_options

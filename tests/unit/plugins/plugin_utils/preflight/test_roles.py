@@ -9,7 +9,7 @@ import json
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._host.role_checks import check_role
+from ansible_collections.quorum.kube.plugins.module_utils._preflight.host.role_checks import check_role
 from ansible_collections.quorum.kube.plugins.modules import (
     bundle_source,
     container_runtime_info,

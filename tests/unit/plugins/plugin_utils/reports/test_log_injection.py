@@ -9,7 +9,7 @@ import json
 import re
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.log_text import one_line
+from ansible_collections.quorum.kube.plugins.module_utils._base.log_text import one_line
 from ansible_collections.quorum.kube.plugins.plugin_utils.reports import FORMATS
 from ansible_collections.quorum.kube.tests.unit.plugins.plugin_utils.reports.findings import finding, render, result
 

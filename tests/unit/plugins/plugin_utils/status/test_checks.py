@@ -9,8 +9,9 @@ import json
 from datetime import datetime
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.expiry import DAY
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import (
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import DAY
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import NEWEST, OLDEST
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     Certificate,
     ClusterHealth,
     Component,
@@ -21,7 +22,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import
     UnitHealth,
     as_data,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.versions import NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes, resilience
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks.outlook import END_OF_LIFE
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import CHECKS, as_dict, render, warnings

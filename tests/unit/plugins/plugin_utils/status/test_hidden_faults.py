@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.health import (
+from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
     FailedConnection,
     HostHealth,

@@ -10,14 +10,14 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.static_pods import (
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import (
     COMPONENTS,
     edited_flags,
     manifest_path,
 )
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.upgrade_state import NodeState
-from ansible_collections.quorum.kube.plugins.module_utils._cluster.versions import NEWEST, OLDEST
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import NEWEST, OLDEST
+from ansible_collections.quorum.kube.plugins.module_utils._upgrade.state import NodeState
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.checks import check_upgrade
 from ansible_collections.quorum.kube.plugins.plugin_utils.upgrade.context import UpgradeContext

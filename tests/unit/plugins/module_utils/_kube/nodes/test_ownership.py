@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import default_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.nodes.declarations import (
     EMPTY_DECLARATION,

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import (
     default_feature_gates,
     parse_feature_gates,

@@ -8,8 +8,8 @@ from __future__ import annotations
 import json
 import random
 
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._input.manifests import load
-from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.versions import parse_feature_gates
 from ansible_collections.quorum.kube.plugins.module_utils._kube.api.workloads import is_workload
 from ansible_collections.quorum.kube.plugins.module_utils._kube.results.schedule import (

@@ -157,7 +157,7 @@ def test_how_versions_put_the_pieces_together(version, message):
 
 
 def test_without_nodes_there_is_another_message():
-    from ansible_collections.quorum.kube.plugins.module_utils._kube.api.errors import InputError
+    from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 
     with pytest.raises(InputError, match="no nodes"):
         predict_pod(pod(), [])

@@ -1,0 +1,146 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Download the images and packages of an offline bundle, and offer its packages to apt."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import shutil
+import tarfile
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Optional
+from urllib.parse import urlsplit
+
+from ..._base.errors import InputError, Problem
+from ..._downloads.host.download import PAUSES
+from ..._downloads.mirrors import Downloads, Server
+from ..._linux.host import TEMP_PREFIX, Host
+from ..._packages.host.packages import PackageManager
+
+HOST_DIR = "/var/lib/quorum.kube/bundle"
+REPOSITORY = f"{HOST_DIR}/packages"
+# For the same version of a package, apt prefers the source that it reads first.
+APT_SOURCE = "/etc/apt/sources.list.d/00-quorum-kube-bundle.list"
+APT_LISTS = f"/var/lib/apt/lists/{REPOSITORY.replace('/', '_')}_*"
+
+
+def checksum(host: Host, path: str) -> str:
+    """Return the SHA-256 checksum of a file, or "" if it is missing."""
+    if not host.exists(path):
+        return ""
+    digest = hashlib.sha256()
+    with open(host.path(path), "rb") as file:
+        while block := file.read(1 << 20):
+            digest.update(block)
+    return digest.hexdigest()
+
+
+def download_image(host: Host, downloads: Downloads, image: str, path: str) -> None:
+    """Save an image for this machine's architecture as an OCI archive that carries its full name."""
+    directory = os.path.dirname(host.path(path))
+    os.makedirs(directory, mode=0o755, exist_ok=True)
+    partial, (registry, dummy, name) = f"{directory}/{TEMP_PREFIX}image", image.partition("/")
+    sources = [_mirror_arguments(host, downloads, mirror, name) for mirror in downloads.registry_mirrors(registry)]
+    for pause in (0, *PAUSES[:2]):
+        host.clock.sleep(pause)
+        errors = []
+        for source in (*sources, [f"docker://{image}"]):
+            argv = [skopeo(host) or "skopeo", "copy", "--quiet", "--remove-signatures", *source]
+            errors.append(host.run([*argv, f"oci-archive:{partial}:{image}"], env=_environment(downloads)).error)
+            if not errors[-1]:
+                os.chmod(partial, 0o644)
+                os.replace(partial, host.path(path))
+                return
+    Path(partial).unlink(missing_ok=True)
+    raise InputError([Problem(image, "; ".join(errors), "an image that skopeo can copy; see kube_mirrors")])
+
+
+def skopeo(host: Host) -> Optional[str]:
+    """Return the path of skopeo on the controller."""
+    return host.which("skopeo", prefer=os.get_exec_path())
+
+
+def _environment(downloads: Downloads) -> dict[str, str]:
+    """On the controller, the user's environment applies: it can have the logins of skopeo."""
+    return {**os.environ, **downloads.environment(), "LC_ALL": "C"}
+
+
+def _mirror_arguments(host: Host, downloads: Downloads, mirror: Server, name: str) -> list[str]:
+    """Return the arguments with which skopeo reads from a mirror. A login goes into a file, which ps does not show."""
+    url, arguments = urlsplit(mirror.url), []
+    directory = tempfile.mkdtemp(dir=host.path(host.tmpdir()))
+    if url.scheme == "http":
+        arguments.append("--src-tls-verify=false")
+    if downloads.ca_cert:
+        Path(directory, "ca.crt").write_text(downloads.ca_cert, encoding="ascii")
+        arguments.append(f"--src-cert-dir={directory}")
+    if mirror.username:
+        logins = {"auths": {url.netloc: {"auth": mirror.login}}}
+        Path(directory, "auth.json").write_text(json.dumps(logins), encoding="ascii")
+        arguments.append(f"--src-authfile={directory}/auth.json")
+    return [*arguments, f"docker://{url.netloc}{url.path.replace('/v2', '', 1)}/{name}"]
+
+
+def download_packages(host: Host, downloads: Downloads, names: Sequence[str], path: str) -> None:
+    """Save a flat apt repository as a tar archive. It has everything that the packages add to an empty system."""
+    state, env = Path(host.path(host.tmpdir()), "apt"), _environment(downloads)
+    for directory in ("lists/partial", "archives/partial"):
+        (state / directory).mkdir(parents=True)
+    (state / "status").touch()
+    # A state of its own needs no root, and leaves that of the machine unchanged.
+    apt = ["apt-get", "--quiet", f"-oDir::State={state}", f"-oDir::State::status={state}/status"]
+    apt += [f"-oDir::Cache={state}", "-oAPT::Install-Recommends=true"]
+    for arguments in (["update", "--error-on=any"], ["install", "--download-only", "--yes", "--", *names]):
+        if error := host.run([*apt, *arguments], env=env).error:
+            raise InputError([Problem(f"apt-get {arguments[0]}", error, "packages that apt can download")])
+    plan = host.run([*apt, "--simulate", "install", "--", *names], env=env, check=True).stdout
+    packages, entries = sorted(state.glob("archives/*.deb")), []
+    if len(packages) != plan.count("\nInst "):
+        raise InputError(
+            [Problem("apt-get install", "it has not saved all packages", "copy: sources instead of file:")]
+        )
+    with host.open_atomic(path) as file, tarfile.open(fileobj=file, mode="w") as archive:
+        for package in packages:
+            name = package.name.replace("%", "_")  # apt writes the colon of an epoch as %3a
+            control = host.run(["dpkg-deb", "--field", str(package)], check=True).stdout.rstrip()
+            digest = hashlib.sha256(package.read_bytes()).hexdigest()
+            entries.append(f"{control}\nFilename: ./{name}\nSize: {package.stat().st_size}\nSHA256: {digest}\n")
+            archive.add(package, name)
+        (state / "Packages").write_text("\n".join(entries), encoding="utf-8")
+        archive.add(state / "Packages", "Packages")
+
+
+def add_apt_source(host: Host, path: str, digest: str) -> bool:
+    """Unpack the archive of `download_packages`, and let apt read it. Return whether that was needed."""
+    stamp, source = f"{REPOSITORY}/.checksum", f"deb [trusted=yes] file:{REPOSITORY} ./\n"
+    if host.read(stamp) == digest and host.read(APT_SOURCE) == source and host.glob(APT_LISTS):
+        return False
+    if not host.check_mode:
+        remove_apt_source(host)
+        with tarfile.open(host.path(path)) as archive:
+            for member in archive:
+                if member.isfile() and (content := archive.extractfile(member)):
+                    with host.open_atomic(f"{REPOSITORY}/{os.path.basename(member.name)}") as file:
+                        shutil.copyfileobj(content, file)
+        host.write(APT_SOURCE, source)
+        # The other sources may be unreachable, and keep their lists.
+        only = [f"-oDir::Etc::SourceList={APT_SOURCE}", "-oDir::Etc::SourceParts=-", "-oAPT::Get::List-Cleanup=false"]
+        PackageManager(host, Downloads()).output("update", *only, "--error-on=any")
+        host.write(stamp, digest)
+    return True
+
+
+def remove_apt_source(host: Host) -> bool:
+    """Remove the source, its list and its packages. Return whether any of them existed."""
+    files = host.glob(APT_SOURCE) + host.glob(APT_LISTS)
+    existed = bool(files) or host.exists(REPOSITORY)
+    if not host.check_mode:
+        for path in files:
+            host.remove(path)
+        shutil.rmtree(host.path(REPOSITORY), ignore_errors=True)
+    return existed

@@ -1,0 +1,79 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decide which CertificateSigningRequests (CSRs) for the serving certificates of kubelets may be approved.
+
+Kubernetes approves none of them: a node reports its own addresses, so it could request those of the API endpoint.
+The signer checks the usages and the organization (kubernetes/kubernetes pkg/apis/certificates/helpers.go, 1.37).
+"""
+
+from __future__ import annotations
+
+import base64
+import ipaddress
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from .._base.x509 import requested_names
+
+Object = Mapping[str, Any]
+
+CONFIG_MAP = "quorum-kube-nodes"
+"""In kube-system. It has the names and addresses of each node, for the timers, which have no inventory."""
+SIGNER = "kubernetes.io/kubelet-serving"
+_USER_PREFIX = "system:node:"
+_MAX_PER_NODE = 8
+_NAME = re.compile("[a-z0-9][a-z0-9.-]{0,252}")  # The API server accepts nearly any name, also one with "?".
+
+
+def allowed_names(hosts: Iterable[Object]) -> dict[str, str]:
+    """Return the data of the ConfigMap for hosts of the topology."""
+    return {
+        host["node_name"]: " ".join(
+            dict.fromkeys(map(_canonical, [host["node_name"], host["address"], *host.get("addresses", ())]))
+        )
+        for host in hosts
+    }
+
+
+def _canonical(name: str) -> str:
+    try:
+        return str(ipaddress.ip_address(name))
+    except ValueError:
+        return name
+
+
+def is_pending(csr: Object) -> bool:
+    """Return whether a CSR for a serving certificate is neither approved nor denied."""
+    return csr["spec"]["signerName"] == SIGNER and not csr.get("status", {}).get("conditions")
+
+
+def newest_pending(csrs: Iterable[Object]) -> list[Object]:
+    """Return the pending CSRs, but only a few of each node, so that a flood from one does not delay the others."""
+    by_node: dict[str, list[Object]] = {}
+    for csr in sorted(filter(is_pending, csrs), key=lambda csr: csr["metadata"]["creationTimestamp"], reverse=True):
+        by_node.setdefault(node_name(csr), []).append(csr)
+    return [csr for requests in by_node.values() for csr in requests[:_MAX_PER_NODE]]
+
+
+def node_name(csr: Object) -> str:
+    """Return the node that has sent a CSR, or "" for another user. The API server sets this field."""
+    user: str = csr["spec"].get("username", "")
+    return user.removeprefix(_USER_PREFIX) if user.startswith(_USER_PREFIX) else ""
+
+
+def rejection(csr: Object, allowed: Mapping[str, str]) -> str:
+    """Return why a CSR must not be approved, or ""."""
+    user, node = csr["spec"].get("username"), node_name(csr)
+    if node not in allowed:
+        return f"{user} is not a node of the inventory"
+    try:
+        common_names, sans = requested_names(base64.b64decode(csr["spec"]["request"]).decode("ascii"))
+    except ValueError:
+        return f"{node} has sent a malformed request"
+    if common_names != [user] or not sans or not _NAME.fullmatch(csr["metadata"]["name"]):
+        return f"{node} requests a certificate that is not a kubelet's"
+    if unknown := [name for name in sans if name not in allowed[node].split()]:
+        return f"{node} requests {', '.join(map(repr, unknown))}, which the inventory does not list for it"
+    return ""

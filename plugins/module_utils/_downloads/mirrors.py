@@ -1,0 +1,250 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""How hosts reach the internet: `kube_mirrors`, their CA and the proxy. Messages never contain a login."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import ipaddress
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple, Optional
+from urllib.parse import quote, unquote, urlsplit
+
+from .._base.errors import InputError, Problem
+from .releases import FILE_HOSTS
+
+# github.com/DaoCloud/public-binary-files-mirror and github.com/DaoCloud/public-image-mirror
+PRESETS = {
+    "daocloud": {
+        "dl.k8s.io": "https://files.m.daocloud.io/dl.k8s.io",
+        "docker.io": "https://docker.m.daocloud.io",
+        "ghcr.io": "https://ghcr.m.daocloud.io",
+        "github.com": "https://files.m.daocloud.io/github.com",
+        "quay.io": "https://quay.m.daocloud.io",
+        "registry.k8s.io": "https://k8s.m.daocloud.io",
+    }
+}
+HOSTS_DIR = "/etc/containerd/certs.d"
+HEADER = "# Managed by quorum.kube: "
+CA_PREFIX = "quorum-kube-"
+_SERVER_OPTIONS = {
+    "url": {"type": "str", "required": True},
+    "login": {"type": "str", "default": "", "no_log": True},
+    "upstream": {"type": "str", "default": ""},
+}
+DOWNLOADS_OPTION = {
+    "type": "dict",
+    "options": {
+        "mirrors": {"type": "list", "elements": "dict", "default": [], "options": _SERVER_OPTIONS},
+        "ca_cert": {"type": "str", "default": ""},
+        "proxy": {"type": "dict", "options": _SERVER_OPTIONS},
+        "no_proxy": {"type": "list", "elements": "str", "default": []},
+    },
+}
+_OTHER_REGISTRIES = "_default"
+_PACKAGE_HOSTS = re.compile(r"(archive|deb|download|pkgs|security)\.")
+_HOST = r"([a-z0-9]([a-z0-9.-]*[a-z0-9])?|\[[0-9a-f:]+\])(:(?P<port>\d{1,5}))?"
+_URL = re.compile(
+    rf"(?P<scheme>https?://)((?P<username>[^:]+):(?P<password>.+)@)?(?P<rest>{_HOST}(?P<path>(/[\w.~+-]+)*))/?",
+    re.ASCII | re.IGNORECASE,
+)
+
+
+class Server(NamedTuple):
+    """A URL and its login. A mirror also has the host that it replaces."""
+
+    url: str
+    username: str = ""
+    password: str = ""
+    upstream: str = ""
+
+    @classmethod
+    def from_option(cls, option: Mapping[str, str]) -> Server:
+        username, dummy, password = base64.b64decode(option["login"]).decode().partition(":")
+        return cls(option["url"], username, password, option["upstream"])
+
+    def as_option(self) -> dict[str, str]:
+        """Ansible masks a secret wherever a result has it, so a bare password such as `kube` would break them."""
+        return {"url": self.url, "login": self.login, "upstream": self.upstream}
+
+    @property
+    def login(self) -> str:
+        """The user name and the password for Basic authentication (RFC 7617), or ""."""
+        return base64.b64encode(f"{self.username}:{self.password}".encode()).decode() if self.username else ""
+
+    @property
+    def url_with_login(self) -> str:
+        """The URL as programs expect it in `https_proxy`."""
+        login = f"{quote(self.username, safe='')}:{quote(self.password, safe='')}@" if self.username else ""
+        return self.url.replace("://", f"://{login}", 1)
+
+
+class Downloads(NamedTuple):
+    """The parsed variables. The URL of `proxy` is empty if there is none."""
+
+    mirrors: Sequence[Server] = ()
+    ca_cert: str = ""
+    proxy: Server = Server("")
+    no_proxy: Sequence[str] = ()
+
+    @classmethod
+    def from_option(cls, option: Optional[Mapping[str, Any]]) -> Downloads:
+        """Return the value of the module option `downloads`."""
+        if not option:
+            return cls()
+        mirrors = [Server.from_option(mirror) for mirror in option["mirrors"]]
+        proxy = Server.from_option(option["proxy"]) if option["proxy"] else Server("")
+        return cls(mirrors, option["ca_cert"], proxy, option["no_proxy"])
+
+    def as_option(self) -> dict[str, Any]:
+        """Return the module option `downloads`, in which logins have keys of their own, so that no log has them."""
+        mirrors = [mirror.as_option() for mirror in self.mirrors]
+        return {**self._asdict(), "mirrors": mirrors, "proxy": self.proxy.as_option(), "no_proxy": list(self.no_proxy)}
+
+    def file_sources(self, url: str) -> list[Server]:
+        """Return where to get a file: from each mirror of its host, or without mirrors from the host itself."""
+        parts = urlsplit(url)
+        mirrors = (mirror for mirror in self.mirrors if mirror.upstream == parts.netloc)
+        return [mirror._replace(url=mirror.url + parts.path) for mirror in mirrors] or [Server(url)]
+
+    def registry_mirrors(self, registry: str) -> list[Server]:
+        """Return the mirrors of a registry, each with the root of its API."""
+        name = registry if any(mirror.upstream == registry for mirror in self.mirrors) else _OTHER_REGISTRIES
+        mirrors = (mirror for mirror in self.mirrors if mirror.upstream == name)
+        return [mirror if urlsplit(mirror.url).path else mirror._replace(url=f"{mirror.url}/v2") for mirror in mirrors]
+
+    def manifest_sources(self, image: str) -> list[Server]:
+        """Return the URLs of an image's manifest, in the order in which containerd tries them."""
+        registry, dummy, rest = image.partition("/")
+        repository, dummy, tag = rest.rpartition(":")
+        upstream = f"https://{'registry-1.docker.io' if registry == 'docker.io' else registry}/v2"
+        path = f"/{repository}/manifests/{tag}"
+        mirrors = (root._replace(url=f"{root.url}{path}?ns={registry}") for root in self.registry_mirrors(registry))
+        return [*mirrors, Server(upstream + path)]
+
+    def uses_proxy(self, hostname: str) -> bool:
+        """Return whether to reach a host through the proxy. `no_proxy` has names, domains, addresses and subnets."""
+        return bool(self.proxy.url) and not any(_covers(entry.lower(), hostname) for entry in self.no_proxy)
+
+    def proxy_login_problem(self) -> Problem:
+        """Return the problem of a rejected login. It is the same for all downloads, so it is reported once."""
+        expected = "http://USER:PASSWORD@HOST:PORT; correct the user and the password"
+        return Problem("kube_http_proxy", f"the proxy {self.proxy.url} rejects the login", expected)
+
+    def environment(self) -> dict[str, str]:
+        """Return the variables that make a program use the proxy."""
+        if not self.proxy.url:
+            return {}
+        url = self.proxy.url_with_login
+        return {"http_proxy": url, "https_proxy": url, "no_proxy": ",".join(self.no_proxy)}
+
+
+def _covers(entry: str, hostname: str) -> bool:
+    with suppress(ValueError):
+        return ipaddress.ip_address(hostname) in ipaddress.ip_network(entry, strict=False)
+    return entry == "*" or f".{hostname}".endswith(f".{entry.lstrip('*.')}")
+
+
+def parse_proxy(value: Any) -> Server:
+    """Parse `kube_http_proxy`. Raise InputError."""
+    if value in ("", None):
+        return Server("")
+    server = _parse_url(value)
+    # containerd gets the URL as it is, and Go accepts only these characters in a login (net/url, validUserinfo).
+    login = r"([\w.:~!$&'()*+,;=@-]|%[\da-fA-F]{2})+@"
+    if server is None or not re.fullmatch(f"http://({login})?[^/@]+/?", value, re.ASCII):
+        expected = "http://[USER:PASSWORD@]HOST:PORT, with special characters in the login written like %23"
+        raise InputError([Problem("kube_http_proxy", "an invalid URL", expected)])
+    return server
+
+
+def parse_mirrors(value: Any) -> list[Server]:
+    """Parse `kube_mirrors`. Raise InputError with all problems."""
+    table = PRESETS.get(value) if isinstance(value, str) and value else value or {}
+    if not isinstance(table, Mapping):
+        found = repr(value) if re.fullmatch(r"[\w-]+", str(value)) else "another value"
+        raise InputError([Problem("kube_mirrors", found, f"{' or '.join(PRESETS)}, or a mapping of hosts to URLs")])
+    mirrors: list[Server] = []
+    problems: list[Problem] = []
+    for upstream, urls in table.items():
+        if problem := _upstream_problem(str(upstream)):
+            problems.append(Problem("kube_mirrors", *problem))
+            continue
+        for url in urls if isinstance(urls, list) and urls else [urls]:
+            server = _parse_url(url)
+            if problem := _mirror_problem(upstream, server, mirrors):
+                problems.append(Problem("kube_mirrors", f"{upstream}: {problem[0]}", problem[1]))
+            elif server:
+                mirrors.append(server._replace(upstream=upstream))
+    if problems:
+        raise InputError(problems)
+    return mirrors
+
+
+def _parse_url(value: Any) -> Optional[Server]:
+    match = _URL.fullmatch(value) if isinstance(value, str) else None
+    if not match or int(match["port"] or 0) > 65535:
+        return None
+    login = (unquote(match[part] or "") for part in ("username", "password"))
+    return Server(match["scheme"].lower() + match["rest"], *login)
+
+
+def _upstream_problem(upstream: str) -> Optional[tuple[str, str]]:
+    expected = f"{', '.join(FILE_HOSTS)}, a registry as in image names, or {_OTHER_REGISTRIES}"
+    if not re.fullmatch(f"{_HOST}|{_OTHER_REGISTRIES}", upstream):
+        return f"the key {upstream.rpartition('@')[2]!r}", expected
+    if _PACKAGE_HOSTS.match(upstream):
+        return f"{upstream}, which serves packages", f"{expected}; set package mirrors in the sources of the hosts"
+    return None
+
+
+def _mirror_problem(upstream: str, server: Optional[Server], earlier: Sequence[Server]) -> Optional[tuple[str, str]]:
+    if server is None:
+        return "an invalid URL", "https://[USER:PASSWORD@]HOST[:PORT][/PATH], or a list of such URLs"
+    path = urlsplit(server.url).path
+    if upstream not in FILE_HOSTS and path and "v2" not in path.split("/"):
+        return "a path without /v2", "the root of the registry's API, such as /v2/PROJECT"
+    if server.username and server.url.startswith("http:"):
+        return "http with a login", "https, so that the password is encrypted"
+    if any((other.upstream, other.url) == (upstream, server.url) for other in earlier):
+        return "a duplicate", "each URL once"
+    return None
+
+
+class MirrorFile(NamedTuple):
+    """The text of a file and its permissions."""
+
+    content: str
+    mode: int
+
+
+def containerd_files(downloads: Downloads) -> dict[str, MirrorFile]:
+    """Return containerd's files (its docs/hosts.md) by path, each CA certificate before the file that names it."""
+    ca_cert = downloads.ca_cert.strip() + "\n" if downloads.ca_cert else ""
+    # The name follows the content, so a new CA takes effect together with its hosts.toml.
+    ca_name = ca_cert and f"{CA_PREFIX}{hashlib.sha256(ca_cert.encode()).hexdigest()[:16]}.pem"
+    files = {}
+    registries = [mirror.upstream for mirror in downloads.mirrors if mirror.upstream not in FILE_HOSTS]
+    # The CA also applies to the registries themselves, because a proxy that inspects TLS replaces their certificates.
+    for registry in dict.fromkeys(registries + [_OTHER_REGISTRIES] * bool(ca_cert)):
+        lines = [f"{HEADER}kube_mirrors", *[f'ca = "{ca_name}"'] * bool(ca_cert)]
+        for mirror in downloads.mirrors:
+            lines += _host_table(mirror, ca_name) if mirror.upstream == registry else ()
+        if ca_cert:
+            files[f"{HOSTS_DIR}/{registry}/{ca_name}"] = MirrorFile(ca_cert, 0o644)
+        files[f"{HOSTS_DIR}/{registry}/hosts.toml"] = MirrorFile("\n".join(lines) + "\n", 0o600)
+    return files
+
+
+def _host_table(mirror: Server, ca_name: str) -> Iterator[str]:
+    yield from ("", f'[host."{mirror.url}"]', 'capabilities = ["pull", "resolve"]')
+    if urlsplit(mirror.url).path:
+        yield "override_path = true"
+    if ca_name:
+        yield f'ca = "{ca_name}"'
+    if mirror.username:
+        yield from (f'[host."{mirror.url}".header]', f'Authorization = "Basic {mirror.login}"')

@@ -1,0 +1,144 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The four release archives: where their projects publish them, and their checksums."""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple
+
+from .._base.errors import InputError, Problem
+from .._container_runtime.runtime import ARCHITECTURES
+
+FILE_HOSTS = ("dl.k8s.io", "github.com")
+STATIC_BELOW_GLIBC = (2, 34)
+"""The default archive of containerd needs the symbols of this glibc (kubesphere/kubekey#3244)."""
+_DIGEST_LENGTHS = {"sha256": 64, "sha512": 128}
+
+
+class Project(NamedTuple):
+    """The layout of a project's releases, and the variables that select a version and override its checksum."""
+
+    url: str
+    checksum_file: str  # in the directory of the archive
+    algorithm: str
+    prefix: str  # of the binaries in the archive
+    version_variable: str
+    checksum_variable: str
+
+
+PROJECTS = {
+    "cni-plugins": Project(
+        "https://github.com/containernetworking/plugins/releases/download/v{version}/cni-plugins-linux-{arch}-v{version}.tgz",
+        "{name}.sha256",
+        "sha256",
+        "",
+        "container_runtime_cni_version",
+        "container_runtime_checksums",
+    ),
+    "containerd": Project(
+        "https://github.com/containerd/containerd/releases/download/v{version}/containerd{static}-{version}-linux-{arch}.tar.gz",
+        "{name}.sha256sum",
+        "sha256",
+        "bin/",
+        "container_runtime_version",
+        "container_runtime_checksums",
+    ),
+    "etcd": Project(
+        "https://github.com/etcd-io/etcd/releases/download/v{version}/etcd-v{version}-linux-{arch}.tar.gz",
+        "SHA256SUMS",
+        "sha256",
+        "etcd-v{version}-linux-{arch}/",
+        "etcd_version",
+        "etcd_archive_checksum",
+    ),
+    # The Kubernetes changelog lists the checksums of the archives, but not of single binaries.
+    "kubernetes": Project(
+        "https://dl.k8s.io/release/v{version}/kubernetes-node-linux-{arch}.tar.gz",
+        "{name}.sha512",
+        "sha512",
+        "kubernetes/node/bin/",
+        "kube_version",
+        "kubeadm_checksums",
+    ),
+}
+
+# A published checksum only reveals a damaged download. A pinned one also reveals a forged download.
+# Those of Kubernetes are from CHANGELOG/CHANGELOG-1.37.md.
+PINNED = {
+    "v2.4.2/containerd-2.4.2-linux-amd64.tar.gz": "35880c1dd4627e8ce56526bfabb39c144e83458ffdb197ce6f05d17d94d7d91e",
+    "v2.4.2/containerd-2.4.2-linux-arm64.tar.gz": "fdfab81a86192ddb8165d72f116ec985485c9e12505e323c4f4579c48020f276",
+    "v1.10.0/cni-plugins-linux-amd64-v1.10.0.tgz": "ce8603d6a1bd448efba5bd6dc44f38dce349f821aa57e1bb354b52628ebf1853",
+    "v1.10.0/cni-plugins-linux-arm64-v1.10.0.tgz": "4f25d7f136be368746185fba6557d799cf3e1890f7556d450744ea20d300d68c",
+    "v3.5.33/etcd-v3.5.33-linux-amd64.tar.gz": "5025b5b24d81a9616b6e284ccd439b9a3df055ef8fdcdc142af3ec8f6a3b3c95",
+    "v3.6.14/etcd-v3.6.14-linux-amd64.tar.gz": "ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5",
+    "v3.6.14/etcd-v3.6.14-linux-arm64.tar.gz": "fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e",
+    "v1.37.2/kubernetes-node-linux-amd64.tar.gz": (
+        "6e9f34d35a40f5b4e0026b98cfaa30b52530d2b3e0dc78a8600ce66ae0552e89"
+        "66e5db78a360d62908d0fe35ef0f816d6da0e21d0f6bc7f26beba3a3a0b3ecdb"
+    ),
+    "v1.37.2/kubernetes-node-linux-arm64.tar.gz": (
+        "841361fa8a16fa523d7cb4f936f09a9abe1eb240bcc25e07bc31b42964e7ba11"
+        "c4c762b4f6f53c0efcaf1af466cabbc7b847e7b0e036582ab5ab25706559eb95"
+    ),
+    "v1.37.2/kubernetes-node-linux-ppc64le.tar.gz": (
+        "ef6b00e8268c922a39173a494ac46ad51ba68285ff7796dc0344d620a791d0d8"
+        "e0223b623d1515cd1c7e3b2defbaee48e344925d2ddef34df607879f70c08ffe"
+    ),
+    "v1.37.2/kubernetes-node-linux-s390x.tar.gz": (
+        "0d4072a65161c04fab94ff40ac24a4e01e987c184e887f18d4efaf268a2aa713"
+        "fdc4eac96a5432b3b97d4339d587f916ac84b19d62047cd0aaee03954501a729"
+    ),
+}
+
+
+class Archive(NamedTuple):
+    """A release archive. `digest` is empty if it must be read from `checksum_url`."""
+
+    project: Project
+    name: str  # the last two parts of the URL, which include the version
+    url: str
+    prefix: str
+    algorithm: str
+    digest: str
+    checksum_url: str
+
+
+def release_archive(project: str, version: str, machine: str, glibc: str = "", checksum: str = "") -> Archive:
+    """Return the archive for a host. `machine` is as in `uname -m`, and `glibc` as in `getconf GNU_LIBC_VERSION`.
+
+    `checksum` is ALGORITHM:DIGEST or ALGORITHM:URL, and replaces the pinned or published one. Raise InputError if it
+    or the version has another form.
+    """
+    layout, libc = PROJECTS[project], tuple(map(int, re.findall(r"\d+", glibc)))
+    if not re.fullmatch(r"\d+\.\d+\.\d+[\w.+-]*", version):
+        raise InputError([Problem(layout.version_variable, repr(version), "a version without v, such as 1.2.3")])
+    static = "-static" if libc and libc < STATIC_BELOW_GLIBC else ""
+    fields = {"version": version, "arch": ARCHITECTURES.get(machine, machine), "static": static}
+    url = layout.url.format(**fields)
+    directory, dummy, file = url.rpartition("/")
+    name, algorithm = f"v{version}/{file}", layout.algorithm
+    digest, checksum_url = PINNED.get(name, ""), f"{directory}/{layout.checksum_file.format(name=file)}"
+    if checksum:
+        algorithm, dummy, value = checksum.partition(":")
+        is_url = value.startswith(("http://", "https://"))
+        digest, checksum_url = ("", value) if is_url else (value.lower(), "")
+        if algorithm not in _DIGEST_LENGTHS or not (is_url or _is_digest(digest, algorithm)):
+            expected = "sha256: or sha512:, and then the digest or the URL of a checksum file"
+            raise InputError([Problem(layout.checksum_variable, repr(checksum), expected)])
+    return Archive(layout, name, url, layout.prefix.format(**fields), algorithm, digest, checksum_url)
+
+
+def published_digest(text: str, archive: Archive) -> str:
+    """Return the archive's digest in a checksum file, which is a bare digest or the output of sha256sum; or ""."""
+    file = archive.url.rpartition("/")[2]
+    for digest, *names in filter(None, map(str.split, text.splitlines())):
+        is_listed = not names or names[0].lstrip("*").rpartition("/")[2] == file
+        if is_listed and _is_digest(digest.lower(), archive.algorithm):
+            return digest.lower()
+    return ""
+
+
+def _is_digest(text: str, algorithm: str) -> bool:
+    return bool(re.fullmatch(f"[0-9a-f]{{{_DIGEST_LENGTHS[algorithm]}}}", text))

@@ -1,0 +1,102 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read which API endpoint a host uses and serves."""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+from typing import Any
+
+from ..._base.urls import url
+from ..._base.x509 import alternative_names
+from ..._kubeadm.host.cluster_state import PKI, ca_cert_hash, read_record
+from ..._kubeadm.host.control_plane import api_error, local_api_server
+from ..._linux.host import Host
+from ..._linux.info import installed_roles
+from ..._load_balancer.haproxy import frontend_binds
+from ..._load_balancer.keepalived import configured_instances
+from ..endpoint import ChangeRecord, Endpoint, Usage, differences, managed_addresses, server_of
+
+RECORD = "/var/lib/quorum.kube/endpoint.json"
+# Each kubeconfig, and the component that reads it only when it starts.
+KUBECONFIGS = {
+    "/etc/kubernetes/admin.conf": "",
+    "/etc/kubernetes/super-admin.conf": "",
+    "/etc/kubernetes/kubelet.conf": "kubelet",
+    "/etc/kubernetes/controller-manager.conf": "kube-controller-manager",
+    "/etc/kubernetes/scheduler.conf": "kube-scheduler",
+}
+_HAIRPIN_ATTEMPTS = 3
+
+
+def read_usage(host: Host) -> Usage:
+    """Return how the node reaches the API."""
+    local = local_api_server(host)
+    own = [url("https", name, local[1]) for name in (local[0], "127.0.0.1", "localhost")] if local else []
+    servers = {path: server_of(host.read(path)) for path in KUBECONFIGS}
+    sans: list[str] = []
+    with suppress(ValueError, IndexError):  # a missing or damaged certificate says nothing about the endpoint
+        sans = alternative_names(host.read(f"{PKI}/apiserver.crt"))
+    if not local and host.exists("/etc/kubernetes/scheduler.conf"):
+        # Without the manifest, the local API server in a component's kubeconfig would look like an old endpoint.
+        servers = {path: server for path, server in servers.items() if not KUBECONFIGS[path]}
+    return Usage(
+        servers={path: server for path, server in servers.items() if server and server not in own},
+        hosts=managed_addresses(host.read("/etc/hosts")),
+        cert_sans=sans,
+        record=read_change_record(host),
+    )
+
+
+def read_change_record(host: Host) -> ChangeRecord:
+    """Return the record of the last change. A damaged one counts as incomplete, because each step can be repeated."""
+    try:
+        return ChangeRecord(**json.loads(host.read(RECORD) or "{}"))
+    except (TypeError, ValueError):
+        return ChangeRecord(done=False)
+
+
+def is_managed(host: Host) -> bool:
+    """Return whether the collection has joined the host to a cluster."""
+    return bool((read_record(host) or {}).get("done"))
+
+
+def endpoint_state(host: Host, endpoint: Endpoint) -> dict[str, Any]:
+    """Return what preflight needs to plan an endpoint change. `ca_cert_hash` is empty unless the host is a node."""
+    managed, roles, usage = is_managed(host), installed_roles(host), read_usage(host)
+    is_node = host.exists("/etc/kubernetes/kubelet.conf") and (managed or read_record(host) is None)
+    ca = ca_cert_hash(host) if is_node else ""
+    haproxy = host.read("/etc/haproxy/haproxy.cfg") if "haproxy" in roles else ""
+    keepalived = host.read("/etc/keepalived/keepalived.conf") if "keepalived" in roles else ""
+    return {
+        "managed": managed,
+        "ca_cert_hash": ca,
+        "differences": differences(usage, endpoint),
+        "servers": sorted(set(usage.servers.values())),
+        "binds": frontend_binds(haproxy),
+        "vrids": {instance.address: instance.vrid for instance in configured_instances(keepalived)},
+        "busy_methods": _busy_methods(host, endpoint),
+        "load_balancer_error": _load_balancer_error(host, endpoint) if ca and endpoint.mode == "external" else "",
+    }
+
+
+def _busy_methods(host: Host, endpoint: Endpoint) -> list[str]:
+    """Return the methods of the role external_lb that can serve only one load balancer, and serve another one."""
+    unit = host.read("/etc/systemd/system/quorum-kube-lb-address.service")
+    redirected = json.loads(host.read("/etc/quorum.kube/lb-redirect.json") or "{}").get("load_balancer")
+    busy = {
+        "local_address": unit and endpoint.address not in unit.split(),
+        "redirect": redirected not in (None, {"address": endpoint.address, "port": endpoint.port}),
+    }
+    return [method for method, is_busy in busy.items() if is_busy]
+
+
+def _load_balancer_error(host: Host, endpoint: Endpoint) -> str:
+    """Ask for the name `kubernetes`, which every certificate from kubeadm has."""
+    error = ""
+    for _attempt in range(_HAIRPIN_ATTEMPTS):
+        if not (error := api_error(host, endpoint.address, endpoint.port, "kubernetes", timeout=1)):
+            break
+    return error

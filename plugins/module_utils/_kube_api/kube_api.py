@@ -1,0 +1,106 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Connect to the Kubernetes API through kubernetes.core, and list objects.
+
+The rest of the collection works without kubernetes.core, so the import is optional. It is also slow.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from .._base.errors import InputError, Problem
+from .._kube.api.snapshot_fields import server_version
+from .access import ClusterAccess
+from .api_reader import ApiReader, LiveObjects, cluster_error
+
+try:
+    from ansible_collections.kubernetes.core.plugins.module_utils.k8s.client import get_api_client
+except ImportError:
+    get_api_client = None
+
+try:
+    import kubernetes
+    import urllib3
+
+    HAS_LIBRARY = True
+    ApiError: Any = kubernetes.client.ApiException
+    TransportError: Any = urllib3.exceptions.HTTPError
+except ImportError:
+    HAS_LIBRARY = False
+    ApiError, TransportError = LookupError, ConnectionError  # placeholders: `connect` fails first
+
+
+def check_access(access: ClusterAccess) -> None:
+    """Raise InputError if a library or the kubeconfig file is missing."""
+    problems = []
+    missing = "is missing on the host that runs the module"
+    if get_api_client is None:
+        expected = "it to be installed: ansible-galaxy collection install kubernetes.core"
+        problems.append(Problem("live", f"the collection kubernetes.core {missing}", expected))
+    if not HAS_LIBRARY:
+        expected = "it to be installed: pip install kubernetes"
+        problems.append(Problem("live", f"the Python library kubernetes {missing}", expected))
+    kubeconfig = access.client_options["kubeconfig"]
+    paths = kubeconfig.split(os.pathsep) if isinstance(kubeconfig, str) and kubeconfig else []
+    if paths and not any(os.path.exists(os.path.expanduser(path)) for path in paths):
+        problems.append(Problem("kubeconfig", f"{kubeconfig} does not exist", "the path of a kubeconfig"))
+    if problems:
+        raise InputError(problems)
+
+
+@contextlib.contextmanager
+def connect(access: ClusterAccess) -> Iterator[Any]:
+    """Yield the client of kubernetes.core, and convert connection and API errors in the block to InputError."""
+    check_access(access)
+    urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)  # validate_certs: false is an explicit choice
+    try:
+        yield get_api_client(**access.client_options)
+    except InputError:
+        raise
+    except ApiError as error:
+        raise cluster_error(f"the API server returns {error.status} {error.reason}") from None
+    except (kubernetes.config.ConfigException, TransportError, OSError, ValueError) as error:
+        raise cluster_error(str(error)) from None
+    except Exception as error:
+        if type(error).__name__ == "CoreException":  # its module differs between versions of kubernetes.core
+            raise cluster_error(str(error)) from None
+        raise
+
+
+def cluster_version(client: Any) -> str:
+    """Return the Kubernetes version of the API server."""
+    return server_version(client.client.version.get("kubernetes") or {})
+
+
+def reader_of(client: Any) -> ApiReader:
+    """Return a reader that uses the client of kubernetes.core."""
+
+    def get(path: str, query: Mapping[str, Any]) -> Any:
+        return json.loads(client.client.request("get", path, serialize=False, query_params=list(query.items())).data)
+
+    return ApiReader(get, ApiError)
+
+
+def live_objects(access: ClusterAccess) -> LiveObjects:
+    """Return the objects of a cluster snapshot, or raise InputError."""
+    with connect(access) as client:
+        return reader_of(client).live_objects()
+
+
+def list_objects(
+    client: Any, version: str, kind: str, namespace: str = "", field_selector: str = ""
+) -> list[dict[str, Any]]:
+    """Return the objects of a kind, or none if it is not served."""
+    try:
+        resource = client.resource(kind, version)
+    except kubernetes.dynamic.exceptions.ResourceNotFoundError:
+        return []
+    selector = {"fieldSelector": field_selector} if field_selector else {}
+    pages = reader_of(client).pages(resource.path(namespace=namespace), selector)
+    return [{"apiVersion": version, "kind": kind, **item} for page in pages for item in page]

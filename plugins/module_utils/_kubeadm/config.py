@@ -1,0 +1,151 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Build the kubeadm configuration.
+
+Kubernetes 1.33 to 1.37 read kubeadm.k8s.io/v1beta4 (kubernetes/kubernetes cmd/kubeadm/app/apis/kubeadm/v1beta4).
+"""
+
+from __future__ import annotations
+
+import base64
+import copy
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from .._base.urls import host_port
+from .node_defaults import kubelet_defaults, with_api_server_flags, with_controller_manager_flags
+
+Config = Sequence[Mapping[str, Any]]
+
+KUBEADM = "kubeadm.k8s.io/v1beta4"
+KUBE_PROXY = "kubeproxy.config.k8s.io/v1alpha1"
+
+ETCD_FILES = {
+    "caFile": "/etc/kubernetes/etcd/ca.crt",
+    "certFile": "/etc/kubernetes/etcd/client.crt",
+    "keyFile": "/etc/kubernetes/etcd/client.key",
+}
+
+_NFTABLES_MIN_KERNEL = (5, 13)  # kubernetes/kubernetes pkg/proxy/nftables
+
+
+def init_config(settings: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the documents for `kubeadm init`. Without `etcd_endpoints`, kubeadm runs a stacked etcd."""
+    etcd_endpoints = list(settings["etcd_endpoints"])
+    cluster = {
+        "apiVersion": KUBEADM,
+        "kind": "ClusterConfiguration",
+        "clusterName": settings["cluster_name"],
+        "kubernetesVersion": f"v{settings['version']}",
+        "controlPlaneEndpoint": host_port(settings["endpoint"], settings["endpoint_port"]),
+        "apiServer": {"certSANs": list(dict.fromkeys(name for name in settings["cert_sans"] if name))},
+        "networking": {"podSubnet": settings["pod_subnet"], "serviceSubnet": settings["service_subnet"]},
+        "etcd": {"external": {"endpoints": etcd_endpoints, **ETCD_FILES}} if etcd_endpoints else {"local": {}},
+    }
+    init = {
+        "apiVersion": KUBEADM,
+        "kind": "InitConfiguration",
+        "localAPIEndpoint": _local_endpoint(settings),
+        "nodeRegistration": _registration(settings),
+        "timeouts": _timeouts(settings),
+    }
+    proxy = {"mode": proxy_mode(settings["proxy_mode"], settings["kernel"]), **settings["kube_proxy_configuration"]}
+    return [
+        init,
+        with_api_server_flags(with_controller_manager_flags(deep_merge(cluster, settings["cluster_configuration"]))),
+        {**kubelet_defaults(settings["kubelet_configuration"]), **settings["kubelet_configuration"]},
+        {"apiVersion": KUBE_PROXY, "kind": "KubeProxyConfiguration", **proxy},
+    ]
+
+
+def join_config(settings: Mapping[str, Any], control_plane: bool) -> list[dict[str, Any]]:
+    """Return the documents for `kubeadm join`, without the join credentials."""
+    document: dict[str, Any] = {
+        "apiVersion": KUBEADM,
+        "kind": "JoinConfiguration",
+        "discovery": {
+            "bootstrapToken": {"apiServerEndpoint": host_port(settings["endpoint"], settings["endpoint_port"])}
+        },
+        "nodeRegistration": _registration(settings),
+        "timeouts": _timeouts(settings),
+    }
+    if control_plane:
+        document["controlPlane"] = {"localAPIEndpoint": _local_endpoint(settings)}
+    return [document]
+
+
+def external_etcd(config: Config) -> dict[str, Any]:
+    """Return the section `etcd.external`, or an empty dictionary."""
+    for document in config:
+        external: dict[str, Any] = document.get("etcd", {}).get("external", {})
+        if external:
+            return external
+    return {}
+
+
+def with_secrets(config: Config, token: str, ca_cert_hash: str) -> list[dict[str, Any]]:
+    """Return a copy of the configuration with the bootstrap token and, for a join, the CA certificate hash."""
+    result: list[dict[str, Any]] = copy.deepcopy(list(map(dict, config)))
+    for document in result:
+        if document["kind"] == "JoinConfiguration":
+            document["discovery"]["bootstrapToken"].update(token=token, caCertHashes=[ca_cert_hash])
+        elif document["kind"] == "InitConfiguration":
+            document["bootstrapTokens"] = [{"token": token, "ttl": "1m0s"}]
+    return result
+
+
+def with_discovery_file(config: Config, path: str) -> list[dict[str, Any]]:
+    """Return the documents of a join that takes the CA and its credentials from a kubeconfig instead of a token."""
+    return [{**document, "discovery": {"file": {"kubeConfigPath": path}}} for document in config]
+
+
+def kubeconfig(cluster: str, server: str, user: str, ca: str, certificate: str, key: str) -> dict[str, Any]:
+    """Return a kubeconfig that embeds the three texts in PEM, with the names that kubeadm would choose."""
+    ca, certificate, key = (base64.b64encode(pem.encode()).decode() for pem in (ca, certificate, key))
+    return {
+        "apiVersion": "v1",
+        "kind": "Config",
+        "clusters": [{"name": cluster, "cluster": {"server": server, "certificate-authority-data": ca}}],
+        "users": [{"name": user, "user": {"client-certificate-data": certificate, "client-key-data": key}}],
+        "contexts": [{"name": f"{user}@{cluster}", "context": {"cluster": cluster, "user": user}}],
+        "current-context": f"{user}@{cluster}",
+    }
+
+
+def proxy_mode(requested: str, kernel: str) -> str:
+    """Return the requested mode of kube-proxy; by default nftables if the kernel supports it, otherwise iptables."""
+    if requested:
+        return requested
+    numbers = [int(part) for part in kernel.split("-", maxsplit=1)[0].split(".")[:2] if part.isdecimal()]
+    return "nftables" if tuple(numbers) >= _NFTABLES_MIN_KERNEL else "iptables"
+
+
+def deep_merge(document: Mapping[str, Any], overrides: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the document with the overrides. Mappings are merged at every depth; other values are replaced."""
+    result = dict(document)
+    for key, value in overrides.items():
+        current = result.get(key)
+        nested = isinstance(current, Mapping) and isinstance(value, Mapping)
+        result[key] = deep_merge(current, value) if nested else value  # type: ignore[arg-type]
+    return result
+
+
+def _local_endpoint(settings: Mapping[str, Any]) -> dict[str, Any]:
+    return {"advertiseAddress": settings["address"], "bindPort": settings["api_port"]}
+
+
+def _registration(settings: Mapping[str, Any]) -> dict[str, Any]:
+    registration: dict[str, Any] = {
+        "name": settings["name"],
+        "criSocket": settings["cri_socket"],
+        "imagePullPolicy": "IfNotPresent",
+        "kubeletExtraArgs": [{"name": "node-ip", "value": settings["address"]}],
+    }
+    return {**registration, "taints": []} if settings["schedulable"] else registration
+
+
+def _timeouts(settings: Mapping[str, Any]) -> dict[str, str]:
+    """Replace kubeadm's timeouts of several minutes, so that a failure is diagnosed sooner."""
+    phases = ("controlPlaneComponentHealthCheck", "kubeletHealthCheck", "tlsBootstrap", "discovery")
+    return dict.fromkeys(phases, f"{settings['timeout']}s")

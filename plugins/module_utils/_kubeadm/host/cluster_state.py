@@ -1,0 +1,173 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read and record the cluster state of a host, and probe the API servers and etcd from there."""
+
+from __future__ import annotations
+
+import base64
+import fcntl
+import json
+import os
+import re
+import socket
+from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from typing import Any, Optional
+
+from ..._base.errors import InputError, Problem
+from ..._base.host.timeouts import duration, scaled
+from ..._base.urls import host_port
+from ..._base.x509 import public_key_hash
+from ..._linux.files import read_exact
+from ..._linux.host import Host
+from ..._net.host.https import HttpClient, tls_context
+from ..next_step import ApiServer, HostState
+
+LOCK = "/run/quorum.kube/kubeadm.lock"
+LOCK_SECONDS = 900
+RECORD = "/var/lib/quorum.kube/kubeadm.json"
+PKI = "/etc/kubernetes/pki"
+# What all control plane nodes share, relative to PKI. etcd/ exists only with a stacked etcd.
+SHARED_CERTS = (
+    *(f"{ca}.{suffix}" for ca in ("ca", "front-proxy-ca", "etcd/ca") for suffix in ("crt", "key")),
+    "sa.key",
+    "sa.pub",
+)
+
+_KUBEADM_FILES = ("admin.conf", "bootstrap-kubelet.conf", "kubelet.conf", "manifests/kube-apiserver.yaml", "pki/ca.key")
+# Every pod network stores its configuration and its allocated addresses here.
+_CNI_DIRS = ("/etc/cni/net.d", "/var/lib/cni/networks")
+# The spelling in the record is fixed, because existing hosts have it.
+_RECORD_ACTIONS = {"init": "init", "join": "join", "reset": "take_back"}
+_TIMEOUT_SECONDS = 2.0
+
+
+@contextmanager
+def host_lock(host: Host) -> Iterator[None]:
+    """Wait until no other run uses kubeadm on this host, and lock others out. Raise InputError after LOCK_SECONDS."""
+    # Every user who can open the file can lock it.
+    os.makedirs(os.path.dirname(host.path(LOCK)), mode=0o700, exist_ok=True)
+    descriptor = os.open(host.path(LOCK), os.O_CREAT | os.O_WRONLY, 0o600)
+    try:
+        if not host.poll(lambda: _try_lock(descriptor), bool, LOCK_SECONDS, interval=0.2):
+            expected = "no other run on this host; find the process with lslocks"
+            raise InputError([Problem(LOCK, f"still locked after {duration(LOCK_SECONDS)}", expected)])
+        yield
+    finally:
+        os.close(descriptor)
+
+
+def _try_lock(descriptor: int) -> bool:
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        return False
+    return True
+
+
+def read_host_state(host: Host) -> HostState:
+    """Return the state on disk. kubeadm outlives an interrupted run, so wait until it has ended."""
+    state = peek_host_state(host)
+    if state.record is None or state.record.get("done"):
+        return state
+    with host_lock(host):
+        return peek_host_state(host)
+
+
+def peek_host_state(host: Host) -> HostState:
+    """Return the state on disk without waiting."""
+    paths = [f"/etc/kubernetes/{name}" for name in _KUBEADM_FILES]
+    return HostState(list(filter(host.exists, paths)), ca_cert_hash(host), read_record(host))
+
+
+def read_record(host: Host) -> Optional[dict[str, Any]]:
+    """Return the record of the last kubeadm command, or None if the host is unmanaged."""
+    text = read_exact(host, RECORD)
+    return None if text is None else dict(json.loads(text))
+
+
+def record_start(host: Host, cluster_name: str, command: str) -> dict[str, Any]:
+    """Write and return the record of a command that starts, with the CNI files that predate the first command."""
+    networks = (read_record(host) or {}).get("networks", _cni_files(host))
+    record = {"cluster": cluster_name, "action": _RECORD_ACTIONS[command], "done": False, "networks": networks}
+    host.write(RECORD, json.dumps(record))
+    return record
+
+
+def record_success(host: Host, record: Mapping[str, Any]) -> None:
+    """Mark the command of a record as complete."""
+    host.write(RECORD, json.dumps({**record, "done": True, "authority": ca_cert_hash(host)}))
+
+
+def new_cni_files(host: Host) -> list[str]:
+    """Return the CNI files that have appeared since the first recorded command."""
+    previous = (read_record(host) or {}).get("networks")
+    return [] if previous is None else [path for path in _cni_files(host) if path not in previous]
+
+
+def _cni_files(host: Host) -> list[str]:
+    return sorted(path for directory in _CNI_DIRS for name in ("*", ".*") for path in host.glob(f"{directory}/{name}"))
+
+
+def ca_cert_hash(host: Host) -> str:
+    """Return the hash of the cluster CA's public key, or "" if the host has no valid CA certificate."""
+    try:
+        return public_key_hash(read_exact(host, f"{PKI}/ca.crt") or "")
+    except (ValueError, IndexError):
+        return ""
+
+
+def ready_api_servers(targets: Sequence[tuple[str, str, int]]) -> list[ApiServer]:
+    """Probe each (name, address, port) without verifying certificates. Return the ready servers in the same order."""
+    with ThreadPoolExecutor(max_workers=len(targets)) as pool:
+        return [server for server in pool.map(lambda target: _probe(*target), targets) if server]
+
+
+def _probe(name: str, address: str, port: int) -> Optional[ApiServer]:
+    client = HttpClient(address, port, tls_context())
+    if _request(client, "/readyz") is None:
+        return None
+    version = json.loads(_request(client, "/version") or b"{}").get("gitVersion", "")
+    # kubeadm publishes the CA here for hosts that join.
+    cluster_info = _request(client, "/api/v1/namespaces/kube-public/configmaps/cluster-info") or b""
+    ca = re.search(rb"certificate-authority-data: ([A-Za-z0-9+/=]+)", cluster_info)
+    return ApiServer(name, version, public_key_hash(base64.b64decode(ca.group(1)).decode("ascii")) if ca else "")
+
+
+def _request(client: HttpClient, path: str, json_body: Optional[str] = None) -> Optional[bytes]:
+    try:
+        status, body = client.request(path, _TIMEOUT_SECONDS, json_body)
+    except OSError:
+        return None
+    return body if status == 200 else None
+
+
+def connection_error(address: str, port: int) -> str:
+    """Return why a TCP connection fails, or "" if it succeeds."""
+    try:
+        with socket.create_connection((address, port), timeout=scaled(3)):
+            return ""
+    except OSError as error:
+        return f"{host_port(address, port)}: {error.strerror or error}"
+
+
+def listening_addresses(addresses: Sequence[str], port: int) -> list[str]:
+    """Return `address:port` for each address that accepts a TCP connection."""
+    with ThreadPoolExecutor() as pool:
+        errors = pool.map(lambda address: connection_error(address, port), addresses)
+        return [host_port(address, port) for address, error in zip(addresses, errors) if not error]
+
+
+def etcd_contains_cluster(host: Host, etcd: Mapping[str, Any]) -> Optional[bool]:
+    """Return whether kubeadm's `etcd.external` contains Kubernetes objects; None if no member responds."""
+    context = tls_context(*(host.path(etcd[name]) for name in ("caFile", "certFile", "keyFile")))
+    key, end = (base64.b64encode(text).decode() for text in (b"/registry/", b"/registry0"))
+    query = json.dumps({"key": key, "range_end": end, "limit": 1, "keys_only": True})
+    for url in etcd["endpoints"]:
+        address, port = url.rpartition("//")[2].rsplit(":", 1)
+        response = _request(HttpClient(address.strip("[]"), int(port), context), "/v3/kv/range", query)
+        if response is not None:
+            return bool(json.loads(response).get("kvs"))
+    return None

@@ -1,0 +1,66 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The Kubernetes versions that the roles support, and the version skew that they allow."""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple, Optional
+
+from .._base.errors import Problem
+
+OLDEST = (1, 33)
+NEWEST = (1, 37)
+
+# PauseVersion in cmd/kubeadm/app/constants/constants.go of kubernetes/kubernetes.
+PAUSE_VERSIONS = {"1.33": "3.10", "1.34": "3.10.1", "1.35": "3.10.1", "1.36": "3.10.2", "1.37": "3.10.2"}
+
+FIX = "set kube_version to that version, or run quorum.kube.upgrade"
+
+_VERSION = re.compile(r"v?(\d+)\.(\d+)\.(\d+)(?:[-+].*)?")
+
+
+class Version(NamedTuple):
+    """A Kubernetes version; newer versions compare greater."""
+
+    major: int
+    minor: int
+    patch: int
+
+    def __str__(self) -> str:
+        return f"{self.major}.{self.minor}.{self.patch}"
+
+
+def parse_version(text: str) -> Optional[Version]:
+    """Parse `1.37.2`, `v1.37.2` or `v1.37.2+vendor`. Return None for any other form."""
+    match = _VERSION.fullmatch(text.strip())
+    return Version(*(int(part) for part in match.groups())) if match else None
+
+
+def supported(version: Version) -> bool:
+    """Return whether the roles can install this version."""
+    return OLDEST <= version[:2] <= NEWEST
+
+
+def skew_problems(desired: Version, installed: str, running: str, control_plane: bool) -> list[Problem]:
+    """Return why a host must not get the desired version.
+
+    `installed` is the version of its kubelet, `running` that of the API servers; both can be empty.
+    A control plane node needs exactly the running version. A worker node can be one minor version older, never newer
+    (kubernetes.io/releases/version-skew-policy; kubeadm/create-cluster-kubeadm, "Version skew policy").
+    """
+    problems = []
+    kubelet, server = parse_version(installed), parse_version(running)
+    if kubelet and kubelet != desired:
+        problems.append(Problem("kube_version", f"{desired}, but kubelet {kubelet} is installed", f"{kubelet}"))
+    if server and not _may_join(desired, server, control_plane):
+        expected = str(server) if control_plane else f"{server}, or at most one minor version older"
+        problems.append(Problem("kube_version", f"{desired}, but the cluster runs {server}", expected))
+    return problems
+
+
+def _may_join(desired: Version, server: Version, control_plane: bool) -> bool:
+    if control_plane:
+        return desired == server
+    return desired <= server and desired.major == server.major and desired.minor >= server.minor - 1

@@ -1,0 +1,58 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What differs between the distributions. docs/systems.md lists the rules."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+
+from . import host_facts
+from .host import Host
+
+_RESOLVED_SERVERS = "/run/systemd/resolve/resolv.conf"
+
+
+def read_release(host: Host) -> dict[str, str]:
+    """Return the ID, version, display name and family of the distribution."""
+    return host_facts.os_release(host.read("/etc/os-release") or host.read("/usr/lib/os-release"))
+
+
+def has_selinux(host: Host) -> bool:
+    """Return whether SELinux is enforcing or permissive."""
+    return host.exists("/sys/fs/selinux/enforce")
+
+
+def disabled_selinux_boolean(host: Host, names: Sequence[str]) -> str:
+    """Return the first of these booleans that the policy has, unless it is on now and at boot (man 8 setsebool)."""
+    stored = "".join(map(host.read, host.glob("/var/lib/selinux/*/active/booleans.local")))
+    for name in names:
+        if value := host.read(f"/sys/fs/selinux/booleans/{name}"):
+            return "" if value.startswith("1") and f"{name}=1" in stored.split() else name
+    return ""
+
+
+def runtime_packages(host: Host) -> list[str]:
+    """Return the missing packages that containers need in the Red Hat family."""
+    system, kernel, packages = read_release(host), os.uname().release, []
+    if system["family"] == "redhat" and has_selinux(host) and host.run(["rpm", "--query", "container-selinux"]).rc:
+        packages.append("container-selinux")
+    # Cloud images lack br_netfilter (kops#17915). A container has no modules at all, and cannot load any.
+    modules = host.read(f"/lib/modules/{kernel}/modules.dep") if host_facts.is_rhel_10(system) else ""
+    if modules and "/br_netfilter.ko" not in modules and not host.exists("/proc/sys/net/bridge"):
+        packages.append(f"kernel-modules-extra-{kernel}")
+    return packages
+
+
+def kubelet_resolver(host: Host) -> dict[str, str]:
+    """Return the kubelet's `resolvConf`, or nothing on Debian, which keeps that of kubeadm.
+
+    kubeadm before 1.37.1 gives all nodes the value of the first one (kubeadm#3327).
+    """
+    system = read_release(host)
+    if system["id"] == "debian" or not system["family"]:
+        return {}
+    # The file outlasts a stop of the service, but not the next boot.
+    resolved = host.exists(_RESOLVED_SERVERS) and not host.run(["systemctl", "is-active", "systemd-resolved"]).rc
+    return {"resolvConf": _RESOLVED_SERVERS if resolved else "/etc/resolv.conf"}

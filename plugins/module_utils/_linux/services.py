@@ -1,0 +1,122 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Control a systemd service, and record which configuration it has loaded."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from .config_files import checksums
+from .host import Host
+from .unit_state import PROPERTIES, File, Unit, fingerprint, parse_unit, required_verbs
+
+TRANSITIONS = ("activating", "reloading", "deactivating")
+NOTIFY_SECONDS = 0.3  # a service may take this long to notify systemd that its reload has begun
+
+
+class Service:
+    """A systemd unit. No method looks at check mode."""
+
+    def __init__(self, host: Host, name: str) -> None:
+        self._host = host
+        self._record = f"/var/lib/quorum.kube/{name.removesuffix('.service')}.taken"
+        self.name = name
+
+    def show(self) -> Unit:
+        """Return the current state."""
+        return parse_unit(self._host.run(["systemctl", "show", self.name, "--property=" + ",".join(PROPERTIES)]).stdout)
+
+    def systemctl(self, verbs: Iterable[str]) -> str:
+        """Run the verbs until one fails. Return its error message, or "" on success."""
+        for verb in verbs:
+            result = self._host.run(["systemctl", verb] + ([] if verb == "daemon-reload" else [self.name]))
+            if result.rc:
+                return f"systemctl {verb}: {result.error}"
+        return ""
+
+    def journal(self, lines: int) -> list[str]:
+        """Return the last lines of the journal."""
+        argv = ["journalctl", "-q", "--no-pager", "-o", "cat", "-n", str(lines), "-u", self.name]
+        return self._host.run(argv).stdout.splitlines()
+
+    def last_run(self) -> list[str]:
+        """Return the end of the output of the current or last process, without the messages of systemd."""
+        invocation = self._host.run(["systemctl", "show", self.name, "--value", "--property=InvocationID"]).stdout
+        match = f"_SYSTEMD_INVOCATION_ID={invocation.strip()}"
+        return self._host.run(["journalctl", "-q", "--no-pager", "-o", "cat", "-n", "1000", match]).stdout.splitlines()
+
+    def loaded_fingerprint(self) -> str:
+        """Return the fingerprint of the files that the service has loaded, or "" if it is unknown."""
+        return self._host.read(self._record).partition("\n")[0]
+
+    def save_fingerprint(self, value: str, managed: Sequence[str] = ()) -> None:
+        """Record the fingerprint of the loaded files, and a checksum of each managed one; "" deletes the record."""
+        if value:
+            lines = map(" ".join, zip(checksums(self._host, managed), managed))
+            self._host.write(self._record, "\n".join([value, *lines]))
+        else:
+            self._host.remove(self._record)
+
+    def edited_files(self) -> list[str]:
+        """Return the managed files that have changed or disappeared since a run made the service load them."""
+        records = (line.partition(" ")[::2] for line in self._host.read(self._record).splitlines()[1:])
+        return [path for checksum, path in records if [checksum] != checksums(self._host, [path])]
+
+
+def _apply_verbs(host: Host, service: Service, verbs: list[str], timeout: int) -> dict[str, Any]:
+    """Run the verbs and wait for the unit. The result is a failure unless the unit is healthy."""
+    if "start" in verbs:
+        service.systemctl(["reset-failed"])
+    error = service.systemctl(verbs)
+    host.clock.sleep(NOTIFY_SECONDS)
+    unit = host.poll(service.show, lambda unit: unit.active not in TRANSITIONS, timeout, interval=0.1)
+    result = {"steps": verbs, "state": str(unit), "pid": unit.pid}
+    if error or not unit.healthy:
+        message = f"{service.name} is {unit} (expected active). {error}".strip()
+        return {**result, "failed": True, "msg": message, "log": service.journal(15)}
+    return result
+
+
+def converge(host: Host, params: Mapping[str, Any]) -> dict[str, Any]:
+    """Make the service run with the files on disk. `params` are the options of the module service_config."""
+    service = Service(host, params["name"])
+    unit = service.show()
+    on_disk = fingerprint_files(host, params["files"])
+    drop_ins = [path for path in params["drop_ins"] if host.exists(path)]
+    verbs = required_verbs(unit, on_disk, service.loaded_fingerprint(), params["apply"], drop_ins)
+    if host.check_mode or not verbs:
+        return {"steps": verbs, "state": str(unit), "pid": unit.pid}
+    if on_disk:
+        service.save_fingerprint("")  # if this run is interrupted, the next one reloads again
+    result = _apply_verbs(host, service, verbs, params["timeout"])
+    if on_disk and not result.get("failed"):
+        loaded = (*params["files"], *drop_ins)
+        service.save_fingerprint(on_disk, [file["path"] for file in params["config"] if file["path"] in loaded])
+    return result
+
+
+def keepalived_stands_by(host: Host) -> bool:
+    """Return whether keepalived certainly does not claim the VIP."""
+    return keepalived_state(host) in ("BACKUP", "FAULT", "STOP")
+
+
+def keepalived_state(host: Host) -> str:
+    """Return the VRRP state, which keepalived publishes only in its journal; "" if it is no longer there."""
+    if Service(host, "keepalived").show().active != "active":
+        return "STOP"
+    transition = r"\(kube_api\) Entering (\w+) STATE"  # not that of a previous VIP, which may be on another host
+    last = host.run(["journalctl", "-q", "-b", "-r", "-n", "1", "-u", "keepalived", "--grep", transition])
+    return "".join(re.findall(transition, last.stdout)[:1])
+
+
+def fingerprint_files(host: Host, paths: Iterable[str]) -> str:
+    """Return the fingerprint of the files that exist."""
+    files = []
+    for path in filter(host.exists, paths):
+        with open(host.path(path), "rb") as file:
+            files.append(File(path, file.read(), os.fstat(file.fileno()).st_ctime_ns))
+    return fingerprint(files)

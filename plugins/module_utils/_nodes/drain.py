@@ -1,0 +1,103 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Predict which pods block the drain of a node.
+
+Sources, Kubernetes 1.33 to 1.37: kubectl pkg/drain/filters.go, and pkg/registry/core/pod/storage/eviction.go.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from .._base.errors import Problem
+from .._kube.api.selectors import label_selector, selects
+
+Object = Mapping[str, Any]
+
+CORDON_ANNOTATION = "quorum.kube/cordoned"
+"""Marks a cordon that the collection has set. The collection never lifts any other."""
+
+
+class Blocker(NamedTuple):
+    """Why a pod stays on its node. Waiting does not help if it is `permanent`."""
+
+    namespace: str
+    name: str
+    found: str
+    expected: str
+    permanent: bool
+
+    def problem(self, node_name: str) -> Problem:
+        """Return the blocker as an error of that node's drain."""
+        return Problem(f"pod {self.namespace}/{self.name} on {node_name}", self.found, self.expected)
+
+
+def admission_problem(namespace: str, error: str) -> Problem:
+    """Return the problem of an API that fails to create any pod, so that no evicted pod would come back."""
+    expected = "new pods in place of the evicted ones; repair or delete the webhook, or force the drain"
+    return Problem(f"namespace {namespace}", f"the API cannot create pods: {error}", expected)
+
+
+def has_managed_cordon(node: Object) -> bool:
+    """Return whether the collection has cordoned the Node."""
+    return CORDON_ANNOTATION in node["metadata"].get("annotations", {})
+
+
+def is_ready(item: Object) -> bool:
+    """Return whether a Node or Pod has the condition Ready."""
+    conditions = item.get("status", {}).get("conditions", [])
+    return any((entry["type"], entry["status"]) == ("Ready", "True") for entry in conditions)
+
+
+def pods_to_evict(pods: Sequence[Object]) -> list[Object]:
+    """Return the pods that a drain removes: all except static pods and those of DaemonSets."""
+    return [pod for pod in pods if _controller_kind(pod) not in ("DaemonSet", "Node")]
+
+
+def blockers(pods: Sequence[Object], budgets: Sequence[Object]) -> list[Blocker]:
+    """Return what keeps these pods from leaving now. `budgets` are all PodDisruptionBudgets, with their status."""
+    return [
+        Blocker(pod["metadata"]["namespace"], pod["metadata"]["name"], *reason)
+        for pod in pods_to_evict(pods)
+        for reason in _reasons(pod, budgets)
+    ]
+
+
+def _reasons(pod: Object, budgets: Sequence[Object]) -> Iterator[tuple[str, str, bool]]:
+    metadata, phase = pod["metadata"], pod["status"].get("phase")
+    if "deletionTimestamp" in metadata:
+        yield "it is still terminating", "a running kubelet, no finalizer, and a timeout above its grace period", False
+    elif phase not in ("Succeeded", "Failed") and not _controller_kind(pod):
+        yield "no controller would recreate it", "a pod of a workload; delete it, or force the drain", True
+    elif phase not in ("Succeeded", "Failed", "Pending"):
+        matching = [
+            budget
+            for budget in budgets
+            if budget["metadata"]["namespace"] == metadata["namespace"]
+            and selects(label_selector(budget["spec"].get("selector")), metadata.get("labels", {}))
+        ]
+        names = ", ".join(budget["metadata"]["name"] for budget in matching)
+        if len(matching) > 1:
+            yield f"the PodDisruptionBudgets {names} all select it", "at most one; change their selectors", True
+        elif matching and not _allows_eviction(matching[0], pod):
+            status = matching[0]["status"]
+            healthy, required, total = (status[key] for key in ("currentHealthy", "desiredHealthy", "expectedPods"))
+            found = f"the PodDisruptionBudget {names} requires {required} of {total} pods, with {healthy} healthy"
+            permanent = 0 < total <= required
+            fix = "add a replica or relax the budget" if permanent else "check that its pods can run on other nodes"
+            yield found, f"one allowed disruption; {fix}", permanent
+
+
+def _allows_eviction(budget: Object, pod: Object) -> bool:
+    status = budget["status"]
+    allows_unhealthy = (
+        budget["spec"].get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
+        or status["currentHealthy"] >= status["desiredHealthy"] > 0
+    )
+    return bool(status["disruptionsAllowed"] or (allows_unhealthy and not is_ready(pod)))
+
+
+def _controller_kind(pod: Object) -> str:
+    return next((owner["kind"] for owner in pod["metadata"].get("ownerReferences", []) if owner.get("controller")), "")

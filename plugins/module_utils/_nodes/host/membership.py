@@ -1,0 +1,56 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read and change the members of a cluster from a control plane node."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+
+from ..._etcd.host.client import EtcdClient
+from ..._etcd.members import decimal_id
+from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
+from ..._linux.host import Host
+from ..membership import NodeState, member_states, node_state, predecessors
+from .node import BUDGETS, get
+
+API_MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
+
+Hosts = Sequence[Mapping[str, str]]
+"""Hosts with `name` and `address`."""
+
+
+def etcd_client(host: Host, members: Hosts) -> EtcdClient:
+    """Return a client with the credentials of the local API server, which fit a stacked and an external etcd."""
+    flags = dict(re.findall(r"--etcd-(\w+)=(\S+)", host.read(API_MANIFEST)))
+    files = [host.path(flags.get(name, "")) for name in ("cafile", "certfile", "keyfile")]
+    return EtcdClient({member["name"]: member["address"] for member in members}, "", files)
+
+
+def remove_predecessors(host: Host, name: str, address: str, control_plane: Hosts) -> None:
+    """Remove the dead members of a stacked etcd that a joining node replaces. That cannot cost the quorum."""
+    client = etcd_client(host, control_plane)
+    cluster = client.read_cluster()
+    for member_id in predecessors(member_states(cluster), name, address, client.addresses.values()):
+        for voter in cluster.healthy_voters()[:1]:
+            client.call(voter.member.client_urls[0], "/v3/cluster/member/remove", {"ID": decimal_id(member_id)}, 10)
+
+
+def read_nodes(host: Host) -> tuple[NodeState, ...]:
+    """Return the state of all nodes. Raise OSError without an API."""
+    pods, budgets = defaultdict(list), get(host, BUDGETS)["items"]
+    for pod in get(host, "/api/v1/pods")["items"]:
+        pods[pod["spec"].get("nodeName")].append(pod)
+    nodes = get(host, "/api/v1/nodes")["items"]
+    return tuple(node_state(node, pods[node["metadata"]["name"]], budgets) for node in nodes)
+
+
+def update_cert_sans(host: Host, added: Sequence[str] = (), removed: Collection[str] = ()) -> bool:
+    """Change the SANs that kubeadm-config prescribes for new API server certificates. Return whether they differ."""
+    current = cluster_configuration(host).get("apiServer", {}).get("certSANs", [])
+    desired = [name for name in dict.fromkeys([*current, *added]) if name and name not in removed]
+    if desired != current and not host.check_mode:
+        patch_cluster_configuration(host, {"apiServer": {"certSANs": desired}})
+    return bool(desired != current)

@@ -1,0 +1,217 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Operations on a Node object, from a control plane node."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable
+from typing import Any, NamedTuple
+
+from ..._base.errors import InputError, Problem
+from ..._base.host.timeouts import duration
+from ..._kubeadm.host.control_plane import WAIT_SECONDS, kubectl, wait_for
+from ..._linux.host import Host
+from ..._status.host.health import admission_error
+from ..availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
+from ..drain import (
+    CORDON_ANNOTATION,
+    Blocker,
+    Object,
+    admission_problem,
+    blockers,
+    has_managed_cordon,
+    is_ready,
+    pods_to_evict,
+)
+
+BUDGETS = "/apis/policy/v1/poddisruptionbudgets"
+# Kubernetes documentation, "Non-graceful node shutdown handling" (stable since 1.28).
+_OUT_OF_SERVICE = "node.kubernetes.io/out-of-service"
+
+
+def get(host: Host, path: str) -> Any:
+    """Return the object at a path of the API. Raise OSError if that fails."""
+    return json.loads(kubectl(host, "get", f"--raw={path}", "--request-timeout=60s"))
+
+
+def _wait_for_controllers(host: Host) -> None:
+    """Wait until the leader renews its lease. During an election, evicted pods would stay in their Services."""
+
+    def renewed() -> str:
+        flags = ("--namespace=kube-system", "--ignore-not-found", "--output=jsonpath={.spec.renewTime}")
+        return kubectl(host, "get", "lease", "kube-controller-manager", *flags)
+
+    if first := renewed():
+        wait_for(host, "kube-controller-manager", "a leader", lambda: "none is active" if renewed() == first else "")
+
+
+def _workload_objects(host: Host, namespaces: Iterable[str]) -> list[Object]:
+    query = ("get", "pods,replicasets.apps,replicationcontrollers,statefulsets.apps", "--output=json")
+    lists = (json.loads(kubectl(host, *query, f"--namespace={namespace}")) for namespace in sorted(set(namespaces)))
+    return [item for each in lists for item in each["items"]]
+
+
+class Node(NamedTuple):
+    """A Node by its name. The methods honor check mode, take timeouts in seconds, and raise OSError without an API."""
+
+    host: Host
+    name: str
+
+    def read(self) -> Object:
+        """Return the Node object."""
+        return dict(get(self.host, f"/api/v1/nodes/{self.name}"))
+
+    def pods(self) -> list[Object]:
+        """Return the pods that a drain would remove."""
+        return pods_to_evict(get(self.host, f"/api/v1/pods?fieldSelector=spec.nodeName={self.name}")["items"])
+
+    def blockers(self, pods: list[Object]) -> list[Blocker]:
+        """Return what keeps these pods from leaving now."""
+        return blockers(pods, get(self.host, BUDGETS)["items"]) if pods else []
+
+    def drain(self, timeout: int, *, force: bool) -> tuple[bool, list[str]]:
+        """Cordon the node and evict its pods. Return whether anything changed, and the pods as `namespace/name`.
+
+        Raise InputError with the pods that stay, or if no pod could come back. `force` deletes them instead.
+        """
+        schedulable, pods = not self.read()["spec"].get("unschedulable"), self.pods()
+        permanent = [blocker for blocker in self.blockers(pods) if blocker.permanent]
+        if permanent and not force:
+            raise InputError([blocker.problem(self.name) for blocker in permanent])
+        if not self.host.check_mode:
+            if pods:
+                _wait_for_controllers(self.host)
+                if not force:
+                    self._check_replacements(pods, timeout)
+            if schedulable:
+                self._set_cordon(True)
+            self._record_workloads(pods)
+            for pod in permanent:
+                flags = (f"--namespace={pod.namespace}", "--ignore-not-found", "--wait=false")
+                kubectl(self.host, "delete", "pod", pod.name, *flags)
+            error = self._evict(timeout)
+            if error and force:
+                error = self._evict(max(timeout, WAIT_SECONDS), "--disable-eviction")
+            if error:
+                problems = [blocker.problem(self.name) for blocker in self.blockers(self.pods())]
+                self._uncordon()
+                raise InputError(problems or [Problem(self.name, error, f"a drain within {duration(timeout)}")])
+        return schedulable or bool(pods), ["{namespace}/{name}".format(**pod["metadata"]) for pod in pods]
+
+    def make_schedulable(self, timeout: int) -> bool:
+        """Lift a managed cordon, and return whether there was one. Raise InputError unless the node becomes Ready."""
+
+        def error() -> str:
+            try:
+                return "" if is_ready(self.read()) else "it is not Ready"
+            except OSError as failure:  # the API server may be starting, too
+                return str(failure.strerror)
+
+        if not self.host.check_mode and (found := self.host.poll(error, lambda text: not text, timeout, interval=1)):
+            expected = f"a Ready node within {duration(timeout)}; see journalctl -u kubelet there, and repeat the run"
+            raise InputError([Problem(self.name, found, expected)])
+        return self._uncordon()
+
+    def wait_for_workloads(self, timeout: int, *, force: bool) -> None:
+        """Wait until the evicted workloads have as many ready pods as before the drain.
+
+        Otherwise lift a managed cordon, because they may need this node, and raise InputError. `force` only warns.
+        """
+        before = recorded_pods(self.read())
+        if not before or self.host.check_mode:
+            return
+
+        def read() -> list[Problem]:
+            try:
+                return list(shortfalls(before, _workload_objects(self.host, (key.split("/")[0] for key in before))))
+            except OSError as failure:
+                return [Problem("kube-apiserver", str(failure.strerror), "a response")]
+
+        problems = self.host.poll(read, lambda found: not found, timeout, interval=2)
+        if problems and not force:
+            self._uncordon()
+            found = f"its evicted workloads have not recovered within {duration(timeout)}"
+            raise InputError([Problem(self.name, found, "a repair before the next drain, or a forced one"), *problems])
+        for problem in problems:
+            self.host.warn(str(problem))
+        self._annotate({})
+
+    def set_out_of_service(self) -> bool:
+        """Let the pods and volumes of a host that runs no containers move at once. Return whether that is new."""
+        tainted = any(taint["key"] == _OUT_OF_SERVICE for taint in self.read()["spec"].get("taints", []))
+        if not self.host.check_mode:
+            kubectl(self.host, "taint", "node", self.name, f"{_OUT_OF_SERVICE}=nodeshutdown:NoExecute", "--overwrite")
+            self._delete_pods()
+        return not tainted
+
+    def delete(self) -> bool:
+        """Delete the Node of a host that runs no containers, and its pods. Return whether it existed."""
+        exists = bool(kubectl(self.host, "get", "node", self.name, "--ignore-not-found", "--output=name"))
+        if exists and not self.host.check_mode:
+            self.set_out_of_service()
+            # Without the Node and its taint, Kubernetes waits 6 minutes before it detaches a volume by force.
+            if names := self.host.poll(self._attachments, lambda names: not names, WAIT_SECONDS, interval=2):
+                self.host.warn(f"{self.name} still has the VolumeAttachments {', '.join(names)}; check the CSI driver")
+            kubectl(self.host, "delete", "node", self.name)
+            self._delete_pods()  # DaemonSets that tolerate the taint have created new ones
+        return exists
+
+    def _check_replacements(self, pods: list[Object], timeout: int) -> None:
+        """Raise InputError if the API cannot create pods, or if the workloads of an earlier drain do not recover."""
+        for node in get(self.host, "/api/v1/nodes")["items"]:
+            # A cordoned node is in the same batch, or it is the one that an interrupted run resumes.
+            if recorded_pods(node) and not node["spec"].get("unschedulable"):
+                Node(self.host, node["metadata"]["name"]).wait_for_workloads(timeout, force=False)
+
+        def problem() -> list[Problem]:
+            for namespace in sorted({pod["metadata"]["namespace"] for pod in pods}):
+                if error := admission_error(self.host, namespace):
+                    return [admission_problem(namespace, error)]
+            return []
+
+        # The pod of a webhook can be on its way to another node.
+        if problems := self.host.poll(problem, lambda found: not found, min(timeout, WAIT_SECONDS), interval=2):
+            raise InputError(problems)
+
+    def _record_workloads(self, pods: list[Object]) -> None:
+        """Keep the numbers of an interrupted drain, which has evicted some of the pods already."""
+        objects = _workload_objects(self.host, (pod["metadata"]["namespace"] for pod in pods))
+        if ready := ready_pods(pods, objects):
+            earlier = recorded_pods(self.read())
+            self._annotate({key: max(ready.get(key, 0), earlier.get(key, 0)) for key in {*ready, *earlier}})
+
+    def _annotate(self, ready: ReadyPods) -> None:
+        patch = {"metadata": {"annotations": {EVICTED_ANNOTATION: json.dumps(ready) if ready else None}}}
+        kubectl(self.host, "patch", "node", self.name, "--type=merge", f"--patch={json.dumps(patch)}")
+
+    def _attachments(self) -> list[str]:
+        items = get(self.host, "/apis/storage.k8s.io/v1/volumeattachments")["items"]
+        return [item["metadata"]["name"] for item in items if item["spec"]["nodeName"] == self.name]
+
+    def _delete_pods(self) -> None:
+        flags = ("--all-namespaces", "--force", "--ignore-not-found", "--wait=false")
+        kubectl(self.host, "delete", "pods", f"--field-selector=spec.nodeName={self.name}", *flags)
+
+    def _evict(self, timeout: int, *flags: str) -> str:
+        """Return kubectl's last error, or "". Its --force admits pods without a controller, which `drain` checks."""
+        # kubectl reads a timeout of 0 as "forever".
+        flags += ("--ignore-daemonsets", "--delete-emptydir-data", "--force", f"--timeout={max(timeout, 1)}s")
+        try:
+            kubectl(self.host, "drain", self.name, *flags, timeout=timeout + WAIT_SECONDS)
+        except OSError as failure:
+            return str(failure.strerror).splitlines()[-1]
+        return ""
+
+    def _uncordon(self) -> bool:
+        managed = has_managed_cordon(self.read())
+        if managed and not self.host.check_mode:
+            self._set_cordon(False)
+        return managed
+
+    def _set_cordon(self, cordoned: bool) -> None:
+        """Use one request, so that an interrupted run cannot leave a cordon without its annotation."""
+        annotations = {CORDON_ANNOTATION: "true" if cordoned else None}
+        patch = {"metadata": {"annotations": annotations}, "spec": {"unschedulable": cordoned}}
+        kubectl(self.host, "patch", "node", self.name, "--type=merge", f"--patch={json.dumps(patch)}")

@@ -1,0 +1,224 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Run apt or dnf on a host that may have just booted, and record the packages that a role installs."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
+from fnmatch import fnmatchcase
+from functools import partial
+
+from ..._base.errors import InputError, Problem
+from ..._base.host.timeouts import duration, scaled
+from ..._downloads.mirrors import Downloads
+from ..._linux.host import CommandResult, Host
+from ..._linux.installation import STATE_DIR
+
+BUSY_SECONDS = 600
+"""How long to wait for cloud-init, and for another package manager."""
+KEEP_FILES = "--force-confold"
+_APT = ("apt-get", "--yes", "--quiet", f"-oDPkg::Options::={KEEP_FILES}", "-oAcquire::Retries=3")
+_DNF = ("dnf", "--assumeyes", "--quiet")
+_LOCKED = re.compile(r"Could not get lock|Unable to (acquire|lock)|was locked by another process")
+_ATTEMPTS = 3
+_POLICY = "/usr/sbin/policy-rc.d"
+_NO_START = "#!/bin/sh\n# Written by quorum.kube during an installation.\nexit 101\n"
+# A record is a directory with one file per package. These are their contents.
+REQUESTED = "installed by quorum.kube\n"
+DEPENDENCY = "came along\n"
+_RECORDS = ("*.installed", "container_runtime/packages", "kubeadm-packages")  # of all roles, in STATE_DIR
+# By default, apt keeps packages that are only suggested, such as perl for debconf.
+AUTOREMOVE = ["--option", "APT::AutoRemove::SuggestsImportant=false", "--autoremove", "remove"]
+
+
+def uses_apt(host: Host) -> bool:
+    """Return whether the host uses apt and can therefore purge packages."""
+    return host.which("apt-get") is not None
+
+
+def wait_for_cloud_init(host: Host) -> str:
+    """Wait until cloud-init has finished. Return what it still does after BUSY_SECONDS, or "".
+
+    `cloud-init status --wait` never returns if cloud-init is installed but has not started in this boot.
+    """
+
+    def units() -> list[str]:
+        jobs = host.run(["systemctl", "list-jobs", "--no-legend", "cloud-*.service"]).stdout
+        return re.findall(r"(cloud-(?:config|final|init-local|init-network|init)\.service) +start", jobs)
+
+    busy = host.poll(units, lambda names: not names, BUSY_SECONDS, interval=1) if host.exists("/etc/cloud") else []
+    return f"{busy[0]} has not finished after {duration(BUSY_SECONDS)}" if busy else ""
+
+
+class PackageManager:
+    """apt or dnf with the proxy. Each command waits for cloud-init and for the lock."""
+
+    def __init__(self, host: Host, downloads: Downloads) -> None:
+        self.host, self.is_apt, self._downloads = host, uses_apt(host), downloads
+        # needrestart would restart services, such as etcd, on all hosts at once.
+        self._env = {"DEBIAN_FRONTEND": "noninteractive", "NEEDRESTART_SUSPEND": "1", **downloads.environment()}
+        if error := wait_for_cloud_init(host):
+            raise InputError([Problem("cloud-init", error, "a finished boot; see cloud-init status --long")])
+
+    def run(self, *args: str, cwd: str = "") -> CommandResult:
+        """Run apt-get or dnf."""
+        return self.unlocked([*(_APT if self.is_apt else _DNF), *args], cwd)
+
+    def unlocked(self, argv: Sequence[str], cwd: str = "") -> CommandResult:
+        """Run a command until it gets the lock. Raise InputError if another process keeps it for BUSY_SECONDS."""
+        attempt = partial(self.host.run, argv, env=self._env, cwd=cwd)
+        result = self.host.poll(attempt, lambda last: not _LOCKED.search(last.error), BUSY_SECONDS, interval=2)
+        if _LOCKED.search(result.error):
+            found = f"still locked after {duration(BUSY_SECONDS)}: {result.error.splitlines()[0]}"
+            raise InputError([Problem("package manager", found, "no other process; wait for it, and repeat the run")])
+        return result
+
+    def output(self, *args: str) -> str:
+        """Return the output of apt-get or dnf. Raise InputError if it fails."""
+        result = self.run(*args)
+        if result.rc:
+            raise InputError([self.problem(f"{'apt-get' if self.is_apt else 'dnf'} {args[0]}", result.error)])
+        return result.stdout
+
+    def problem(self, place: str, error: str) -> Problem:
+        """Return the problem for the output of a failed command."""
+        port = self._downloads.proxy.url.rpartition(":")[2]
+        if port and re.search(rf"\b407 +Proxy|\b401 +Unauthorized \[IP: \S+ {port}\]", error):  # tinyproxy returns 401
+            return self._downloads.proxy_login_problem()
+        lines = dict.fromkeys(re.findall(r"^(?:E|W|Error): +(.*)", error, re.MULTILINE) or error.splitlines()[-3:])
+        proxy = "check kube_http_proxy and kube_no_proxy" if self._downloads.proxy.url else "or set kube_http_proxy"
+        expected = f"packages that the host can install; check its package sources, {proxy}"
+        # The first failed download stands for the others.
+        failed = [line for line in lines if "Failed to fetch" in line or "Some index files" in line]
+        return Problem(place, "; ".join([line for line in lines if line not in failed[1:]][:4]), expected)
+
+    def missing(self, names: Sequence[str]) -> list[str]:
+        """Return the packages that are not installed in the requested version, as in `kubelet=1.37.2`."""
+        return [name for name in names if not self._is_installed(*self._native([name]))]
+
+    def _native(self, names: Sequence[str]) -> list[str]:
+        """Return each NAME=VERSION in the notation that selects any build of that version."""
+        return [re.sub(r"=([\d.]+)$", r"=\1-*" if self.is_apt else r"-\1", name) for name in names]
+
+    def _is_installed(self, package: str) -> bool:
+        if not self.is_apt:
+            return self.host.run(["rpm", "--query", package]).rc == 0
+        name, dummy, version = package.partition("=")
+        state = self.host.run(["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Version}", name]).stdout
+        return fnmatchcase(state, f"installed {version or '*'}")
+
+    def install(self, names: Sequence[str], record: str = "", start: bool = True) -> None:
+        """Install packages, and add them to a record first. If that fails, refresh the lists and try again."""
+        # pkgs.k8s.io excludes its packages, and the roles hold theirs.
+        flags = ["--allow-change-held-packages", "--no-remove"] if self.is_apt else ["--disableexcludes=all"]
+        refresh_error = ""
+        for attempt in range(_ATTEMPTS + 1):
+            if attempt:
+                self.host.clock.sleep(5 * (attempt - 1))
+                refresh_error = self.refresh()
+            if record:
+                self._record(record, names)
+            with self._services_start(start):
+                if not (error := self.run("install", *flags, *self._native(names)).error):
+                    return
+        raise InputError([self.problem(", ".join(names), f"{refresh_error}\n{error}")])
+
+    def refresh(self) -> str:
+        """Refresh the lists, and complete an interrupted installation. Return the errors, which may be unrelated."""
+        if not self.is_apt:
+            return self.run("clean", "expire-cache").error
+        self.unlocked(["dpkg", KEEP_FILES, "--configure", "--pending"])
+        return self.run("update").stderr
+
+    def check(self, names: Sequence[str]) -> None:
+        """Raise InputError unless the sources offer the packages. apt refreshes only a temporary copy of its lists."""
+        host, errors, names = self.host, "", self._native(names)
+        if not self.is_apt:
+            errors = "\n".join(self.run("list", "--disableexcludes=all", name).error for name in names).strip()
+        elif self.run("--simulate", "install", *names).rc or self._download_error(names[0]):
+            lists = host.path(f"{host.tmpdir()}/lists")
+            os.makedirs(f"{lists}/partial", exist_ok=True)
+            private = [f"-oDir::State::Lists={lists}", "-oDir::Cache::pkgcache=", "-oDir::Cache::srcpkgcache="]
+            # Its helpers would have no access to the directory, and its hooks would change the host.
+            private += ["-oAPT::Sandbox::User=root", f"--config-file={self._without_hooks()}"]
+            refresh_error = self.run(*private, *_impatient(), "update").stderr
+            error = self.run(*private, "--simulate", "install", *names).error
+            error = error or self._download_error(names[0], *private)
+            errors = error and f"{refresh_error}\n{error}"
+        if errors:
+            raise InputError([self.problem("packages", errors)])
+
+    def _download_error(self, name: str, *options: str) -> str:
+        """The lists can be complete although their server is out of reach."""
+        options += ("-oAPT::Sandbox::User=root", *_impatient())
+        return self.run(*options, "download", name, cwd=self.host.tmpdir()).error
+
+    def _without_hooks(self) -> str:
+        path = f"{self.host.tmpdir()}/apt.conf"
+        hooks = ("Pre-Invoke", "Post-Invoke", "Post-Invoke-Success")
+        self.host.write(path, "".join(f"#clear APT::Update::{hook};\n" for hook in hooks))
+        return self.host.path(path)
+
+    def _record(self, directory: str, packages: Sequence[str]) -> None:
+        """Record the packages and the dependencies that apt will add. dnf tracks those by itself."""
+        requested = self.missing([re.split("[=:]", package)[0] for package in packages])
+        added = simulate_apt(self.host, ["install", *self._native(packages)], r"^Inst ([^\s:]+)\S* \(")
+        for name, reason in {**dict.fromkeys(added, DEPENDENCY), **dict.fromkeys(requested, REQUESTED)}.items():
+            if self.host.read(f"{directory}/{name}") not in (reason, REQUESTED):
+                self.host.write(f"{directory}/{name}", reason)
+
+    @contextmanager
+    def _services_start(self, start: bool) -> Iterator[None]:
+        """Keep Debian's packages from starting their services (invoke-rc.d(8)). Also undo an interrupted run."""
+        host, saved = self.host, f"{_POLICY}.before-quorum.kube"
+        if self.is_apt and not start and host.read(_POLICY) != _NO_START:
+            if host.exists(_POLICY):
+                os.replace(host.path(_POLICY), host.path(saved))
+            host.write(_POLICY, _NO_START, 0o755)
+        try:
+            yield
+        finally:
+            if host.read(_POLICY) == _NO_START:
+                host.remove(_POLICY)
+            if host.exists(saved):
+                os.replace(host.path(saved), host.path(_POLICY))
+
+
+def _impatient() -> list[str]:
+    return ["-oAcquire::Retries=1", f"-oAcquire::http::Timeout={scaled(15):.0f}"]
+
+
+def simulate_apt(host: Host, arguments: list[str], pattern: str) -> set[str]:
+    """Return the matches in a dry run of apt-get; none if it is missing or fails, which the real run reports."""
+    result = host.run(["apt-get", "--simulate", *arguments])
+    return set() if result.rc else set(re.findall(pattern, result.stdout, re.MULTILINE))
+
+
+def removable_packages(host: Host, directory: str) -> list[str]:
+    """Return the recorded packages, except dependencies that are now needed or marked as manual."""
+    reasons = {os.path.basename(path): host.read(path) for path in host.glob(f"{directory}/*")}
+    requested = [name for name, reason in reasons.items() if reason == REQUESTED]
+    unneeded = simulate_apt(host, [*AUTOREMOVE, *requested], r"^Remv ([^\s:]+)") if requested else set()
+    return sorted({*requested, *unneeded.intersection(reasons)})
+
+
+def hand_over_dependencies(host: Host, directory: str, removed: Collection[str]) -> None:
+    """Add the dependencies that stay to the other records, because a package of another role may need them."""
+    kept = [os.path.basename(path) for path in host.glob(f"{directory}/*") if os.path.basename(path) not in removed]
+    records = {os.path.dirname(path) for pattern in _RECORDS for path in host.glob(f"{STATE_DIR}/{pattern}/*")}
+    for record in records:
+        for name in kept:
+            if not host.exists(f"{record}/{name}"):
+                host.write(f"{record}/{name}", DEPENDENCY)
+
+
+def package_of(host: Host, path: str) -> str:
+    """Return the name of the package that owns a file, or ""."""
+    if uses_apt(host):
+        return host.run(["dpkg-query", "--search", path]).stdout.partition(":")[0]
+    result = host.run(["rpm", "--query", "--queryformat=%{NAME}", "--file", path])
+    return "" if result.rc else result.stdout

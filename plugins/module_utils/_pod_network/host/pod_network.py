@@ -1,0 +1,127 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the pod network of a host, and test whether the network delivers its packets."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import select
+import socket
+import time
+from collections.abc import Sequence
+from contextlib import ExitStack, suppress
+
+from ..._base.host.timeouts import scaled
+from ..._kubeadm.host.cluster_state import new_cni_files
+from ..._linux.host import Host
+from ..pod_network import BRIDGE_FILE, TUNNEL_FILE
+
+_CONTROL_SOCKET = "\0quorum.kube.pod_network_probe"
+_LISTEN_SECONDS = 600
+_MARKER = b"\0quorum.kube probe "
+_ETH_P_ALL = 3
+# The socket options that allow a foreign source address (man 7 ip).
+_IP_TRANSPARENT, _IPV6_TRANSPARENT = (socket.IPPROTO_IP, 19), (socket.IPPROTO_IPV6, 75)
+
+
+def vxlan_port(host: Host) -> int:
+    """Return the port of the host's tunnel, or 0."""
+    match = re.search(r"dstport (\d+)", host.read(TUNNEL_FILE))
+    return int(match[1]) if match else 0
+
+
+def current_network(host: Host) -> str:
+    """Return the value of `kube_network` that describes the node, or "" if it has no pod network yet."""
+    if not host.exists("/etc/kubernetes/kubelet.conf"):
+        return ""
+    if host.exists(BRIDGE_FILE):
+        return "vxlan" if vxlan_port(host) else "routed"
+    return "none" if any(path.startswith("/etc/cni/net.d/") for path in new_cni_files(host)) else ""
+
+
+def link_mtu(host: Host, address: str, peers: Sequence[str]) -> int:
+    """Return the smallest MTU of the routes and interfaces that lead to the peers; without any, that of the address."""
+    queries = "".join(f"route get fibmatch {peer}\n" for peer in peers)
+    routes = host.run(["ip", "-force", "-batch", "-"], stdin=queries).stdout
+    own = "" if routes else host.run(["ip", "-oneline", "address", "show", "to", address]).stdout
+    names = {*re.findall(r" dev (\S+)", routes), *re.findall(r"^\d+: (\S+)", own)}
+    mtus = [host.read(f"/sys/class/net/{name}/mtu") or 1500 for name in names - {"lo"}]
+    return min(map(int, [*mtus, *re.findall(r" mtu (?:lock )?(\d+)", routes)]), default=1500)
+
+
+def start_listener(address: str, port: int, before_firewall: bool) -> None:
+    """Start a process that records probes until `stop_listener`, at most for 10 minutes. Raise OSError.
+
+    Ansible does not run all hosts at once, so the listener must outlive its task.
+    """
+    stop_listener()
+    with ExitStack() as stack:
+        if before_firewall:
+            packets = stack.enter_context(socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(_ETH_P_ALL)))
+        else:
+            packets = stack.enter_context(_udp_socket(address))
+            packets.bind(("::" if ":" in address else "", port))  # like the tunnel, which needs all addresses
+        control = stack.enter_context(socket.socket(socket.AF_UNIX))
+        control.bind(_CONTROL_SOCKET)
+        control.listen()
+        if os.fork() == 0:
+            try:
+                os.setsid()
+                for descriptor in range(3):
+                    os.dup2(os.open(os.devnull, os.O_RDWR), descriptor)
+                _listen(packets, control, address)
+            finally:
+                os._exit(0)  # pylint: disable=ansible-bad-function
+
+
+def _listen(packets: socket.socket, control: socket.socket, address: str) -> None:
+    probe = re.compile(re.escape(_MARKER + address.encode()) + rb" ([\da-f.:]+) (own|pod)$")
+    heard: dict[str, set[str]] = {"own": set(), "pod": set()}
+    deadline = time.monotonic() + scaled(_LISTEN_SECONDS)
+    while ready := select.select([control, packets], [], [], max(0, deadline - time.monotonic()))[0]:
+        if control in ready or time.monotonic() > deadline:
+            break
+        data, source = packets.recvfrom(512)
+        # The tunnel accepts only the address of a node, so a probe whose source was translated does not count.
+        if (match := probe.search(data)) and (packets.family == socket.AF_PACKET or source[0] == match[1].decode()):
+            heard[match[2].decode()].add(match[1].decode())
+    packets.close()
+    if control in ready:
+        with control.accept()[0] as connection:
+            control.close()
+            connection.sendall(json.dumps({kind: sorted(senders) for kind, senders in heard.items()}).encode())
+
+
+def stop_listener() -> dict[str, list[str]]:
+    """Return who has sent probes from its `own` address and from that of a `pod`; nothing without a listener."""
+    with suppress(OSError, ValueError), socket.socket(socket.AF_UNIX) as connection:
+        connection.settimeout(scaled(10))
+        connection.connect(_CONTROL_SOCKET)
+        with connection.makefile() as answer:
+            return dict(json.load(answer))
+    return {}
+
+
+def send_probes(address: str, targets: Sequence[str], port: int, pod_address: str = "") -> None:
+    """Send three probes to each target from the host's address, and as many from `pod_address`. Raise OSError."""
+    with ExitStack() as stack:
+        sockets = {"own": stack.enter_context(_udp_socket(address))}
+        sockets["own"].bind((address, 0))
+        if pod_address:
+            sockets["pod"] = stack.enter_context(_udp_socket(address))
+            option = _IPV6_TRANSPARENT if ":" in address else _IP_TRANSPARENT
+            sockets["pod"].setsockopt(*option, 1)
+            sockets["pod"].bind((pod_address, 0))
+        for _attempt in range(3):
+            for kind, sender in sockets.items():
+                for target in targets:
+                    with suppress(OSError):  # A firewall of this host rejects it, which the listener reveals.
+                        sender.sendto(_MARKER + f"{target} {address} {kind}".encode(), (target, port))
+            time.sleep(0.15)
+
+
+def _udp_socket(address: str) -> socket.socket:
+    return socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, socket.SOCK_DGRAM)

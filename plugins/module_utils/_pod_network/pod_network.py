@@ -1,0 +1,289 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Build the pod network of a node: a bridge, and a route to the pods of every other node.
+
+With `routed`, the next hop is the other node. With `vxlan`, it is that node's end of a tunnel (RFC 7348). A tunnel
+device has the gateway address of its pods and a MAC address that is derived from it, so nothing has to be learned.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import ipaddress
+import json
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from .._base.errors import InputError, Problem
+from .._net import vrrp
+
+BRIDGE = "cni0"
+TUNNEL = "quorum-vxlan"
+TABLE = "quorum_kube_pods"
+# Marks the managed routes (`ip route show proto 117`). The number is unassigned in rt_protos. It is also the VNI.
+PROTOCOL = 117
+SERVICE = "quorum-kube-routes"
+CONFLIST = "/etc/cni/net.d/10-quorum-kube.conflist"
+RULES_FILE, TUNNEL_FILE, ROUTES_FILE, BRIDGE_FILE = (
+    f"/etc/quorum.kube/pods.{suffix}" for suffix in ("nft", "tunnel", "routes", "conflist")
+)
+_OVERHEAD = {4: 50, 6: 70}  # the headers of IP, UDP, VXLAN and Ethernet
+_MIN_MTU = {4: 576, 6: 1280}
+_RELOAD_MANAGERS = (
+    "-/bin/sh -c '! systemctl is-active --quiet NetworkManager || nmcli general reload conf'",
+    "-/bin/sh -c '! systemctl is-active --quiet systemd-networkd || networkctl reload'",
+)
+# Only the routes to former nodes are removed, so no other packet is lost.
+_REMOVE_OLD_ROUTES = (
+    f"-/bin/sh -c 'for family in -4 -6; do ip $$family route show proto {PROTOCOL} | while read -r subnet rest; do "
+    f'grep -qF " $$subnet " {ROUTES_FILE} || ip $$family route delete $$subnet proto {PROTOCOL}; done; done\''
+)
+_APPLY = (
+    *_RELOAD_MANAGERS,
+    f"/usr/sbin/nft --file {RULES_FILE}",
+    f"/bin/sh -e {TUNNEL_FILE}",
+    f"/usr/sbin/ip -force -batch {ROUTES_FILE}",
+    _REMOVE_OLD_ROUTES,
+    # containerd reloads the directory when a file in it is renamed, but not when one is moved into it.
+    f"/bin/cp {BRIDGE_FILE} {CONFLIST}.new",
+    f"/bin/mv {CONFLIST}.new {CONFLIST}",
+)
+_STOP = (
+    f"-/bin/sh -c 'ip link delete {TUNNEL} 2>/dev/null'",
+    f"-/usr/sbin/nft delete table inet {TABLE}",
+    *(f"-/usr/sbin/ip {family} route flush proto {PROTOCOL}" for family in ("-4", "-6")),
+)
+_UNIT = """# Ansible managed
+[Unit]
+Description=Routes to the pods of the other nodes
+Wants=network-online.target
+After=network-online.target nftables.service
+# PartOf would remove the routes when nftables stops. quorum-kube-network-watch covers its start and stop.
+ReloadPropagatedFrom=nftables.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+{commands}
+
+[Install]
+WantedBy=multi-user.target
+"""
+_NETWORK_MANAGER = f"""# Ansible managed
+# Otherwise, `nmcli networking off` detaches all pods from their bridge for good.
+[keyfile]
+unmanaged-devices+=interface-name:{BRIDGE};interface-name:{TUNNEL};interface-name:veth*
+"""
+_NETWORKD = f"""# Ansible managed
+# Otherwise, a file that matches all interfaces detaches the pods from their bridge. The first match applies.
+[Match]
+Name={BRIDGE} {TUNNEL} veth*
+
+[Link]
+Unmanaged=yes
+"""
+
+
+class Node(NamedTuple):
+    """A node with its address from the inventory. `pod_cidr` is empty unless it has a valid one."""
+
+    name: str
+    address: str
+    pod_cidr: str
+    not_ready_reason: str = ""
+
+    @property
+    def gateway(self) -> str:
+        """The address of the node's bridge and tunnel device."""
+        return str(ipaddress.ip_network(self.pod_cidr)[1])
+
+    @property
+    def mac(self) -> str:
+        """The address of the node's tunnel device: unicast and locally administered (IEEE 802c)."""
+        return ":".join(f"{byte:02x}" for byte in (0x02, *hashlib.sha256(self.pod_cidr.encode()).digest()[:5]))
+
+
+def parse_nodes(
+    items: Sequence[Mapping[str, Any]], addresses: Mapping[str, str], pod_subnet: str
+) -> tuple[list[Node], list[str]]:
+    """Return the Node objects that `addresses` names, sorted by name, and a warning for each that gets no route.
+
+    A kubelet writes the addresses of its Node, and can choose the pod subnet when it registers. So the first are
+    ignored, and the second must lie in `pod_subnet` and overlap that of no older Node.
+    """
+    nodes, warnings, cluster = [], [], ipaddress.ip_network(pod_subnet)
+    taken: list[Any] = []
+    for item in sorted(items, key=lambda item: item["metadata"].get("creationTimestamp", "")):
+        name, text = item["metadata"]["name"], item["spec"].get("podCIDR", "")
+        if name not in addresses:
+            warnings.append(f"the node {name} is not in the inventory, so its pods get no route; add or delete it")
+            continue
+        subnet = _free_subnet(text, cluster, taken)
+        if subnet:
+            taken.append(subnet)
+        elif text:
+            warnings.append(f"the node {name} gets no route, because its subnet {text!r} is no free part of {cluster}")
+        nodes.append(Node(name, addresses[name], str(subnet or ""), _not_ready_reason(item)))
+    return sorted(nodes), warnings
+
+
+def _free_subnet(text: str, cluster: Any, taken: Sequence[Any]) -> Any:
+    try:
+        subnet: Any = ipaddress.ip_network(text)
+    except ValueError:
+        return None
+    is_valid = "%" not in text and subnet.version == cluster.version and subnet.num_addresses >= 4
+    return subnet if is_valid and subnet.subnet_of(cluster) and not any(map(subnet.overlaps, taken)) else None
+
+
+def _not_ready_reason(item: Mapping[str, Any]) -> str:
+    for condition in item.get("status", {}).get("conditions") or ():
+        if condition["type"] == "Ready":
+            return "" if condition["status"] == "True" else condition.get("message") or "it is not Ready"
+    return "its kubelet has not reported yet"
+
+
+class PodNetwork(NamedTuple):
+    """The settings of a node. `vxlan_port` is 0 for `routed`. `link_mtu` is that of the way to the other nodes."""
+
+    node_name: str
+    nodes: Sequence[Node]
+    pod_subnet: str
+    service_subnet: str
+    vxlan_port: int
+    link_mtu: int
+
+    @property
+    def local(self) -> Node:
+        """This node. Raise InputError if it does not exist or has no pod subnet."""
+        found = next((node for node in self.nodes if node.name == self.node_name), None)
+        if found is None or not found.pod_cidr:
+            state = "no valid pod subnet" if found else "no such Node"
+            expected = f"a Node with a part of {self.pod_subnet}; see kubectl describe node, and the kubelet's journal"
+            raise InputError([Problem(self.node_name, state, expected)])
+        return found
+
+    @property
+    def peers(self) -> list[Node]:
+        """The other nodes that have pods."""
+        return [node for node in self.nodes if node.name != self.node_name and node.pod_cidr]
+
+    @property
+    def mtu(self) -> int:
+        """The MTU of the pods. Raise InputError if it is too small for their IP version."""
+        version = ipaddress.ip_network(self.pod_subnet).version
+        overhead = _OVERHEAD[version] if self.vxlan_port else 0
+        if self.link_mtu - overhead < _MIN_MTU[version]:
+            raise InputError([Problem("MTU", str(self.link_mtu), f"{_MIN_MTU[version] + overhead} or more")])
+        return self.link_mtu - overhead
+
+    def files(self) -> dict[str, str]:
+        """Return the text of each file by its path. The service applies them."""
+        verbs = {"Start": _APPLY, "Reload": _APPLY, "Stop": _STOP}
+        commands = "\n".join(f"Exec{verb}={command}" for verb, commands in verbs.items() for command in commands)
+        return {
+            RULES_FILE: self._rules(),
+            TUNNEL_FILE: self._tunnel(),
+            ROUTES_FILE: "".join(map(self._route, self.peers)),
+            BRIDGE_FILE: self._conflist(),
+            "/etc/NetworkManager/conf.d/quorum-kube.conf": _NETWORK_MANAGER,
+            "/etc/systemd/network/00-quorum-kube.network": _NETWORKD,
+            f"/etc/systemd/system/{SERVICE}.service": _UNIT.format(commands=commands),
+        }
+
+    def _route(self, peer: Node) -> str:
+        if not self.vxlan_port:
+            return f"route replace {peer.pod_cidr} via {peer.address} proto {PROTOCOL}\n"
+        return (
+            f"neighbor replace {peer.gateway} dev {TUNNEL} lladdr {peer.mac} nud permanent\n"
+            f"route replace {peer.pod_cidr} via {peer.gateway} dev {TUNNEL} onlink proto {PROTOCOL}\n"
+        )
+
+    def _tunnel(self) -> str:
+        """Return a shell script. A device keeps its port and address for life, so its alias records them."""
+        delete = f"ip link delete {TUNNEL} 2>/dev/null || true"
+        if not self.vxlan_port:
+            return f"{delete}\n"
+        local = self.local
+        # Without a MAC address from the start, systemd would assign one (flannel-io/flannel#1155).
+        kind = f"address {local.mac} type vxlan id {PROTOCOL} local {local.address} dstport {self.vxlan_port}"
+        lines = [
+            f'if [ "$(cat /sys/class/net/{TUNNEL}/ifalias 2>/dev/null)" != "{kind}" ]; then',
+            f"    {delete}",
+            f"    ip link add {TUNNEL} {kind} nolearning",
+            "fi",
+            f'ip link set {TUNNEL} alias "{kind}" mtu {self.mtu} up',
+            f"ip address replace {local.gateway} dev {TUNNEL}{' nodad' if ':' in local.gateway else ''}",
+            "bridge -batch - <<END",
+            *(f"fdb replace {peer.mac} dev {TUNNEL} dst {peer.address} self permanent" for peer in self.peers),
+            "END",
+        ]
+        return "".join(f"{line}\n" for line in lines)
+
+    def _conflist(self) -> str:
+        bridge = {
+            "type": "bridge",
+            "bridge": BRIDGE,
+            "isDefaultGateway": True,
+            "hairpinMode": True,
+            "ipMasq": False,
+            **({"mtu": self.mtu} if self.mtu != 1500 else {}),
+            "ipam": {"type": "host-local", "ranges": [[{"subnet": self.local.pod_cidr}]]},
+        }
+        portmap = {"type": "portmap", "capabilities": {"portMappings": True}}
+        content = {"cniVersion": "1.0.0", "name": "quorum-kube", "plugins": [bridge, portmap]}
+        return json.dumps(content, indent=2) + "\n"
+
+    def _rules(self) -> str:
+        """Masquerade the traffic that leaves the pod network. Drop the VRRP packets of pods to hosts.
+
+        Until kube-proxy has its rules, a connection to a Service would take the default route, where a proxy can accept
+        it. A dropped packet leaves no conntrack entry, so kube-proxy's rules apply to its retransmission.
+        """
+        ip, pods = _family(self.pod_subnet), self.pod_subnet
+        addresses = list(dict.fromkeys(node.address for node in self.nodes))
+        # Packets to the address of a node take no tunnel, and a cloud drops them if their source is a pod.
+        internal = ", ".join([pods] if self.vxlan_port else [pods, *addresses])
+        chains = {
+            "prerouting": [
+                *("filter", "raw"),
+                f'iifname "{BRIDGE}" meta l4proto {vrrp.PROTOCOL} {ip} daddr != {pods} drop',
+                # Otherwise, a pod that sends from this port would get the tunnel's packets as its replies.
+                *[f"udp dport {self.vxlan_port} {ip} daddr {self.local.address} notrack"] * bool(self.vxlan_port),
+            ],
+            "postrouting": [
+                *("nat", "srcnat"),
+                f'{_family(self.service_subnet)} daddr {self.service_subnet} oifname != "lo" drop',
+                f"{ip} saddr {pods} {ip} daddr != {{ {internal} }} masquerade",
+            ],
+            **(self._tunnel_chains(ip, f"{{ {', '.join(addresses)} }}") if self.vxlan_port else {}),
+        }
+        lines = [f"table inet {TABLE}", f"delete table inet {TABLE}", f"table inet {TABLE} {{"]
+        for hook, (kind, priority, *rules) in chains.items():
+            body = (f"        {rule}" for rule in (f"type {kind} hook {hook} priority {priority};", *rules))
+            lines += [f"    chain {hook} {{", *body, "    }"]
+        return "".join(f"{line}\n" for line in (*lines, "}"))
+
+    def _tunnel_chains(self, ip: str, nodes: str) -> dict[str, list[str]]:
+        """VXLAN has no authentication, so only nodes may send its packets.
+
+        A pod gets the address of its node by masquerading, and a Service can redirect a packet to this port.
+        """
+        port, address = f"udp dport {self.vxlan_port}", self.local.address
+        return {
+            "input": [
+                *("filter", "filter"),
+                f'{port} iifname {{ "{BRIDGE}", "{TUNNEL}" }} counter drop',
+                f"{port} ct status dnat counter drop",
+                f"{port} {ip} saddr {nodes} {ip} daddr {address} accept",
+                f"{port} counter drop",
+            ],
+            "forward": ["filter", "filter", f"{port} {ip} daddr {nodes} counter drop"],
+            # The outer packet inherits kube-proxy's mark, and its masquerading breaks the checksum (flannel#1279).
+            "output": ["filter", "raw", f"{port} {ip} daddr {nodes} notrack"],
+        }
+
+
+def _family(subnet: str) -> str:
+    return "ip6" if ipaddress.ip_network(subnet).version == 6 else "ip"

@@ -1,0 +1,137 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Apply the rules of each role to a host, so that preflight reports what the role would reject.
+
+Each function takes the role's variables without their prefix. It returns `problems`, and the data for the rules that
+need all hosts. Preflight has its own check of the ports.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from typing import Any
+
+from ..._base.errors import InputError, Problem, ProblemCollector
+from ..._bundle.bundle import needed_files, parse_index, system_name
+from ..._container_runtime.host.runtime import read_runtime_state, read_version
+from ..._container_runtime.runtime import runtime_problems
+from ..._etcd.host import state as etcd_state
+from ..._etcd.host_problems import DesiredMember, host_problems
+from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers
+from ..._kubeadm.next_step import ENDPOINT, next_step
+from ..._kubeadm.versions import FIX, parse_version, skew_problems
+from ..._linux.host import Host
+from ..._load_balancer import haproxy
+from ..._net.endpoint import parse_backends
+from ..._pod_network.host.pod_network import current_network, vxlan_port
+from ..._ssh_trust.host import openssh as ssh_trust
+from ..._ssh_trust.ssh_lines import check_options
+from ..._ssh_trust.sshd import key_file_problems, login_problems
+
+Values = Mapping[str, Any]
+
+
+def _hosts(host: Host, values: Values) -> Values:
+    return {"path": values["path"], "text": host.read(values["path"])}
+
+
+def _ssh_trust(host: Host, values: Values) -> Values:
+    user = ssh_trust.parse_options(host, {**values, "cluster": "", "state": "absent"}).user
+    settings = ssh_trust.sshd_settings(host, user.pw_name)
+    collector = ProblemCollector()
+    collector.collect(lambda: ssh_trust.check_key_size(values["key_type"], values["key_bits"]), None)
+    collector.collect(lambda: check_options(values["authorized_options"]), None)
+    as_target = [*login_problems(settings, user.pw_name), *key_file_problems(settings, user.pw_name, user.pw_dir)]
+    return {
+        "user": user.pw_name,
+        "problems": collector.problems,
+        "login_problems": [list(problem) for problem in as_target],
+    }
+
+
+def _etcd(host: Host, values: Values) -> Values:
+    wal_dir = values["wal_dir"] and f"{values['wal_dir']}/wal"
+    desired = DesiredMember(values["version"], values["data_dir"], wal_dir, values["upgrade_allowed"])
+    binary = etcd_state.PACKAGED if values["source"] == "packages" else f"{values['bin_dir']}/etcd"
+    version = etcd_state.read_version(host, binary)
+    state = etcd_state.read_state(host, desired, version, binary == etcd_state.PACKAGED, values["ca_cert"])
+    messages = host_problems(state._replace(listening=()), desired)
+    return {"problems": [Problem("etcd", *text.removesuffix(")").partition(" (expected ")[::2]) for text in messages]}
+
+
+def _haproxy(host: Host, values: Values) -> Values:
+    fields = {**values, "backends": parse_backends(values["backends"])}
+    settings = haproxy.Settings(**fields, hostname="", bind_addresses=(), bind_port=0, status_port=0)
+    return {"problems": settings.problems(host.exists(settings.backend_ca_file), ())}
+
+
+def _keepalived(host: Host, values: Values) -> Values:
+    names = {"keepalived_interface": [values["interface"]], "keepalived_track_interfaces": values["track_interfaces"]}
+    problems = [
+        Problem(variable, name, "an interface of the host")
+        for variable, lines in names.items()
+        for line in lines
+        for name in line.split()[:1]  # A weight can follow.
+        if not host.exists(f"/sys/class/net/{name}")
+    ]
+    return {"problems": problems}
+
+
+def _container_runtime(host: Host, values: Values) -> Values:
+    state = read_runtime_state(host, values["oci_runtime"], values["source"])
+    return {"problems": runtime_problems(state, values["version"], values["source"])}
+
+
+def _offline_bundle(host: Host, values: Values) -> Values:
+    if text := host.read(values["path"]) if values["remote"] else values["index"]:
+        system = system_name(host.read("/etc/os-release"))
+        needed_files(parse_index(text), values["versions"], os.uname().machine, system)
+    return {"absent": values["remote"] and not host.exists(values["path"])}
+
+
+def _kubeadm(host: Host, values: Values) -> Values:
+    control_plane, state = dict(values["control_plane"]), peek_host_state(host)
+    targets = [(name, address, values["api_port"]) for name, address in control_plane.items()]
+    if state.kubeadm_files and state.record is None:  # Otherwise, a missing endpoint would only cost a timeout.
+        targets.append((ENDPOINT, values["endpoint"], values["endpoint_port"]))
+    servers = ready_api_servers(targets)
+    step = next_step(values["hostname"], list(control_plane), state, servers)
+    problems = []
+    if step.next_step == "fail":
+        problems.append(Problem("kube_bootstrap", step.reason, "a clean host; if it is obsolete, run kubeadm reset"))
+    if desired := parse_version(values["version"]):
+        bin_dir = "/usr/bin" if values["source"] == "packages" else "/usr/local/bin"
+        installed, running = (
+            read_version(host, f"{bin_dir}/kubelet", "--version"),
+            servers[0].version if servers else "",
+        )
+        skew = skew_problems(desired, installed, running, values["hostname"] in control_plane)
+        problems += [problem._replace(expected=f"{problem.expected}; {FIX}") for problem in skew[:1]]
+    initializes = (step.next_step, step.state) == ("init", "clean")
+    listening = listening_addresses(list(control_plane.values())[1:], values["api_port"]) if initializes else []
+    network = {"pod_network": current_network(host), "vxlan_port": vxlan_port(host)}
+    return {"problems": problems, "state": step.state, "initializes": initializes, "listening": listening, **network}
+
+
+_CHECKS = {
+    "container_runtime": _container_runtime,
+    "etcd": _etcd,
+    "external_lb": _hosts,
+    "haproxy": _haproxy,
+    "hosts": _hosts,
+    "keepalived": _keepalived,
+    "kubeadm": _kubeadm,
+    "offline_bundle": _offline_bundle,
+    "ssh_trust": _ssh_trust,
+}
+
+
+def check_role(host: Host, role: str, values: Values, login_user: str = "root") -> dict[str, Any]:
+    """Return the result of a role's function, with each problem as [place, found, expected]."""
+    try:
+        result = _CHECKS[role](host, {**values, "login_user": login_user} if role == "ssh_trust" else values)
+    except InputError as error:
+        result = {"problems": error.problems}
+    return {**result, "problems": [list(problem) for problem in result.get("problems", ())]}

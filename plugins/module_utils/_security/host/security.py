@@ -1,0 +1,175 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read and change encryption at rest, the audit log and Pod Security on a control plane node."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any, Optional
+
+from ..._base.errors import InputError, Problem
+from ..._kube.validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
+from ..._kubeadm.config import Config
+from ..._kubeadm.host import control_plane
+from ..._kubeadm.host.control_plane import kubectl
+from ..._kubeadm.static_pods import API_SERVER, manifest_path
+from ..._linux.host import Host
+from .. import security
+from ..plan import ServerState
+from ..security import AUDIT_LOG, DIRECTORY, ENCRYPTION, FILES, POD_SECURITY, Keys, Settings
+
+# Each exists from before a change until its effect is complete.
+RESTART_MARKER = f"{DIRECTORY}/restart-due"
+REWRITE_MARKER = f"{DIRECTORY}/rewrite-due"
+
+_MANIFEST = manifest_path(API_SERVER)
+_LEVELS = {security.admission_file(level): level for level in (security.BASELINE, security.RESTRICTED)}
+_BATCH = 200
+_LIST_SECONDS = 600
+
+
+def secure_new_cluster(host: Host, config: Config, requested: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Write the files for `kubeadm init`, and return its configuration. The key of an interrupted init stays."""
+    documents = security.with_cis_defaults(config)
+    for document in documents:
+        if document["kind"] == "ClusterConfiguration":
+            settings, keys = security.new_cluster_settings(requested, document), stored_keys(host)
+            if settings.read_keys is not None:
+                keys = {**{key: security.new_key() for key in settings.read_keys}, **keys}
+                settings = settings._replace(read_keys=sorted(keys))
+            _write_files(host, settings, keys)
+            document.update(security.cluster_with_features(document, settings.features))
+    return documents
+
+
+def stored_keys(host: Host) -> dict[int, str]:
+    """Return the keys in the managed file."""
+    parsed = security.parse_encryption_file(host.read(FILES[ENCRYPTION]))
+    return parsed[0] if parsed else {}
+
+
+def read_state(host: Host, node_name: str) -> Optional[ServerState]:
+    """Return the state of a control plane node, or None if the host has no API server."""
+    if not (local := control_plane.local_api_server(host)):
+        return None
+    flags = security.pod_flags(control_plane.parse_yaml(host, host.read(_MANIFEST)))
+    configured, nodes = None, []
+    if ready := not control_plane.api_error(host, *local, "kubernetes"):
+        with suppress(OSError):
+            selector = "--selector=node-role.kubernetes.io/control-plane"
+            nodes = kubectl(host, "get", "nodes", selector, "--output=jsonpath={.items[*].metadata.name}").split()
+            configured = security.configured_flags(control_plane.cluster_configuration(host))
+    enabled, admission = security.enabled_features(flags), host.read(FILES[POD_SECURITY])
+    encryption = security.parse_encryption_file(host.read(FILES[ENCRYPTION]))
+    edited = {ENCRYPTION: encryption is None, POD_SECURITY: admission not in ("", *_LEVELS)}
+    own = {*security.user_features(flags), *security.user_features(configured or {}), *filter(edited.get, edited)}
+    keys, write_key = encryption or ({}, security.NO_KEY)
+    return ServerState(
+        node_name=node_name,
+        ready=ready,
+        enabled=enabled,
+        user_features=sorted(own),
+        key_checksums={str(version): hashlib.sha256(key.encode()).hexdigest()[:16] for version, key in keys.items()},
+        write_key=write_key,
+        level=_LEVELS.get(admission, ""),
+        needs_restart=host.exists(RESTART_MARKER) or not all(host.read(FILES[feature]) for feature in enabled),
+        needs_rewrite=host.exists(REWRITE_MARKER),
+        configured=None if configured is None else security.enabled_features(configured),
+        control_plane=nodes,
+    )
+
+
+def update_server(host: Host, settings: Settings, keys: Keys, api_servers: Sequence[Mapping[str, str]]) -> None:
+    """Restart the API server with the settings, once all others are ready. Raise InputError unless it gets ready."""
+    stored, write_key = security.parse_encryption_file(host.read(FILES[ENCRYPTION])) or ({}, security.NO_KEY)
+    if settings.read_keys and not stored.items() <= {key: keys.get(key) for key in settings.read_keys}.items():
+        raise InputError([Problem(FILES[ENCRYPTION], "changed during the run", "no other run; repeat this one")])
+    if lacking := sorted(set(settings.read_keys or ()) - keys.keys()):
+        expected = "the keys of all control plane nodes; repeat the run"
+        raise InputError([Problem("keys", f"version {lacking[0]} is missing", expected)])
+    _wait_for_other_servers(host, api_servers)
+    manifest = host.read(_MANIFEST)
+    patch = {
+        # The kubelet replaces the pod after any change, and so the API server reads its files again.
+        "metadata": {"annotations": {"quorum.kube/restarted-at": str(host.clock.time())}},
+        "spec": security.spec_with_features(control_plane.parse_yaml(host, manifest), settings.features),
+    }
+    manifest = control_plane.patch_yaml(host, manifest, patch, "yaml")
+    old = control_plane.component_processes(host, API_SERVER)
+    host.write(RESTART_MARKER, "", 0o600)
+    if settings.read_keys and settings.write_key != write_key:
+        host.write(REWRITE_MARKER, "", 0o600)
+    _write_files(host, settings, keys)
+    host.write(_MANIFEST, manifest, 0o600)
+    control_plane.wait_for_component(host, API_SERVER, old)
+    host.remove(RESTART_MARKER)
+    record_default_level(host)
+
+
+def record_default_level(host: Host) -> bool:
+    """Label kube-system with the managed Pod Security level of this API server. Return whether the label changes."""
+    path = FILES[POD_SECURITY]
+    level = _LEVELS.get(host.read(path), "") if f"={path}" in host.read(_MANIFEST) else ""
+    namespace = json.loads(kubectl(host, "get", f"--raw=/api/v1/namespaces/{EXEMPT_NAMESPACE}"))
+    if namespace["metadata"]["labels"].get(DEFAULT_LEVEL_LABEL, "") == level:
+        return False
+    change = f"{DEFAULT_LEVEL_LABEL}={level}" if level else f"{DEFAULT_LEVEL_LABEL}-"
+    try:
+        if not host.check_mode:
+            kubectl(host, "label", "namespace", EXEMPT_NAMESPACE, "--overwrite", change)
+    except OSError as error:  # A webhook that is down must not stop the repair of the cluster.
+        host.warn(f"cannot record the default Pod Security level for the gate: {error.strerror}")
+        return False
+    return True
+
+
+def update_configuration(host: Host, settings: Settings) -> None:
+    """Store the flags in kubeadm-config, from where joins and upgrades take them."""
+    cluster = security.cluster_with_features(control_plane.cluster_configuration(host), settings.features)
+    control_plane.patch_cluster_configuration(host, {"apiServer": cluster["apiServer"]})
+
+
+def rewrite_secrets(host: Host) -> int:
+    """Store each Secret with the current write key, and return their number.
+
+    An empty patch does that (k8s.io/apiserver pkg/storage/etcd3, GuaranteedUpdate), and cannot undo another change.
+    """
+    listed = kubectl(host, "get", "secrets", "--all-namespaces", "--no-headers", timeout=_LIST_SECONDS)
+    items = [
+        {"apiVersion": "v1", "kind": "Secret", "metadata": dict(zip(("namespace", "name"), line.split()))}
+        for line in listed.splitlines()
+    ]
+    for start in range(0, len(items), _BATCH):
+        batch = json.dumps({"apiVersion": "v1", "kind": "List", "items": items[start : start + _BATCH]})
+        try:
+            kubectl(host, "patch", "--filename=-", "--type=merge", "--patch={}", stdin=batch, timeout=_LIST_SECONDS)
+        except OSError as error:
+            lines = str(error.strerror).splitlines()
+            if errors := [line for line in lines if not line.startswith(("Error from server (NotFound)", "Warning:"))]:
+                expected = "an API that accepts updates; fix that and repeat the run"
+                raise InputError([Problem("Secrets", "; ".join(errors[:3]), expected)]) from error
+    return len(items)
+
+
+def _write_files(host: Host, settings: Settings, keys: Keys) -> None:
+    """Files of disabled features stay: a node that joins may still get their flags. So does an edited audit policy."""
+    for path, text in security.files(settings, keys).items():
+        if path != FILES[AUDIT_LOG] or not host.read(path):
+            host.write(path, text, 0o600)
+
+
+def _wait_for_other_servers(host: Host, api_servers: Sequence[Mapping[str, str]]) -> None:
+    local = control_plane.local_api_server(host) or ("", 0)
+    others = {server["name"]: server["address"] for server in api_servers if server["address"] != local[0]}
+
+    def errors() -> str:
+        found = {name: control_plane.api_error(host, others[name], local[1], "kubernetes") for name in others}
+        return "; ".join(f"{name}: {error}" for name, error in found.items() if error)
+
+    # To restart an API server that is out of service costs nothing, and may repair it.
+    if not control_plane.api_error(host, *local, "kubernetes"):
+        control_plane.wait_for(host, "the other API servers", "that all are ready", errors)

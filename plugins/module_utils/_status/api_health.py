@@ -1,0 +1,159 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reduce the objects that the API returns to their health."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
+from typing import Any
+
+from .._addons import metrics_server
+from .._addons.dns import find_dns
+from .._certificates import kubelet_csrs
+from .health import ClusterHealth, Node, Pod
+
+Object = Mapping[str, Any]
+
+START_SECONDS = 90
+"""How long a new pod may need to pull its image and pass its first probe."""
+_STARTING = ("ContainerCreating", "PodInitializing")
+_SANDBOX_SECONDS = 30
+_APPROVAL_SECONDS = 660  # The certificate timers run every 10 minutes.
+_SCRAPE_SECONDS = 45  # metrics-server is ready after its second scrape.
+_ELECTED = ("kube-controller-manager", "kube-scheduler")
+_ELECTION_SECONDS = 60  # four times the default duration of a lease
+_BAD_CONDITIONS = ("DiskPressure", "MemoryPressure", "NetworkUnavailable", "PIDPressure")
+
+
+def cluster_health(objects: Iterable[Object], now: float, pending_pods: Iterable[Object] = ()) -> ClusterHealth:
+    """Return the health of Nodes, NetworkPolicies, APIServices, Events and the objects of kube-system, by name."""
+    kinds: dict[str, list[Object]] = {}
+    for item in sorted(objects, key=lambda item: item["metadata"]["name"]):
+        kinds.setdefault(item["kind"], []).append(item)
+    policies = (policy["metadata"] for policy in kinds.get("NetworkPolicy", ()))
+    dns = find_dns(item for items in kinds.values() for item in items)
+    pods = tuple(_pod(pod, now) for pod in kinds.get("Pod", ()) if not _has_ended(pod))
+    starting = {pod.app for pod in pods if pod.not_ready_reason and pod.starting} & {metrics_server.NAME}
+    apis = (
+        api for api in kinds.get("APIService", ()) if api["metadata"].get("labels", {}).get("k8s-app") not in starting
+    )
+    return ClusterHealth(
+        nodes=tuple(map(_node, kinds.get("Node", ()))),
+        pods=pods,
+        leaderless=tuple(lease["metadata"]["name"] for lease in kinds.get("Lease", ()) if _is_abandoned(lease, now)),
+        network_policies=tuple(f"{policy['namespace']}/{policy['name']}" for policy in policies),
+        outdated_dns=tuple(map(str, dns.changes())) if dns else (),
+        missing_objects=_missing_objects(kinds),
+        unavailable_apis=tuple(_unavailable_apis(apis, now)),
+        sandbox_errors=tuple(sorted(dict(_sandbox_errors(kinds.get("Event", ()), pending_pods, now)).items())),
+        unapproved_kubelets=_unapproved_kubelets(kinds, now),
+    )
+
+
+def _unapproved_kubelets(kinds: Mapping[str, list[Object]], now: float) -> tuple[str, ...]:
+    """Return the nodes with an overdue request for a serving certificate, and no answer to a later one."""
+    waiting: dict[str, float] = {}
+    for csr in sorted(kinds.get("CertificateSigningRequest", ()), key=lambda csr: csr["metadata"]["creationTimestamp"]):
+        if kubelet_csrs.is_pending(csr):
+            waiting.setdefault(kubelet_csrs.node_name(csr), _seconds(csr["metadata"]["creationTimestamp"]))
+        elif csr["spec"]["signerName"] == kubelet_csrs.SIGNER:
+            waiting.pop(kubelet_csrs.node_name(csr), None)
+    names = (node["metadata"]["name"] for node in kinds.get("Node", ()))
+    return tuple(name for name in names if now - waiting.get(name, now) > _APPROVAL_SECONDS)
+
+
+def _missing_objects(kinds: Mapping[str, list[Object]]) -> tuple[str, ...]:
+    """Return what kubeadm needs to join a node, what the running pods need to start again, and the metrics API."""
+    needed = {("ConfigMap", "kubeadm-config"), ("ConfigMap", "kubelet-config")}
+    for deployment in filter(metrics_server.is_managed, kinds.get("Deployment", ())):
+        # The role registers the API only if a pod becomes ready during its run.
+        if deployment["metadata"]["name"] == metrics_server.NAME and deployment["status"].get("readyReplicas"):
+            needed.add(("APIService", metrics_server.API_SERVICE))
+    for spec in (pod["spec"] for pod in kinds.get("Pod", ()) if not _has_ended(pod)):
+        sources = (volume["configMap"] for volume in spec.get("volumes", ()) if "configMap" in volume)
+        needed |= {("ConfigMap", source["name"]) for source in sources if not source.get("optional")}
+        needed |= {("ServiceAccount", spec["serviceAccountName"])} if "serviceAccountName" in spec else set()
+    present = {(kind, item["metadata"]["name"]) for kind, items in kinds.items() for item in items}
+    return tuple(f"{kind} {name}" for kind, name in sorted(needed - present))
+
+
+def _unavailable_apis(services: Iterable[Object], now: float) -> Iterator[str]:
+    for service in services:
+        metadata, available = service["metadata"], _condition(service, "Available")
+        if available.get("status") == "False" and now - _seconds(metadata["creationTimestamp"]) > START_SECONDS:
+            yield f"{metadata['name']} ({available.get('reason')})"
+
+
+def _sandbox_errors(events: Iterable[Object], pods: Iterable[Object], now: float) -> Iterator[tuple[str, str]]:
+    """Yield the node and message for the pods that still have no sandbox. Some failures are normal on a new node."""
+    waiting = {
+        pod["metadata"]["uid"]
+        for pod in pods
+        if _condition(pod, "PodReadyToStartContainers").get("status") == "False"
+        and now - _seconds(pod["status"].get("startTime") or pod["metadata"]["creationTimestamp"]) > _SANDBOX_SECONDS
+    }
+    for event in events:
+        if event["involvedObject"].get("uid") in waiting:
+            yield event.get("source", {}).get("host", ""), event.get("message", "")
+
+
+def _node(node: Object) -> Node:
+    ready = _condition(node, "Ready")
+    return Node(
+        name=node["metadata"]["name"],
+        not_ready_reason="" if ready.get("status") == "True" else ready.get("message") or "no status from the kubelet",
+        cordoned=bool(node["spec"].get("unschedulable")),
+        version=node.get("status", {}).get("nodeInfo", {}).get("kubeletVersion", ""),
+        labels=tuple(map("=".join, node["metadata"].get("labels", {}).items())),
+        taints=tuple(map(format_taint, node["spec"].get("taints", []))),
+        conditions=tuple(name for name in _BAD_CONDITIONS if _condition(node, name).get("status") == "True"),
+        addresses=tuple(entry["address"] for entry in node.get("status", {}).get("addresses", ())),
+    )
+
+
+def format_taint(taint: Mapping[str, str]) -> str:
+    """Return a taint as kubectl shows it."""
+    value = f"={taint['value']}" if taint.get("value") else ""
+    return f"{taint['key']}{value}:{taint['effect']}"
+
+
+def _has_ended(pod: Object) -> bool:
+    """Evictions and node shutdowns leave such pods behind, after their controllers have replaced them."""
+    return "deletionTimestamp" in pod["metadata"] or pod["status"].get("phase") in ("Succeeded", "Failed")
+
+
+def _pod(pod: Object, now: float) -> Pod:
+    metadata, status = pod["metadata"], pod["status"]
+    containers = [*status.get("initContainerStatuses", []), *status.get("containerStatuses", [])]
+    states = [state for container in containers if not container["ready"] for state in container["state"].values()]
+    reasons = [state["reason"] for state in states if "reason" in state]
+    ready, scheduled = _condition(pod, "Ready"), _condition(pod, "PodScheduled")
+    reason = ", ".join(reasons) or scheduled.get("message") or ready.get("message") or "no status from the kubelet"
+    has_failed = any(container["restartCount"] for container in containers) or not set(reasons) <= set(_STARTING)
+    # The CoreDNS pods of a new cluster wait for a node until the pod network is there.
+    age = now - _seconds(status.get("startTime") or metadata["creationTimestamp"])
+    app = metadata.get("labels", {}).get("k8s-app", "")
+    started = (_seconds(state["startedAt"]) for state in states if state.keys() == {"startedAt"})
+    is_scraping = app == metrics_server.NAME and any(now - time < _SCRAPE_SECONDS for time in started)
+    return Pod(
+        name=metadata["name"],
+        app=app,
+        node=pod["spec"].get("nodeName", ""),
+        not_ready_reason="" if ready.get("status") == "True" else reason,
+        starting=is_scraping or (age < START_SECONDS and not has_failed),
+    )
+
+
+def _is_abandoned(lease: Object, now: float) -> bool:
+    renewed = lease.get("spec", {}).get("renewTime") or lease["metadata"]["creationTimestamp"]
+    return lease["metadata"]["name"] in _ELECTED and abs(now - _seconds(renewed)) > _ELECTION_SECONDS
+
+
+def _condition(item: Object, name: str) -> Object:
+    return next((entry for entry in item.get("status", {}).get("conditions", []) if entry["type"] == name), {})
+
+
+def _seconds(timestamp: str) -> float:
+    return datetime.fromisoformat(timestamp.replace("Z", "+00:00")).timestamp()

@@ -1,0 +1,145 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the module health_info reads on a host. Times are seconds since the epoch, on the clock of that host."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple, Optional
+
+from .._identity.identity import Identity
+
+DAY = 86400
+YEAR = 365 * DAY
+
+
+class UnitHealth(NamedTuple):
+    """A systemd unit. `active` is its ActiveState, and `text` its state for people."""
+
+    name: str
+    active: str
+    text: str
+    enabled: bool = True
+    permanent: bool = True  # It has an [Install] section, unlike a service that a timer starts.
+    suspended: bool = False  # by SIGSTOP, which systemd does not notice
+    edited_files: tuple[str, ...] = ()
+
+
+class Component(NamedTuple):
+    """A static pod of the control plane. `error` is empty if it responds as healthy."""
+
+    name: str
+    error: str
+
+
+class FileSystem(NamedTuple):
+    """The file system that contains `path`, with the percentages of df(1)."""
+
+    path: str
+    used_percent: int
+    inodes_percent: int
+    read_only: bool
+
+
+class Certificate(NamedTuple):
+    """A certificate file, or the client certificate of a kubeconfig. `seconds_left` is negative after it expires."""
+
+    path: str
+    seconds_left: float
+    lifetime_seconds: float
+    next_validity_seconds: float = YEAR  # of the certificate that replaces it
+
+    @property
+    def valid(self) -> bool:
+        """Whether its validity has begun and has not ended."""
+        return 0 < self.seconds_left <= self.lifetime_seconds
+
+
+class Node(NamedTuple):
+    """A node. `labels` are `key=value`; `conditions` are the true ones besides Ready."""
+
+    name: str
+    not_ready_reason: str
+    cordoned: bool
+    version: str
+    labels: tuple[str, ...]
+    taints: tuple[str, ...]
+    conditions: tuple[str, ...]
+    addresses: tuple[str, ...] = ()
+
+
+class Pod(NamedTuple):
+    """A pod of kube-system that is meant to run. `app` is its label k8s-app; `node` is empty until it is scheduled."""
+
+    name: str
+    app: str
+    node: str
+    not_ready_reason: str
+    starting: bool  # It is new, and nothing has failed so far.
+
+
+class FailedConnection(NamedTuple):
+    """A connection from a host. `place` is the node name or address of the server's host; empty for a Service."""
+
+    client: str
+    server: str
+    place: str
+    error: str
+
+
+class ClusterHealth(NamedTuple):
+    """What the API returns to a control plane node, or the error of kubectl."""
+
+    error: str = ""
+    nodes: tuple[Node, ...] = ()
+    pods: tuple[Pod, ...] = ()
+    leaderless: tuple[str, ...] = ()  # the components whose lease no instance renews
+    network_policies: tuple[str, ...] = ()  # namespace/name
+    outdated_dns: tuple[str, ...] = ()  # the objects that keep nodes from using a current CoreDNS of their own
+    missing_objects: tuple[str, ...] = ()  # kind and name, in kube-system
+    denied: tuple[str, ...] = ()  # the permissions that components lack
+    unavailable_apis: tuple[str, ...] = ()
+    admission_error: str = ""  # of a dry run that creates a pod
+    sandbox_errors: tuple[tuple[str, ...], ...] = ()  # node and message
+    unapproved_kubelets: tuple[str, ...] = ()  # the nodes that wait for a serving certificate
+
+
+class HostHealth(NamedTuple):
+    """The state of a host. The defaults describe a host about which nothing is known."""
+
+    holds_vip: bool = False
+    keepalived_stands_by: bool = False
+    keepalived_fault: bool = False
+    endpoint_changing: bool = False
+    units: tuple[UnitHealth, ...] = ()
+    components: tuple[Component, ...] = ()
+    control_plane_stopped: bool = False  # by a playbook that has moved the manifests aside
+    missing_files: tuple[str, ...] = ()  # what a service or a static pod needs at its next start
+    missing_binaries: tuple[str, ...] = ()
+    damaged_keys: tuple[str, ...] = ()
+    inaccessible_files: tuple[str, ...] = ()  # for the user of etcd
+    shared_files: tuple[tuple[str, ...], ...] = ()  # path and checksum
+    unloaded_files: tuple[tuple[str, ...], ...] = ()  # service and path
+    etcd_unit_differs: bool = False
+    etcd_quota_percent: int = 0
+    failed_connections: tuple[FailedConnection, ...] = ()
+    failed_pod_connections: tuple[FailedConnection, ...] = ()
+    kube_proxy_error: str = ""
+    corefile_error: str = ""
+    file_systems: tuple[FileSystem, ...] = ()
+    memory_used_percent: int = 0
+    swap: bool = False
+    swap_at_boot: tuple[str, ...] = ()
+    certificates: tuple[Certificate, ...] = ()
+    kernel_losses: tuple[str, ...] = ()  # routes, rules and sysctls of pods and Services
+    service_error: str = ""  # of a connection to the Service kubernetes
+    missing_protections: tuple[str, ...] = ()
+    identity: Identity = Identity()
+    cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig
+
+
+def as_data(value: Any) -> Any:
+    """Return nested named tuples as the dictionaries and lists that a module can return."""
+    if hasattr(value, "_asdict"):
+        return {name: as_data(field) for name, field in value._asdict().items()}
+    return [as_data(entry) for entry in value] if isinstance(value, tuple) else value

@@ -1,0 +1,151 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Try the connections on which the cluster depends, from where they start.
+
+Every component can be healthy while a firewall, a route or a certificate keeps it from reaching another one.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import json
+import random
+import re
+import socket
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from typing import NamedTuple, Optional
+from urllib.parse import urlsplit
+
+from ..._base.host.timeouts import scaled
+from ..._etcd.urls import PEER_PORT
+from ..._linux.host import Host
+from ..._linux.processes import find_processes
+from ..._load_balancer.haproxy import other_load_balancers
+from ..._net.host.dns import look_up
+from ..._net.host.https import HttpClient, status_code, tls_context
+from ..health import FailedConnection, Node
+from .health import KUBELET_CONF, kubectl, kubelet_setting, manifest_flags
+
+_ATTEMPTS = 3
+_TIMEOUT_SECONDS = 2
+_MAX_POD_PEERS = 20
+_KUBE_PROXY_PORT = 10256
+_CLONE_NEWNET = 0x40000000
+
+
+class Probe(NamedTuple):
+    """A connection, described as in FailedConnection. `connect` raises OSError."""
+
+    client: str
+    server: str
+    place: str
+    connect: Callable[[], None]
+
+
+def failed_connections(host: Host, probes: Iterable[Probe]) -> tuple[FailedConnection, ...]:
+    """Run the probes in parallel, and return those that fail at every attempt."""
+
+    def failure(probe: Probe) -> Optional[FailedConnection]:
+        for attempt in range(_ATTEMPTS):
+            host.clock.sleep(attempt / 2)
+            try:
+                probe.connect()
+            except (OSError, ValueError) as error:
+                text = (
+                    "timed out" if isinstance(error, socket.timeout) else getattr(error, "strerror", "") or str(error)
+                )
+            else:
+                return None
+        return FailedConnection(probe.client, probe.server, probe.place, text)
+
+    with ThreadPoolExecutor(max_workers=32) as pool:
+        return tuple(filter(None, pool.map(failure, probes)))
+
+
+def standby_probes(host: Host, etcd_peers: Sequence[str]) -> Iterator[Probe]:
+    """Yield the connections that matter only after the etcd leader or the active load balancer has changed."""
+    for address in etcd_peers:
+        yield Probe("etcd", f"port {PEER_PORT}", address, partial(_connect, address, PEER_PORT))
+    for address, port in other_load_balancers(host.read("/etc/haproxy/haproxy.cfg")):
+        yield Probe("haproxy", f"port {port}", address, partial(_connect, address, port))
+
+
+def api_server_probes(host: Host, nodes: Sequence[Node]) -> Iterator[Probe]:
+    """Yield the connections of the local API server, with its certificates. One etcd member is enough for /readyz."""
+    flags = manifest_flags(host, "kube-apiserver")
+
+    def files(*names: str) -> list[Optional[str]]:
+        return [host.path(flags[name]) if name in flags else None for name in names]
+
+    tls = files("etcd-cafile", "etcd-certfile", "etcd-keyfile")
+    for url in map(urlsplit, re.findall(r"https://(?:[\w.-]+|\[[\da-f:]+\]):\d{1,4}\b", flags.get("etcd-servers", ""))):
+        address = url.hostname or ""
+        yield Probe("kube-apiserver", "etcd", address, partial(_get, address, url.port or 0, "/version", tls))
+    tls = files("kubelet-certificate-authority", "kubelet-client-certificate", "kubelet-client-key")
+    port = kubelet_setting(host, "port") or "10250"
+    for node in nodes:
+        if flags and node.addresses and not node.not_ready_reason and port.isdigit():
+            connect = partial(_get, node.addresses[0], int(port), "/healthz", tls)
+            yield Probe("kube-apiserver", "the kubelet", node.name, connect)
+
+
+def pod_probes(host: Host) -> Iterator[Probe]:
+    """Yield the connections of a pod: to the DNS Service, and to pods of other nodes.
+
+    CoreDNS runs on every node, so its pods serve as both ends, and no pod has to be created.
+    """
+    service, domain = kubelet_setting(host, "clusterDNS"), kubelet_setting(host, "clusterDomain")
+    if not (service and domain):
+        return
+    query = partial(look_up, f"kubernetes.default.svc.{domain}", timeout=scaled(_TIMEOUT_SECONDS))
+    yield Probe("pods", f"DNS at {service}", "", partial(_from_pod, host, partial(query, service)))
+    for node, address in _dns_pods(host):
+        yield Probe("pods", "CoreDNS", node, partial(_from_pod, host, partial(query, address, large=True)))
+
+
+def kube_proxy_error(port: int = _KUBE_PROXY_PORT) -> str:
+    """Return why a kube-proxy that listens does not apply changes, or "". Its pod has no probe."""
+    try:
+        with socket.create_connection(("localhost", port), timeout=scaled(5)) as connection:
+            connection.sendall(b"GET /livez HTTP/1.0\r\n\r\n")
+            return "its rules are outdated" if status_code(connection.recv(4096)) == 503 else ""
+    except socket.timeout:
+        return "it does not respond"
+    except OSError:
+        return ""
+
+
+def _dns_pods(host: Host) -> list[tuple[str, str]]:
+    """Return the node and address of ready CoreDNS pods. In a large cluster, each node gets its own sample."""
+    # A node may read Endpoints, but no EndpointSlices (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, 1.37).
+    result = kubectl(host, KUBELET_CONF, "get", "--raw=/api/v1/namespaces/kube-system/endpoints/kube-dns")
+    subsets = [] if result.rc else json.loads(result.stdout).get("subsets", [])
+    pods = [(entry.get("nodeName", ""), entry["ip"]) for subset in subsets for entry in subset.get("addresses", ())]
+    return sorted(random.sample(pods, min(len(pods), _MAX_POD_PEERS)))
+
+
+def _from_pod(host: Host, connect: Callable[[], None]) -> None:
+    """Connect from the network namespace of the newest CoreDNS pod, or from the host if it has none."""
+
+    def enter_and_connect() -> None:
+        if process := max(find_processes(host, "coredns"), key=lambda process: process.started, default=None):
+            with open(host.path(f"/proc/{process.pid}/ns/net"), "rb") as namespace:
+                if ctypes.CDLL(None).setns(namespace.fileno(), _CLONE_NEWNET):
+                    raise OSError("cannot enter the network namespace of CoreDNS")
+        connect()
+
+    with ThreadPoolExecutor(max_workers=1) as pool:  # The namespace applies to one thread, which ends here.
+        pool.submit(enter_and_connect).result()
+
+
+def _connect(address: str, port: int) -> None:
+    socket.create_connection((address, port), scaled(_TIMEOUT_SECONDS)).close()
+
+
+def _get(address: str, port: int, path: str, tls_files: Sequence[Optional[str]]) -> None:
+    status = HttpClient(address, port, tls_context(*tls_files, check_hostname=False)).request(path, _TIMEOUT_SECONDS)[0]
+    if status != 200:
+        raise ConnectionError(f"{path} returns {status}")

@@ -1,0 +1,81 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read whether a host can serve pods, and whether it has the protections that the roles set up."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+import sys
+from collections.abc import Iterator
+from datetime import datetime
+
+from ..._linux.host import Host
+from ..._linux.info import installed_roles
+from ..._net.host.https import HttpClient, tls_context
+from .health import KUBELET_CONF
+
+_CA = "/etc/kubernetes/pki/ca.crt"
+_KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
+_NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
+_RELOAD = re.compile(
+    r"^([\dT:-]{19})[.\d]*(Z|[+-]\d\d:\d\d) \w+ F \[\w+\] plugin/reload: "
+    r"(?:Running configuration|Corefile parse failed: (.*)|Corefile changed but reload failed: (.*))",
+    re.MULTILINE,
+)
+_ATTEMPTS = 4  # A dead API server remains an endpoint for some seconds.
+
+
+def kernel_losses(host: Host) -> list[str]:
+    """Return what the service quorum-kube-network-watch would restore now."""
+    if not host.exists(_NETWORK_WATCH):
+        return []
+    return host.run([sys.executable, "-I", host.path(_NETWORK_WATCH), "--check"], timeout=30).stdout.splitlines()
+
+
+def service_error(host: Host, service_subnet: str) -> str:
+    """Return why a node cannot connect to the Service kubernetes, which has the subnet's first address, or ""."""
+    if not (service_subnet and host.exists(KUBELET_CONF)):
+        return ""
+    address, errors = str(ipaddress.ip_network(service_subnet, strict=False)[1]), list[OSError]()
+    while len(errors) < _ATTEMPTS:
+        try:
+            # Without the rules, the connection can leave the cluster, where a transparent proxy may accept it.
+            HttpClient(address, 443, tls_context(host.path(_CA))).request("/version", timeout=2)
+        except OSError as error:  # noqa: PERF203
+            errors.append(error)
+        else:
+            return ""
+    return f"{address}: {errors[-1].strerror or errors[-1]}"
+
+
+def corefile_error(host: Host) -> str:
+    """Return why CoreDNS still runs with a previous Corefile, or "". Only its log shows that (plugin/reload, 1.13)."""
+    logs = "".join(map(host.read, host.glob("/var/log/pods/kube-system_coredns-*/coredns/*.log")))
+    entries = [
+        (datetime.fromisoformat(at + zone.replace("Z", "+00:00")), *rest) for at, zone, *rest in _RELOAD.findall(logs)
+    ]
+    if not entries:
+        return ""
+    at, syntax_error, error = max(reversed(entries), key=lambda entry: entry[0])
+    # It repeats a syntax error every 15 to 45 s, and logs nothing if the previous Corefile returns.
+    return str(error or (syntax_error if host.clock.time() - at.timestamp() < 50 else ""))
+
+
+def missing_protections(host: Host, is_managed_node: bool) -> Iterator[str]:
+    """Yield what a host lacks because an earlier version has set it up, or its files were changed."""
+    if is_managed_node and host.exists(KUBELET_CONF):
+        if not host.exists(_KUBELET_DROP_IN):
+            yield "memory reservations and graceful shutdown"
+        if not host.exists(_NETWORK_WATCH):
+            yield "the repair of lost routes and rules"
+    roles = installed_roles(host)
+    keepalived = host.read("/etc/keepalived/keepalived.conf").split() if "keepalived" in roles else []
+    if "unicast_peer" in keepalived and "min_ttl" not in keepalived:
+        yield "the rejection of forged VRRP packets"
+    haproxy = host.read("/etc/haproxy/haproxy.cfg").split() if "haproxy" in roles else []
+    if "tcp-check" in haproxy:
+        yield "haproxy's readiness check"
+    if haproxy and "server-state-file" not in haproxy:
+        yield "haproxy's server state across reloads"

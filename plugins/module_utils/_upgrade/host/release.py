@@ -1,0 +1,153 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The binaries and images of a Kubernetes version, staged on a host."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from ..._base.errors import InputError, Problem
+from ..._container_runtime.host.runtime import KUBERNETES_BINARIES, kubernetes_versions
+from ..._downloads.host.artifacts import PULL_SECONDS, missing_images, pull_image
+from ..._downloads.mirrors import Downloads
+from ..._kubeadm.config import KUBEADM, Config, deep_merge
+from ..._kubeadm.host.control_plane import local_api_server
+from ..._linux.host import Host, copy_flushed
+from ..._packages.host.packages import PackageManager
+
+STAGING = "/var/lib/quorum.kube/kubeadm-release"
+_WORKER_IMAGES = ("coredns", "kube-proxy", "pause")
+_APT_INSTALL = ("install", "--allow-change-held-packages", "--allow-downgrades", "--no-remove")
+
+
+def config_flag(host: Host, config: Config) -> str:
+    """Write the documents to a temporary file, and return the flag that passes it to kubeadm."""
+    path = os.path.join(host.tmpdir(), "kubeadm.yaml")
+    host.write(path, "\n---\n".join(json.dumps({"apiVersion": KUBEADM, **document}) for document in config), 0o600)
+    return f"--config={host.path(path)}"
+
+
+def node_configuration(host: Host, node_name: str) -> dict[str, Any]:
+    """Return the InitConfiguration from which kubeadm generates the manifests of this control plane node."""
+    endpoint = dict(zip(("advertiseAddress", "bindPort"), local_api_server(host) or ()))
+    return {"kind": "InitConfiguration", "localAPIEndpoint": endpoint, "nodeRegistration": {"name": node_name}}
+
+
+def copy_file(host: Host, source: str, dest: str) -> None:
+    """Replace `dest` atomically, with the mode of `source`."""
+    with open(host.path(source), "rb") as old, host.open_atomic(dest, os.fstat(old.fileno()).st_mode & 0o777) as new:
+        copy_flushed(old, new)
+
+
+class Release(NamedTuple):
+    """A version such as `1.34.3`. Methods raise InputError, or OSError if a command fails."""
+
+    host: Host
+    version: str
+    from_packages: bool
+    downloads: Downloads = Downloads()
+
+    @property
+    def directory(self) -> str:
+        return f"{STAGING}/kubernetes-v{self.version}"
+
+    @property
+    def bin_dir(self) -> str:
+        return "/usr/bin" if self.from_packages else "/usr/local/bin"
+
+    @property
+    def kubeadm(self) -> str:
+        """The staged binary, or the installed one on a node that has this version already."""
+        return self.host.which(f"{self.directory}/kubeadm") or f"{self.bin_dir}/kubeadm"
+
+    def configuration(self, cluster: Mapping[str, Any], etcd_tag: str = "") -> dict[str, Any]:
+        """Return the ClusterConfiguration with this version and, optionally, another image of the stacked etcd."""
+        etcd = {"etcd": {"local": {"imageTag": etcd_tag}}} if etcd_tag else {}
+        return deep_merge(cluster, {"kubernetesVersion": f"v{self.version}", **etcd})
+
+    def images(self, config: Mapping[str, Any]) -> dict[str, str]:
+        """Return the images that kubeadm needs for a ClusterConfiguration, by component."""
+        argv = [self.kubeadm, "config", "images", "list", config_flag(self.host, [config])]
+        images = self.host.run(argv, check=True).stdout.split()
+        return {image.rpartition("/")[2].partition(":")[0]: image for image in images}
+
+    def stage_binaries(self) -> None:
+        """Download and unpack the packages, if any. Verify that each staged binary runs and has this version."""
+        if self.from_packages:
+            self._unpack_packages()
+        if problems := [
+            Problem(f"{self.directory}/{name}", found or "it does not run", f"{self.version}; check kube_source")
+            for name, found in kubernetes_versions(self.host, self.directory).items()
+            if found != self.version
+        ]:
+            raise InputError(problems)
+
+    def missing_images(self, config: Mapping[str, Any], is_worker: bool) -> list[str]:
+        """Return the images of a ClusterConfiguration that the node needs and lacks."""
+        needed = (image for name, image in self.images(config).items() if name in _WORKER_IMAGES or not is_worker)
+        return missing_images(self.host, needed)
+
+    def stage_images(self, config: Mapping[str, Any]) -> None:
+        """Pull the missing images."""
+        for image in self.missing_images(config, local_api_server(self.host) is None):
+            self.pull(config, image)
+
+    def pull(self, config: Mapping[str, Any], image: str) -> None:
+        """Pull one image. If that fails, kubeadm tries all: only its way, CRI, has the logins of config.toml."""
+        try:
+            pull_image(self.host, image)
+        except InputError:
+            argv = [self.kubeadm, "config", "images", "pull", config_flag(self.host, [config])]
+            if self.host.run(argv, timeout=PULL_SECONDS).rc and missing_images(self.host, [image]):
+                raise
+
+    def install(self, name: str) -> None:
+        """Replace an installed binary."""
+        copy_file(self.host, f"{self.directory}/{name}", f"{self.bin_dir}/{name}")
+
+    def install_rest(self) -> None:
+        """Complete the installation once the new kubelet works. So a rollback never needs the old packages."""
+        host = self.host
+        if not self.from_packages:
+            self.install("kubectl")
+            self.install("kubeadm")
+            return
+        manager = PackageManager(host, self.downloads)
+        if manager.is_apt:
+            try:
+                manager.output(*_APT_INSTALL, *self._package_files("deb"))
+            finally:
+                host.run(["apt-mark", "hold", *KUBERNETES_BINARIES], check=True)
+        else:
+            manager.output("install", "--disableexcludes=all", *self._package_files("rpm"))
+
+    def _package_files(self, suffix: str) -> list[str]:
+        return list(map(self.host.path, self.host.glob(f"{self.directory}/*.{suffix}")))
+
+    def _unpack_packages(self) -> None:
+        host, directory = self.host, self.host.path(self.directory)
+        os.makedirs(directory, exist_ok=True)
+        manager = PackageManager(host, self.downloads)
+        if manager.is_apt:
+            packages = [f"{name}={self.version}-*" for name in KUBERNETES_BINARIES]
+            manager.refresh()
+            self._download(manager, *_APT_INSTALL, "--download-only", *packages)  # for their dependencies
+            self._download(manager, "download", *packages)
+            suffix, unpack = "deb", 'dpkg-deb --extract "$0" "$1"'
+        else:
+            packages = [f"{name}-{self.version}" for name in KUBERNETES_BINARIES]
+            self._download(manager, "download", "--disableexcludes=all", f"--arch={os.uname().machine}", *packages)
+            suffix, unpack = "rpm", 'rpm2archive - <"$0" | tar -xzC "$1"'
+        for path in self._package_files(suffix):
+            host.run(["sh", "-c", unpack, path, directory], check=True)
+        for name in KUBERNETES_BINARIES:
+            os.replace(f"{directory}/usr/bin/{name}", f"{directory}/{name}")
+
+    def _download(self, manager: PackageManager, *args: str) -> None:
+        if error := manager.run(*args, cwd=self.directory).error:
+            expected = "a repository with this version; add it, because each minor version has its own"
+            raise InputError([Problem(f"packages of Kubernetes {self.version}", error, expected)])

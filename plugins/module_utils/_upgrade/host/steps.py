@@ -1,0 +1,300 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The steps of an upgrade on one node.
+
+They run the phases of `kubeadm upgrade` separately (cmd/kubeadm/app/cmd/upgrade, 1.33 to 1.37). kubeadm mistakes a
+crashing component for a running one, and would store the new version in the cluster before that is known.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from ..._base.errors import InputError, Problem
+from ..._base.host.timeouts import duration
+from ..._etcd.host.client import EtcdClient
+from ..._etcd.host.restart import check_restart, transfer_leadership
+from ..._etcd.members import health_error
+from ..._etcd.urls import client_url
+from ..._kubeadm.host.cluster_state import PKI, connection_error
+from ..._kubeadm.host.control_plane import (
+    WAIT_SECONDS,
+    api_error,
+    cluster_configuration,
+    component_processes,
+    kubectl,
+    local_api_server,
+    send_signal,
+    terminate_component,
+    wait_for,
+)
+from ..._kubeadm.host.kubeadm import static_pod_log
+from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_path, manifest_tag
+from ..._kubeadm.versions import parse_version
+from ..._linux.host import Host
+from ..._linux.services import Service
+from ..._nodes.drain import is_ready
+from ..._status.host.health import components
+from .release import STAGING, Release, config_flag, node_configuration
+from .rollback import is_saved, keep, roll_back, rollback_on_error
+
+_ETCD = manifest_path("etcd")
+_ETCD_TLS = tuple(f"{PKI}/etcd/{name}" for name in ("ca.crt", "healthcheck-client.crt", "healthcheck-client.key"))
+# Until haproxy has marked an API server down, it would send requests to its successor, which listens before it serves.
+_LOAD_BALANCER_SECONDS = 2
+_KUBELET_FILES = ("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env")
+_KUBEADM_SECONDS = 1200  # kubeadm waits up to five minutes for each component
+_MAX_STARTS = 3
+_SYSTEM = "--namespace=kube-system"
+
+
+class NodeUpgrade(NamedTuple):
+    """Each step returns whether it changed something, and raises RolledBackError, InputError or OSError."""
+
+    host: Host
+    release: Release
+    node_name: str
+    control_plane_addresses: Mapping[str, str]
+    ignored_checks: Sequence[str]
+
+    def recover(self) -> bool:
+        """Roll back a step whose process was killed."""
+        host = self.host
+        # Once all members have started with a new minor version, the old one cannot read the data.
+        if is_saved(host, _ETCD) and host.poll(lambda: not self._etcd_error(), bool, WAIT_SECONDS, interval=1):
+            keep(host, _ETCD)
+        return bool(roll_back(host))
+
+    def preflight(self) -> bool:
+        """Run the checks of kubeadm, such as the migration of the Corefile."""
+        try:
+            self._kubeadm("apply", "phase", "preflight")
+        except InputError:  # Before 1.36, its test pod has only 15 s.
+            self._kubeadm("apply", "phase", "preflight")
+        return False
+
+    def etcd(self, tag: str = "") -> bool:
+        """Upgrade a stacked member to `tag` or to kubeadm's choice, if that is newer."""
+        host, local = self.host, local_api_server(self.host)
+        if not (local and host.exists(_ETCD)):
+            return False
+        config = self.release.configuration(cluster_configuration(host), tag)
+        old, new = map(parse_version, (manifest_tag(host.read(_ETCD)), image_tag(self.release.images(config)["etcd"])))
+        if not (old and new and old < new):
+            return False
+        self._wait_for_api_servers()
+        client = EtcdClient(
+            {address: address for address in self.control_plane_addresses.values()}, local[0], _ETCD_TLS
+        )
+        cluster = client.read_cluster()
+        transfer_leadership(host, client, cluster, check_restart(cluster, client.peer_url, len(client.addresses)))
+        flag, api_path = (
+            config_flag(host, [node_configuration(host, self.node_name), config]),
+            manifest_path(API_SERVER),
+        )
+        api_manifest = host.read(api_path)
+        with rollback_on_error(host, [_ETCD, api_path]):
+            # The API server has no other member, so its clients would wait instead of going to another node.
+            host.remove(api_path)
+            wait_for(host, API_SERVER, "a closed port", lambda: "" if connection_error(*local) else "it still listens")
+            host.run([self.release.kubeadm, "init", "phase", "etcd", "local", flag], check=True)
+            wait_for(host, "etcd", f"a healthy member with {new}", lambda: self._etcd_error(str(new)))
+            keep(host, _ETCD)
+            host.write(api_path, api_manifest, 0o600)
+            self._wait_for_api_servers()
+        return True
+
+    def control_plane(self) -> bool:
+        """Upgrade the static pods."""
+        host = self.host
+        self.etcd()
+        self._wait_for_api_servers()
+        crashes = _CrashWatch(host)
+        with rollback_on_error(host, list(map(manifest_path, COMPONENTS))):
+            argv = self._argv("apply", "phase", "control-plane")
+            result = host.watch(argv, lambda _output: bool(crashes.problems()), _KUBEADM_SECONDS)
+            if result.rc:
+                raise InputError(crashes.problems() or [_kubeadm_problem(result.stdout)])
+            self._wait_for_components(crashes)
+        return True
+
+    def kubelet(self) -> bool:
+        """Change the configuration and the binary of the kubelet together, then install kubeadm and kubectl."""
+        host, is_control_plane = self.host, local_api_server(self.host) is not None
+        if is_control_plane:
+            self._wait_for_api_servers()
+        with rollback_on_error(host, [*_KUBELET_FILES, f"{self.release.bin_dir}/kubelet"]):
+            self._kubeadm(
+                *(("apply", "--skip-phases=preflight,control-plane,addon") if is_control_plane else ("node",))
+            )
+            self.release.install("kubelet")
+            if is_control_plane:
+                self._stop_static_pods()
+            self._restart_kubelet()
+            self._wait_for_components(_CrashWatch(host))
+        self.release.install_rest()
+        return True
+
+    def addons(self) -> bool:
+        """Upgrade kube-proxy and the template of CoreDNS, if the cluster has them."""
+        images, changed = self.release.images(self.release.configuration(cluster_configuration(self.host))), False
+        for kind, name in (("deployment", "coredns"), ("daemonset", "kube-proxy")):
+            addon = self._get(kind, name)
+            if addon and name in images and addon["spec"]["template"]["spec"]["containers"][0]["image"] != images[name]:
+                self._kubeadm("apply", "phase", "addon", name)
+                changed = True
+        self._wait_for_rollout("kube-proxy")
+        return changed
+
+    def dns(self) -> bool:
+        """Wait for the new CoreDNS pods."""
+        self._wait_for_rollout("coredns")
+        return False
+
+    def clean(self) -> bool:
+        """Remove the staged files."""
+        existed = self.host.exists(STAGING)
+        shutil.rmtree(self.host.path(STAGING), ignore_errors=True)
+        return existed
+
+    def _argv(self, *args: str) -> list[str]:
+        """Pass only an UpgradeConfiguration, so that kubeadm takes all settings from the cluster."""
+        common = {"certificateRenewal": False, "etcdUpgrade": False, "ignorePreflightErrors": list(self.ignored_checks)}
+        apply = {**common, "kubernetesVersion": f"v{self.release.version}"}
+        flag = config_flag(self.host, [{"kind": "UpgradeConfiguration", "apply": apply, "node": common}])
+        return [self.release.kubeadm, "upgrade", *args, flag]
+
+    def _kubeadm(self, *args: str) -> None:
+        if error := self.host.run(self._argv(*args), stdin="y\n", timeout=_KUBEADM_SECONDS).error:
+            raise InputError([_kubeadm_problem(error)])
+
+    def _get(self, *names: str) -> Any:
+        return json.loads(kubectl(self.host, "get", _SYSTEM, *names, "--ignore-not-found", "--output=json") or "{}")
+
+    def _etcd_error(self, version: str = "") -> str:
+        status, error = EtcdClient({}, "", _ETCD_TLS).status(client_url("localhost"))
+        if status and version not in ("", status.version):
+            return f"it still runs {status.version}"
+        error = health_error(status, error)
+        return error and " ".join([error, *static_pod_log(self.host, "etcd")[-1:]])
+
+    def _wait_for_api_servers(self) -> None:
+        """Never take a second control plane node out of service."""
+        port = (local_api_server(self.host) or ("", 6443))[1]
+
+        def errors() -> str:
+            found = {name: api_error(self.host, ip, port, ip) for name, ip in self.control_plane_addresses.items()}
+            return "; ".join(f"{name}: {error}" for name, error in found.items() if error)
+
+        wait_for(self.host, API_SERVER, "a ready API server on every control plane node", errors)
+
+    def _wait_for_components(self, crashes: _CrashWatch) -> None:
+        def errors() -> str:
+            if problems := crashes.problems():
+                raise InputError(problems)
+            return "; ".join(f"{name}: {error}" for name, error in components(self.host) if error)
+
+        wait_for(self.host, "control plane", "healthy components", errors)
+
+    def _stop_static_pods(self) -> None:
+        """Stop the control plane of this node gracefully. The kubelet starts it again.
+
+        A new kubelet can compute other UIDs for static pods. It would kill the old ones with a grace period of 1 s,
+        some time after the node is Ready (pkg/kubelet/kubelet_pods.go, HandlePodCleanups, 1.33 to 1.37).
+        """
+        host = self.host
+        host.run(["systemctl", "stop", "kubelet"], check=True)
+        stopping = _terminate(host, COMPONENTS)
+        host.clock.sleep(_LOAD_BALANCER_SECONDS)
+        # After it closes its port, an API server can wait a minute for open watches. Their clients use another one.
+        for pid in stopping:
+            if host.read(f"/proc/{pid}/comm").strip() == API_SERVER:
+                send_signal(host, pid, "KILL")
+        # Stop etcd last: the API server needs it to remove its address from the `kubernetes` Service.
+        if host.exists(_ETCD):
+            _terminate(host, ["etcd"])
+
+    def _restart_kubelet(self) -> None:
+        service, version = Service(self.host, "kubelet"), self.release.version
+        failure = service.systemctl(["reset-failed", "restart"])
+        pid, path = service.show().pid, f"--raw=/api/v1/nodes/{self.node_name}"
+
+        def error() -> str:
+            unit = service.show()
+            if failure or not unit.healthy or unit.pid != pid:
+                found = failure or f"it has exited: {' '.join(service.journal(5))}"
+                raise InputError([Problem(f"kubelet {version}", found, "a running process")])
+            try:
+                node = json.loads(kubectl(self.host, "get", path, "--request-timeout=5s", user="kubelet"))
+            except OSError as cause:
+                return str(cause.strerror)
+            is_new = node["status"]["nodeInfo"]["kubeletVersion"] == f"v{version}"
+            return "" if is_new and is_ready(node) else "it has not reported Ready; see journalctl -u kubelet"
+
+        wait_for(self.host, f"kubelet {version}", "a Ready node", error)
+
+    def _wait_for_rollout(self, name: str) -> None:
+        """Wait as long as the DaemonSet makes progress, and undo a rollout that is stuck."""
+        host, target = self.host, f"daemonset/{name}"
+        if not self._get(target):
+            return
+        updated = None
+        while True:
+            try:
+                kubectl(host, "rollout", "status", _SYSTEM, target)
+            except OSError:
+                status = self._get(target)["status"]
+            else:
+                return
+            if not all(map(is_ready, self._get("nodes")["items"])):
+                host.warn(f"the rollout of {name} continues when all nodes are Ready")
+                return
+            if updated == (updated := status.get("updatedNumberScheduled", 0)):
+                break
+        found = f"its pods are not ready after {duration(WAIT_SECONDS)}"
+        if updated < status["desiredNumberScheduled"] or not status.get("numberAvailable"):
+            kubectl(host, "rollout", "undo", _SYSTEM, target)
+            found += ", so it was rolled back"
+        raise InputError([Problem(name, found, f"ready pods; see kubectl events {_SYSTEM}, and repeat the run")])
+
+
+class _CrashWatch:
+    """Counts the starts of the components from now on. The kubelet creates a log file for each."""
+
+    def __init__(self, host: Host) -> None:
+        self._host = host
+        self._old = {name: self._logs(name) for name in COMPONENTS}
+        self._new: dict[str, set[str]] = {name: set() for name in COMPONENTS}
+
+    def problems(self) -> list[Problem]:
+        for name, logs in self._new.items():
+            logs.update(self._logs(name) - self._old[name])
+        return [
+            Problem(name, f"it keeps crashing: {' '.join(static_pod_log(self._host, name)[-3:])}", "a running process")
+            for name, logs in self._new.items()
+            if max(Counter(map(os.path.dirname, logs)).values(), default=0) > _MAX_STARTS
+        ]
+
+    def _logs(self, name: str) -> set[str]:
+        return set(self._host.glob(f"/var/log/pods/kube-system_{name}-*/{name}/*.log"))
+
+
+def _terminate(host: Host, names: Sequence[str]) -> set[int]:
+    """Send SIGTERM to these components, wait until they close their ports, and return the IDs of their processes."""
+    processes = {pid for name in names for pid in terminate_component(host, name)}
+
+    def error() -> str:
+        return ", ".join(f"{name} still listens" for name in names if component_processes(host, name))
+
+    wait_for(host, "control plane", "closed ports", error)
+    return processes
+
+
+def _kubeadm_problem(output: str) -> Problem:
+    return Problem("kubeadm upgrade", "\n".join(output.splitlines()[-8:]), "success")

@@ -1,0 +1,187 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Access to a live cluster: options, missing libraries, paging and retries."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
+from ansible_collections.quorum.kube.plugins.module_utils._input.schedule_options import (
+    SCHEDULE_ARGUMENT_SPEC,
+)
+from ansible_collections.quorum.kube.plugins.module_utils._kube_api import access, api_reader, kube_api
+from ansible_collections.quorum.kube.plugins.modules import schedule_info
+
+DEFAULTS = {
+    "src": [],
+    "namespace": "default",
+    "kubernetes_version": None,
+    "feature_gates": None,
+    "pod_template_paths": None,
+    **{name: option.get("default") for name, option in SCHEDULE_ARGUMENT_SPEC.items()},
+}
+GALAXY = "ansible-galaxy collection install kubernetes.core"
+POD = {"kind": "Pod", "metadata": {"name": "a"}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
+NODE = {"kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"pods": "1"}}}
+
+
+def bare(options):
+    """Return only the types and aliases."""
+    kept = {
+        name: {"type": option.get("type", "str"), "aliases": option.get("aliases", [])}
+        for name, option in options.items()
+    }
+    nested = {name: bare(option["options"]) for name, option in options.items() if "options" in option}
+    return kept, nested
+
+
+def test_the_options_are_those_of_kubernetes_core():
+    name = "ansible_collections.kubernetes.core.plugins.module_utils.args_common"
+    upstream = pytest.importorskip(name, exc_type=ImportError, reason="the collection kubernetes.core is not installed")
+
+    assert bare(upstream.AUTH_ARG_SPEC) == bare(access.ACCESS_ARGUMENT_SPEC)
+
+
+def test_only_a_live_cluster_needs_kubernetes_core(monkeypatch):
+    monkeypatch.setattr(kube_api, "get_api_client", None)
+    monkeypatch.setattr(kube_api, "HAS_LIBRARY", False)
+
+    given = schedule_info.work(
+        None, {**DEFAULTS, "definition": POD, "cluster_objects": [NODE], "kubeconfig": "/nowhere"}
+    )
+    with pytest.raises(InputError) as raised:
+        schedule_info.work(None, {**DEFAULTS, "definition": POD, "kubeconfig": "/nowhere"})
+
+    assert {"yes": 1, "no": 0, "unknown": 0, "waiting": 0} == given["summary"]
+    missing = "is missing on the host that runs the module"
+    assert [
+        Problem("live", f"the collection kubernetes.core {missing}", f"it to be installed: {GALAXY}"),
+        Problem("live", f"the Python library kubernetes {missing}", "it to be installed: pip install kubernetes"),
+        Problem("kubeconfig", "/nowhere does not exist", "the path of a kubeconfig"),
+    ] == list(raised.value.problems)
+
+
+@pytest.mark.parametrize(
+    ("is_live", "options"),
+    [
+        (False, {"cluster_objects": [NODE]}),
+        (False, {"cluster_objects": [NODE], "context": "c"}),
+        (False, {"live": False, "context": "c", "cluster_objects": [NODE]}),
+        (True, {"live": True}),
+        (True, {"host": "https://example.com"}),
+        (True, {"kubeconfig": {}}),
+    ],
+)
+def test_when_the_live_cluster_is_read(monkeypatch, is_live, options):
+    calls = []
+
+    def lists(params):
+        calls.append(params)
+        return kube_api.LiveObjects([{"kind": "NodeList", "items": [NODE]}], ["a warning"])
+
+    monkeypatch.setattr(kube_api, "live_objects", lists)
+    monkeypatch.setattr(kube_api, "check_access", lambda _params: None)
+
+    found = schedule_info.work(None, {**DEFAULTS, "definition": POD, **options})
+
+    assert is_live is bool(calls)
+    assert (["a warning"] if is_live else None) == found.get("warnings")
+    assert ["n"] == found["results"][0]["feasible"]
+
+
+def test_objects_and_a_running_cluster_exclude_each_other():
+    with pytest.raises(InputError, match="live: true together with cluster_objects"):
+        schedule_info.work(None, {**DEFAULTS, "definition": POD, "cluster_objects": [NODE], "live": True})
+
+
+def test_secrets_of_a_kubeconfig_mapping():
+    users = [{"name": "u", "user": {"token": "t", "exec": {"env": []}, "auth-provider": {"config": {"id-token": "i"}}}}]
+
+    assert {"t", "i"} == access.ClusterAccess.from_params(
+        {"kubeconfig": {"users": users, "clusters": [{"name": "c"}]}}
+    ).secrets()
+    assert set() == access.ClusterAccess.from_params({"kubeconfig": "/path"}).secrets()
+
+
+class ApiError(Exception):
+    def __init__(self, status, body="", **headers):
+        super().__init__(status)
+        self.status, self.body, self.headers = status, body, headers
+
+
+class Pods:
+    """A fake resource that returns or raises its pages in turn, and records the requests."""
+
+    def __init__(self, *pages):
+        self.pages, self.requests = list(pages), []
+
+    def get(self, _path, options):
+        self.requests.append(options)
+        page = self.pages.pop(0)
+        if isinstance(page, ApiError):
+            raise page
+        return page
+
+
+def page(*names, token=None):
+    return {"items": [{"metadata": {"name": name}} for name in names] or None, "metadata": {"continue": token}}
+
+
+def names(pods):
+    return [
+        item["metadata"]["name"]
+        for found in api_reader.ApiReader(pods.get, ApiError).pages("/pods", {})
+        for item in found
+    ]
+
+
+def test_an_expired_list_continues_with_the_new_token():
+    gone = ApiError(410, json.dumps({"metadata": {"continue": "newer"}}))
+    pods = Pods(page("a", token="older"), gone, page("b", token="more"), page())
+
+    assert ["a", "b"] == names(pods)
+    every = {"limit": api_reader.PAGE_SIZE}
+    tokens = [{}, {"continue": "older"}, {"continue": "newer"}, {"continue": "more"}]
+    assert [{**every, **token} for token in tokens] == pods.requests
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        ApiError(410, "{}"),
+        ApiError(410, "no JSON"),
+        ApiError(410, json.dumps({"metadata": {"continue": "older"}})),
+        ApiError(500, json.dumps({"metadata": {"continue": "newer"}})),
+    ],
+)
+def test_a_list_without_a_new_token_fails(error):
+    with pytest.raises(ApiError):
+        names(Pods(page("a", token="older"), error))
+
+
+def busy(status, seconds):
+    return ApiError(status, **{"Retry-After": seconds})
+
+
+def test_retry_after_is_honored(monkeypatch):
+    slept = []
+    monkeypatch.setattr(api_reader.time, "sleep", slept.append)
+
+    assert ["a"] == names(Pods(busy(504, "1"), busy(429, "7"), page("a")))
+    assert [1, 7] == slept
+
+
+@pytest.mark.parametrize(
+    ("error", "times"),
+    [(busy(504, "0"), api_reader.ATTEMPTS), (busy(403, "1"), 1), (ApiError(504), 1), (busy(504, "soon"), 1)],
+)
+def test_retries_are_limited(monkeypatch, error, times):
+    monkeypatch.setattr(api_reader.time, "sleep", lambda seconds: None)
+    pods = Pods(*[error] * 20)
+
+    with pytest.raises(ApiError):
+        names(pods)
+    assert times == len(pods.requests)

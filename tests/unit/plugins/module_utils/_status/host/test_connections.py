@@ -1,0 +1,59 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The probes of health_info, on real sockets. The scenario `cluster` runs them from a pod."""
+
+from __future__ import annotations
+
+import socket
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._net.host.dns import look_up
+from ansible_collections.quorum.kube.plugins.module_utils._status.host import connections
+
+
+@pytest.fixture
+def server():
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.settimeout(10)
+        yield listener
+
+
+def respond(listener, response, client):
+    with ThreadPoolExecutor() as pool:
+        result = pool.submit(client, listener.getsockname()[1])
+        with listener.accept()[0] as connection:
+            connection.recv(8192)
+            connection.sendall(response)
+        return result.result()
+
+
+@pytest.mark.parametrize(("response", "error"), [("000c00018183", "NXDOMAIN for a.b"), ("", "closed without")])
+def test_x1_a_lookup_without_an_answer_fails(server, response, error):
+    with pytest.raises(OSError, match=error):
+        respond(server, bytes.fromhex(response), lambda port: look_up("a.b", "127.0.0.1", large=True, port=port))
+
+
+@pytest.mark.parametrize(("code", "expected"), [(200, ""), (503, "its rules are outdated")])
+def test_x1_a_stuck_kube_proxy_is_found(server, code, expected):
+    assert expected == respond(server, f"HTTP/1.0 {code} x\r\n".encode(), connections.kube_proxy_error)
+
+
+def test_x1_pods_use_the_dns_of_the_kubelet_drop_in(host):
+    host.write("/var/lib/kubelet/config.yaml", "clusterDNS:\n- 10.96.0.10\nclusterDomain: cluster.local\n")
+    host.write("/etc/quorum.kube/kubelet.conf.d/10.conf", "clusterDNS:\n- fd00::a\n")
+    host.add_script("kubectl", """echo '{"subsets": [{"addresses": [{"ip": "fd01::2", "nodeName": "n1"}]}]}'""")
+
+    assert [("DNS at fd00::a", ""), ("CoreDNS", "n1")] == [probe[1:3] for probe in connections.pod_probes(host)]
+
+
+@pytest.mark.parametrize(("bind", "failing"), [("*", ["127.0.0.2"]), ("10.0.0.100", [])])
+def test_x2_a_standby_load_balancer_that_accepts_no_connection_is_found(host, server, bind, failing):
+    servers = "".join(f"    server m{last} 127.0.0.{last}:{server.getsockname()[1]}\n" for last in (1, 2))
+    config = f"\nfrontend kube_api\n    bind {bind}:8443\n\nbackend other_balancers\n{servers}"
+    host.write("/etc/haproxy/haproxy.cfg", config)
+
+    failed = connections.failed_connections(host, connections.standby_probes(host, []))
+
+    assert [(address, "Connection refused") for address in failing] == [entry[2:] for entry in failed]

@@ -1,0 +1,88 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The readers behind the module health_info."""
+
+from __future__ import annotations
+
+import json
+import time
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._linux import swap
+from ansible_collections.quorum.kube.plugins.module_utils._linux.services import keepalived_stands_by
+from ansible_collections.quorum.kube.plugins.module_utils._status.host import health
+from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
+
+ZRAM = "/run/systemd/generator/swap.target.wants/dev-zram0.swap"
+NEW, OLD = "2027-01-15T07:59:50Z", "2027-01-15T07:00:00.123456Z"
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "masked", "expected"),
+    [
+        pytest.param("/etc/fstab", "/swap none swap sw 0 0", "", ["/swap in /etc/fstab"], id="fstab"),
+        pytest.param("/etc/fstab", " #/a none swap sw\n\n/b none swap sw,noauto", "", [], id="comment and noauto"),
+        pytest.param("/etc/fstab", "/swap none swap sw 0 0", "swap.target", [], id="masked target"),
+        pytest.param(ZRAM, "", "", ["dev-zram0.swap"], id="zram"),
+        pytest.param(ZRAM, "", "dev-zram0.swap", [], id="masked unit"),
+        pytest.param(ZRAM, "SourcePath=/etc/fstab", "", [], id="unit of a removed line"),
+    ],
+)
+def test_m1_swap_that_returns_at_boot_is_found(host, path, text, masked, expected):
+    host.write(path, text)
+    host.file("/etc/systemd/system").mkdir(parents=True)
+    host.file(f"/etc/systemd/system/{masked or 'other'}").symlink_to("/dev/null")
+
+    assert expected == swap.at_boot(host)
+
+
+def test_f7_the_validity_of_a_certificate_is_read(host):
+    host.clock = time
+    add_certificate(host, "/etc/kubernetes/pki/ca")
+    host.write("/etc/kubernetes/admin.conf", "client-certificate-data: damaged")
+    month = pytest.approx(30 * 86400, abs=600)
+
+    assert [("/etc/kubernetes/pki/ca.crt", month, month, 365 * 86400)] == list(health.certificates(host))
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [("(kube_api) Entering BACKUP STATE", True), ("(previous_7) Entering BACKUP STATE", False), ("", False)],
+)
+def test_f10_the_journal_shows_whether_keepalived_claims_the_vip(host, line, expected):
+    host.add_script("systemctl", "echo ActiveState=active")
+    host.add_script("journalctl", f"""for pattern; do :; done; echo '{line}' | grep -E -- "$pattern" """)
+
+    assert expected == keepalived_stands_by(host)
+
+
+def read_cluster(host, *items):
+    host.write(health.ADMIN_CONF, "")
+    host.write("/objects", json.dumps({"items": items}))
+    host.add_script("kubectl", "cat objects", """echo '{"items": []}' >objects""")
+    return health.cluster(host)
+
+
+@pytest.mark.parametrize(
+    ("created", "reason", "starting"),
+    [(NEW, "ContainerCreating", True), (OLD, "ContainerCreating", False), (NEW, "ErrImagePull", False)],
+)
+def test_only_a_new_pod_without_a_failure_is_starting(host, created, reason, starting):
+    status = {"containerStatuses": [{"ready": False, "restartCount": 0, "state": {"waiting": {"reason": reason}}}]}
+    pod = {"kind": "Pod", "metadata": {"name": "p", "creationTimestamp": created}, "spec": {}, "status": status}
+
+    assert [(reason, starting)] == [(found.not_ready_reason, found.starting) for found in read_cluster(host, pod).pods]
+
+
+def test_nodes_and_leases_are_parsed(host):
+    conditions = [{"type": "Ready", "status": "Unknown", "message": "down"}, {"type": "PIDPressure", "status": "True"}]
+    spec = {"unschedulable": True, "taints": [{"key": "a", "value": "b", "effect": "NoExecute"}]}
+    node = {"kind": "Node", "metadata": {"name": "n1"}, "spec": spec, "status": {"conditions": conditions}}
+    renewals = {"kube-scheduler": OLD, "kube-controller-manager": NEW, "other": OLD}
+    leases = ({"kind": "Lease", "metadata": {"name": name}, "spec": {"renewTime": at}} for name, at in renewals.items())
+
+    cluster = read_cluster(host, node, *leases)
+
+    assert (("n1", "down", True, "", (), ("a=b:NoExecute",), ("PIDPressure",), ()),) == cluster.nodes
+    assert ("kube-scheduler",) == cluster.leaderless

@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Damage to the objects of a cluster that leaves all nodes and pods ready."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._addons import metrics_server
+from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests
+from ansible_collections.quorum.kube.plugins.module_utils._status.api_health import cluster_health
+
+
+def item(kind, name, **fields):
+    metadata = {"name": name, "uid": name, "creationTimestamp": "1970-01-01T00:00:00Z", "labels": {"k8s-app": name}}
+    return {"kind": kind, "metadata": metadata, "status": {}, **fields}
+
+
+def false(condition):
+    return {"conditions": [{"type": condition, "status": "False", "reason": "Gone"}]}
+
+
+VOLUMES = [{"configMap": {"name": "proxy"}}, {"configMap": {"name": "extra", "optional": True}}, {"emptyDir": {}}]
+PROXY = item("Pod", "kube-proxy", spec={"serviceAccountName": "proxy", "volumes": VOLUMES})
+
+
+def test_x5_deleted_objects_are_found():
+    missing = cluster_health([PROXY, item("ConfigMap", "kubelet-config")], 0).missing_objects
+
+    assert ("ConfigMap kubeadm-config", "ConfigMap proxy", "ServiceAccount proxy") == missing
+
+
+@pytest.mark.parametrize(("ready", "absent", "expected"), [(1, "APIService", 1), (0, "APIService", 0), (1, "", 0)])
+def test_a_ready_metrics_server_needs_its_api_service(ready, absent, expected):
+    objects = [{**each, "status": {"readyReplicas": ready}} for each in metrics_server.objects({})]
+
+    missing = cluster_health([each for each in objects if each["kind"] != absent], 0).missing_objects
+
+    assert expected == missing.count("APIService v1beta1.metrics.k8s.io")
+
+
+def test_x5_lost_permissions_are_described():
+    assert [
+        "system:serviceaccount:kube-system:proxy may not watch endpointslices",
+        "system:nodes may not create certificatesigningrequests/selfnodeclient",
+    ] == list(api_requests.denied(api_requests.access_reviews([PROXY]), ["true", "false", "false"]))
+
+
+@pytest.mark.parametrize(("reason", "expected"), [(" (InternalError)", "webhook"), (" (Forbidden)", ""), ("", "")])
+def test_x6_a_failed_webhook_is_a_problem_but_a_rejection_is_not(reason, expected):
+    assert expected == api_requests.admission_failure(f"Error from server{reason}: webhook")
+
+
+@pytest.mark.parametrize(("now", "expected"), [(10, ((), ())), (100, ((("n1", "stuck"),), ("v1.x (Gone)",)))])
+def test_x6_only_lasting_failures_of_sandboxes_and_apis_count(now, expected):
+    events = [
+        item("Event", pod, involvedObject={"uid": pod}, source={"host": "n1"}, message=pod) for pod in ("stuck", "up")
+    ]
+    pending = [item("Pod", "stuck", status=false("PodReadyToStartContainers"))]
+
+    cluster = cluster_health([*events, item("APIService", "v1.x", status=false("Available"))], now, pending)
+
+    assert expected == (cluster.sandbox_errors, cluster.unavailable_apis)
+
+
+def csr(name, minute, *conditions):
+    found = item("CertificateSigningRequest", name, status={"conditions": conditions})
+    found["metadata"]["creationTimestamp"] = f"1970-01-01T00:{minute:02}:00Z"
+    return {**found, "spec": {"signerName": "kubernetes.io/kubelet-serving", "username": "system:node:n1"}}
+
+
+@pytest.mark.parametrize(
+    ("requests", "expected"),
+    [
+        pytest.param([csr("b", 0), csr("a", 15)], ("n1",), id="repeated in vain"),
+        pytest.param([csr("a", 15)], (), id="the timer has not run yet"),
+        pytest.param([csr("b", 0), csr("a", 1, {"type": "Approved"})], (), id="superseded"),
+    ],
+)
+def test_o16_a_kubelet_that_waits_for_its_certificate_is_found(requests, expected):
+    assert expected == cluster_health([item("Node", "n1", spec={}), *requests], 20 * 60).unapproved_kubelets
+
+
+@pytest.mark.parametrize(("now", "expected"), [(630, (True, ())), (660, (False, ("metrics-server (Gone)",)))])
+def test_a_restarted_metrics_server_gets_time_for_two_scrapes(now, expected):
+    container = {"ready": False, "restartCount": 1, "state": {"running": {"startedAt": "1970-01-01T00:10:00Z"}}}
+    pod = item("Pod", "metrics-server", spec={}, status={"containerStatuses": [container]})
+
+    cluster = cluster_health([pod, item("APIService", "metrics-server", status=false("Available"))], now)
+
+    assert expected == (cluster.pods[0].starting, cluster.unavailable_apis)
