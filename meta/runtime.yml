@@ -6,174 +6,174 @@ plugin_routing:
       redirect: quorum.kube.host_info
   modules:
     affinity_info: &module
-      action_plugin: quorum.kube.config_files
-    api_security: *module
-    api_server_update: *module
-    bundle_download: *module
-    bundle_source: *module
-    certificate_timer: *module
-    cluster_backup_info: *module
-    cluster_identity:
+      action_plugin: quorum.kube.internal.config_files
+    internal.api_security: *module
+    internal.api_server_update: *module
+    internal.bundle_download: *module
+    internal.bundle_source: *module
+    internal.certificate_timer: *module
+    internal.cluster_backup_info: *module
+    internal.cluster_identity:
       action_plugin: quorum.kube.host_info
-    cluster_restore: *module
-    container_images: *module
-    container_runtime_info: *module
-    container_runtime_test: *module
-    control_plane_pods: *module
+    internal.cluster_restore: *module
+    internal.container_images: *module
+    internal.container_runtime_info: *module
+    internal.container_runtime_test: *module
+    internal.control_plane_pods: *module
     endpoint_downtime: *module
     endpoint_gap:
       redirect: quorum.kube.endpoint_downtime
     endpoint_probe: *module
-    etcd_backup_info: *module
+    internal.etcd_backup_info: *module
     etcd_cluster_info: *module
-    etcd_defrag: *module
-    etcd_host_info: *module
-    etcd_key_files: *module
-    etcd_member: *module
-    etcd_restore_info: *module
-    etcd_service: *module
-    etcd_upgrade_info: *module
-    etcd_wal_info: *module
+    internal.etcd_defrag: *module
+    internal.etcd_host_info: *module
+    internal.etcd_key_files: *module
+    internal.etcd_member: *module
+    internal.etcd_restore_info: *module
+    internal.etcd_service: *module
+    internal.etcd_upgrade_info: *module
+    internal.etcd_wal_info: *module
     eviction_info: *module
-    external_lb_host_info: *module
-    haproxy_host_info: *module
+    internal.external_lb_host_info: *module
+    internal.haproxy_host_info: *module
     haproxy_info: *module
-    health_info:
+    internal.health_info:
       action_plugin: quorum.kube.host_info
     host_probe:
       redirect: quorum.kube.host_info
-    hosts_file: *module
-    keepalived_host_info: *module
-    kernel_settings: *module
-    kubeadm: *module
-    kubeadm_endpoint: *module
-    kubeadm_images: *module
-    kubeadm_info: *module
-    kubeadm_join_credentials: *module
-    kubeadm_objects: *module
-    kubeadm_upgrade: *module
-    kubelet_certificates: *module
-    kubelet_update: *module
+    internal.hosts_file: *module
+    internal.keepalived_host_info: *module
+    internal.kernel_settings: *module
+    internal.kubeadm: *module
+    internal.kubeadm_endpoint: *module
+    internal.kubeadm_images: *module
+    internal.kubeadm_info: *module
+    internal.kubeadm_join_credentials: *module
+    internal.kubeadm_objects: *module
+    internal.kubeadm_upgrade: *module
+    internal.kubelet_certificates: *module
+    internal.kubelet_update: *module
     load_balancer_info: *module
-    membership_info: *module
-    metrics_server: *module
-    network_policy_service: *module
-    node_certificates:
+    internal.membership_info: *module
+    internal.metrics_server: *module
+    internal.network_policy_service: *module
+    internal.node_certificates:
       action_plugin: quorum.kube.host_info
-    node_drain: *module
+    internal.node_drain: *module
     node_eviction_info: *module
     node_labels: *module
-    node_services: *module
-    nodes_info: *module
-    os_updates: *module
-    package_hold: *module
-    packages: *module
-    pod_network: *module
-    pod_network_probe: *module
+    internal.node_services: *module
+    internal.nodes_info: *module
+    internal.os_updates: *module
+    internal.package_hold: *module
+    internal.packages: *module
+    internal.pod_network: *module
+    internal.pod_network_probe: *module
     pod_qos_info: *module
-    registry_mirrors: *module
-    release_binaries: *module
-    remove_files: *module
+    internal.registry_mirrors: *module
+    internal.release_binaries: *module
+    internal.remove_files: *module
     schedule_info: *module
-    service_config: *module
+    internal.service_config: *module
     snapshot: *module
-    ssh_trust_key: *module
-    ssh_trust_logins_info: *module
-    ssh_trust_peers: *module
-    ssh_trust_revoked_keys: *module
-    swap: *module
-    upgrade_info: *module
+    internal.ssh_trust_key: *module
+    internal.ssh_trust_logins_info: *module
+    internal.ssh_trust_peers: *module
+    internal.ssh_trust_revoked_keys: *module
+    internal.swap: *module
+    internal.upgrade_info: *module
     vrrp_info: *module
 action_groups:
   kube:
     - affinity_info
-    - api_security
-    - api_server_update
-    - backup_file
-    - bundle_download
-    - bundle_source
-    - certificate_plan
-    - certificate_timer
-    - cluster_backup_info
-    - cluster_identity
-    - cluster_lock
-    - cluster_restore
-    - config_files
-    - container_images
-    - container_runtime_info
-    - container_runtime_test
-    - control_plane_pods
-    - encryption_keys_info
+    - internal.api_security
+    - internal.api_server_update
+    - internal.backup_file
+    - internal.bundle_download
+    - internal.bundle_source
+    - internal.certificate_plan
+    - internal.certificate_timer
+    - internal.cluster_backup_info
+    - internal.cluster_identity
+    - internal.cluster_lock
+    - internal.cluster_restore
+    - internal.config_files
+    - internal.container_images
+    - internal.container_runtime_info
+    - internal.container_runtime_test
+    - internal.control_plane_pods
+    - internal.encryption_keys_info
     - endpoint_downtime
     - endpoint_probe
-    - etcd_backup_info
-    - etcd_certificates
+    - internal.etcd_backup_info
+    - internal.etcd_certificates
     - etcd_cluster_info
-    - etcd_defrag
-    - etcd_host_info
-    - etcd_key_files
-    - etcd_member
-    - etcd_restore_info
-    - etcd_service
-    - etcd_upgrade_info
-    - etcd_wal_info
+    - internal.etcd_defrag
+    - internal.etcd_host_info
+    - internal.etcd_key_files
+    - internal.etcd_member
+    - internal.etcd_restore_info
+    - internal.etcd_service
+    - internal.etcd_upgrade_info
+    - internal.etcd_wal_info
     - eviction_info
-    - eviction_table
-    - external_lb_host_info
-    - git_ignore
-    - haproxy_host_info
+    - internal.eviction_table
+    - internal.external_lb_host_info
+    - internal.git_ignore
+    - internal.haproxy_host_info
     - haproxy_info
-    - health_info
+    - internal.health_info
     - host_info
-    - hosts_file
-    - keepalived_host_info
-    - kernel_settings
-    - kubeadm
-    - kubeadm_endpoint
-    - kubeadm_images
-    - kubeadm_info
-    - kubeadm_join_credentials
-    - kubeadm_objects
-    - kubeadm_upgrade
-    - kubelet_certificates
-    - kubelet_update
+    - internal.hosts_file
+    - internal.keepalived_host_info
+    - internal.kernel_settings
+    - internal.kubeadm
+    - internal.kubeadm_endpoint
+    - internal.kubeadm_images
+    - internal.kubeadm_info
+    - internal.kubeadm_join_credentials
+    - internal.kubeadm_objects
+    - internal.kubeadm_upgrade
+    - internal.kubelet_certificates
+    - internal.kubelet_update
     - load_balancer_info
     - manifest
-    - membership_info
-    - metrics_server
-    - network_policy_service
-    - node_certificates
-    - node_drain
+    - internal.membership_info
+    - internal.metrics_server
+    - internal.network_policy_service
+    - internal.node_certificates
+    - internal.node_drain
     - node_eviction_info
     - node_labels
-    - node_services
-    - nodes_info
-    - nodes_plan
-    - os_updates
-    - package_hold
-    - packages
-    - pod_network
-    - pod_network_probe
+    - internal.node_services
+    - internal.nodes_info
+    - internal.nodes_plan
+    - internal.os_updates
+    - internal.package_hold
+    - internal.packages
+    - internal.pod_network
+    - internal.pod_network_probe
     - pod_qos_info
     - preflight
-    - registry_mirrors
-    - release_binaries
-    - remove_files
-    - run_plan
+    - internal.registry_mirrors
+    - internal.release_binaries
+    - internal.remove_files
+    - internal.run_plan
     - schedule_info
-    - service_config
+    - internal.service_config
     - snapshot
-    - ssh_trust_key
-    - ssh_trust_logins_info
-    - ssh_trust_peers
-    - ssh_trust_revoked_keys
-    - status
-    - swap
-    - upgrade_info
-    - upgrade_plan
+    - internal.ssh_trust_key
+    - internal.ssh_trust_logins_info
+    - internal.ssh_trust_peers
+    - internal.ssh_trust_revoked_keys
+    - internal.status
+    - internal.swap
+    - internal.upgrade_info
+    - internal.upgrade_plan
     - vrrp_info
   ssh_trust:
-    - ssh_trust_key
-    - ssh_trust_logins_info
-    - ssh_trust_peers
-    - ssh_trust_revoked_keys
+    - internal.ssh_trust_key
+    - internal.ssh_trust_logins_info
+    - internal.ssh_trust_peers
+    - internal.ssh_trust_revoked_keys

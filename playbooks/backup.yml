@@ -17,14 +17,14 @@
 
   tasks:
     - name: Get the keys and the configuration
-      quorum.kube.cluster_backup_info:
+      quorum.kube.internal.cluster_backup_info:
       register: __backup_source
       failed_when: false
       ignore_unreachable: true
       no_log: true
 
     - name: Check the cluster and show the plan
-      quorum.kube.backup_file:
+      quorum.kube.internal.backup_file:
         step: plan_backup
         topology: "{{ __topology }}"
         registered: __backup_source
@@ -47,7 +47,7 @@
           when: __topology.etcd_mode == 'external'
 
         - name: Write the encrypted file
-          quorum.kube.backup_file:
+          quorum.kube.internal.backup_file:
             step: save
             topology: "{{ __topology }}"
             registered: __backup_source
@@ -59,7 +59,7 @@
           no_log: true
 
         - name: Configure Git to ignore the backups
-          quorum.kube.git_ignore:
+          quorum.kube.internal.git_ignore:
             paths: ["{{ __topology.backup_dir }}/{{ __topology.cluster_name }}-*Z.vault"]
 
         # no_log has hidden the message.

@@ -11,7 +11,7 @@
       ansible.builtin.import_tasks: steps/topology.yml
 
     - name: Verify the backup
-      quorum.kube.backup_file:
+      quorum.kube.internal.backup_file:
         step: read
         topology: "{{ __topology }}"
         newest: true

@@ -63,7 +63,7 @@
       when: __topology.bootstrap == 'kubeadm'
       block:
         - name: Sign the kubelets' requests on a control plane node
-          quorum.kube.kubelet_certificates:
+          quorum.kube.internal.kubelet_certificates:
             nodes: "{{ __topology.kubelets }}"
             expected_nodes: >-
               {{ __topology.kubelets | selectattr('name', 'in', ansible_play_hosts) | map(attribute='node_name') }}

@@ -42,7 +42,7 @@
       ansible.builtin.add_host:
         name: "{{ item.key }}"
         groups: __etcd_removed
-      loop: "{{ etcd_members | quorum.kube.etcd_urls('peer') | dict2items }}"
+      loop: "{{ etcd_members | quorum.kube.internal.etcd_urls('peer') | dict2items }}"
       loop_control:
         label: "{{ item.key }}"
       when: item.value in etcd_removal.results | map(attribute='removed_peer_urls') | flatten

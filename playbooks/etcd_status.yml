@@ -21,7 +21,7 @@
 
     - name: Show the members
       ansible.builtin.debug:
-        msg: "{{ (__clusters | selectattr('reachable') or __clusters)[0].members | quorum.kube.etcd_table(__days) }}"
+        msg: "{{ (__clusters | selectattr('reachable') or __clusters)[0].members | quorum.kube.internal.etcd_table(__days) }}"
       vars:
         __clusters: "{{ ansible_play_hosts | map('extract', hostvars, 'etcd_cluster') }}"
         __days: >-

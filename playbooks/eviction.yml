@@ -17,5 +17,5 @@
       register: __eviction
 
     - name: Show the order of each node
-      quorum.kube.eviction_table:
+      quorum.kube.internal.eviction_table:
         eviction: "{{ __eviction }}"

@@ -23,7 +23,7 @@
       when: __topology.bootstrap == 'kubeadm' and inventory_hostname in __topology.control_plane + __topology.nodes
 
     - name: Get the pending updates
-      quorum.kube.os_updates:
+      quorum.kube.internal.os_updates:
         state: "{{ 'listed' if __topology.maintenance_packages else 'ignored' }}"
         held: &containerd_package "{{ [__container_runtime_host.package | default('')] | select }}"
       register: __updates
@@ -60,7 +60,7 @@
       ansible.builtin.import_tasks: steps/lock.yml
 
     - name: Start what an interrupted run has stopped
-      quorum.kube.node_services: &started
+      quorum.kube.internal.node_services: &started
         state: started
         node_name: "{{ __node_name }}"
         service_subnet: "{{ __topology.service_subnet }}"
@@ -68,7 +68,7 @@
       when: inventory_hostname in __plan.resumed and not container_runtime_pending | default(false)
 
     - name: Drain the node
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
         timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
         force: "{{ __plan.drain_force }}"
@@ -76,7 +76,7 @@
       when: inventory_hostname in __plan.nodes
 
     - name: Install the package updates
-      quorum.kube.os_updates:
+      quorum.kube.internal.os_updates:
         state: "{{ 'installed' if __topology.maintenance_packages else 'ignored' }}"
         held: *containerd_package
       register: __updates
@@ -97,7 +97,7 @@
           ansible.builtin.import_tasks: steps/lock.yml
 
         - name: Verify that the control plane is still healthy
-          quorum.kube.membership_info: &healthy
+          quorum.kube.internal.membership_info: &healthy
             api_servers: "{{ __topology.api_servers }}"
             etcd_members: "{{ __topology.etcd_members }}"
             wait: true
@@ -105,7 +105,7 @@
           when: inventory_hostname in __plan.critical
 
         - name: Move the VIP and the API clients to other hosts
-          quorum.kube.node_services:
+          quorum.kube.internal.node_services:
             state: stopped
           when: inventory_hostname in __topology.control_plane and __topology.control_plane | length > 1
 
@@ -123,22 +123,22 @@
           when: inventory_hostname in __topology.control_plane
 
     - name: Wait for the services of the host
-      quorum.kube.node_services: *started
+      quorum.kube.internal.node_services: *started
 
     - name: Wait for a healthy control plane
-      quorum.kube.membership_info: *healthy
+      quorum.kube.internal.membership_info: *healthy
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.critical
 
     - name: Uncordon the node
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
         state: schedulable
       delegate_to: "{{ __plan.coordinator }}"
       when: inventory_hostname in __plan.nodes
 
     - name: Wait for the evicted workloads
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
         state: recovered
         timeout_seconds: "{{ __plan.drain_timeout_seconds }}"

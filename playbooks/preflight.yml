@@ -11,7 +11,7 @@
   tasks:
     - name: Get the network probes of each host
       ansible.builtin.set_fact:
-        __preflight_options: "{{ hostvars | quorum.kube.preflight_host_options(groups) }}"
+        __preflight_options: "{{ hostvars | quorum.kube.internal.preflight_host_options(groups) }}"
       run_once: true
       connection: local
 
@@ -34,7 +34,7 @@
 
     # Only nodes that do not have this pod network yet, because a running tunnel occupies its port.
     - name: Start to listen for the packets of the pod network
-      quorum.kube.pod_network_probe:
+      quorum.kube.internal.pod_network_probe:
         step: listen
         node: "{{ __probe }}"
       become: true
@@ -53,7 +53,7 @@
       connection: local
 
     - name: Test the connections of the pod network
-      quorum.kube.pod_network_probe:
+      quorum.kube.internal.pod_network_probe:
         step: send
         node: "{{ __probe }}"
         targets: "{{ __preflight_listeners }}"
@@ -63,7 +63,7 @@
       ignore_unreachable: true
 
     - name: Get the packets that have arrived
-      quorum.kube.pod_network_probe:
+      quorum.kube.internal.pod_network_probe:
         step: collect
         node: "{{ __probe }}"
       become: true

@@ -51,13 +51,13 @@
   tasks:
     # Dead nodes go first, because their pods use up the disruption budgets.
     - name: Move the pods and volumes of dead nodes
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ item }}"
         state: out_of_service
       loop: "{{ __plan.dead_nodes }}"
 
     - name: Drain each running node, and wait for its workloads
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ item.0 }}"
         state: "{{ item.1 }}"
         timeout_seconds: "{{ __plan.drain_timeout_seconds }}"
@@ -71,7 +71,7 @@
       ansible.builtin.import_tasks: steps/lock.yml
 
     - name: Remove the hosts from the other API servers
-      quorum.kube.api_server_update:
+      quorum.kube.internal.api_server_update:
         node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[item] }}"
         api_servers: "{{ __topology.api_servers }}"
         etcd_endpoints: >-
@@ -83,7 +83,7 @@
       register: __step
 
     - name: Move the VIP and the API clients to other hosts
-      quorum.kube.node_services:
+      quorum.kube.internal.node_services:
         state: stopped
       loop: "{{ __plan.reset_hosts }}"
       loop_control: *stop_at_failure
@@ -91,7 +91,7 @@
       register: __step
 
     - name: Remove the etcd members
-      quorum.kube.etcd_member:
+      quorum.kube.internal.etcd_member:
         members: "{{ __topology.etcd_members }}"
         member: "{{ item.id }}"
         state: absent
@@ -116,14 +116,14 @@
   tags: always
   tasks:
     - name: Delete the Node objects and their pods
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ item }}"
         state: absent
       loop: "{{ __plan.deleted_nodes }}"
 
     # The client certificate of a removed host stays valid.
     - name: Remove the hosts from those that get serving certificates
-      quorum.kube.kubelet_certificates:
+      quorum.kube.internal.kubelet_certificates:
         nodes: "{{ __topology.kubelets }}"
 
     - name: Get the remaining nodes, and let only them read the pods

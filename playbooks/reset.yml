@@ -23,7 +23,7 @@
       tags: always
 
     - name: Save the last copy of the cluster's keys
-      quorum.kube.cluster_identity:
+      quorum.kube.internal.cluster_identity:
         save_keys: true
       when: inventory_hostname in __run.last_keys
       any_errors_fatal: true
@@ -55,7 +55,7 @@
             msg: "Cannot remove the node labels: {{ ansible_failed_result.msg }}"
 
     - name: Remove the backup that an incomplete restore has staged
-      quorum.kube.remove_files:
+      quorum.kube.internal.remove_files:
         files: [/var/lib/quorum.kube/restore]
       tags: [etcd, kubeadm]
 
@@ -144,7 +144,7 @@
 
     # After a reset of some parts, the host still belongs to the cluster.
     - name: Remove the record of the cluster, and unused downloads
-      quorum.kube.remove_files:
+      quorum.kube.internal.remove_files:
         files: [/var/lib/quorum.kube/cluster.json, /var/cache/quorum.kube]
         directories: [/var/lib/quorum.kube]
       when: __run.has_all_parts

@@ -21,14 +21,14 @@
       run_once: true
 
     - name: Verify the backup
-      quorum.kube.backup_file:
+      quorum.kube.internal.backup_file:
         step: read
         topology: "{{ __topology }}"
       run_once: true
       register: __restore_file
 
     - name: Get the state of the host
-      quorum.kube.cluster_restore:
+      quorum.kube.internal.cluster_restore:
         step: inspect
         backup: "{{ __restore_file.backup }}"
         api_port: "{{ __topology.api_port }}"
@@ -36,7 +36,7 @@
       ignore_unreachable: true
 
     - name: Check the hosts and show the plan
-      quorum.kube.backup_file:
+      quorum.kube.internal.backup_file:
         step: plan_restore
         topology: "{{ __topology }}"
         backup: "{{ __restore_file.backup }}"

@@ -13,7 +13,7 @@
   tags: download
   tasks:
     - name: Download and verify the archives that the host needs
-      quorum.kube.release_binaries:
+      quorum.kube.internal.release_binaries:
         releases: "{{ __preflight_probe.sources.archives }}"
       when: __preflight_probe.sources.archives | default([]) | length > 0
 

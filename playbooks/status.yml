@@ -16,7 +16,7 @@
 
   tasks:
     - name: Get the health of the host
-      quorum.kube.health_info:
+      quorum.kube.internal.health_info:
         address: "{{ __topology.address }}"
         service_subnet: "{{ __topology.service_subnet if __topology.bootstrap == 'kubeadm' else '' }}"
         etcd_members: >-
@@ -50,7 +50,7 @@
       failed_when: false
 
     - name: Test the SSH logins
-      quorum.kube.ssh_trust_logins_info:
+      quorum.kube.internal.ssh_trust_logins_info:
         cluster: "{{ __topology.cluster_name }}"
         hostname: "{{ inventory_hostname }}"
         hosts: "{{ __topology.ssh_trust_hosts }}"
@@ -79,13 +79,13 @@
           failed_when: false
 
         - name: Get the state of the etcd backups
-          quorum.kube.etcd_backup_info:
+          quorum.kube.internal.etcd_backup_info:
           register: __status_backup
           when: __etcd_backup.due | default(true)
           failed_when: false
 
     - name: Show the status
-      quorum.kube.status:
+      quorum.kube.internal.status:
         host: [__status_host]
         haproxy: [__status_haproxy, haproxy_state]
         endpoint: [__status_endpoint]

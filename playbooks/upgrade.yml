@@ -16,7 +16,7 @@
     __is_member: "{{ inventory_hostname in etcd_members | map(attribute='name') }}"
     __own_hops: "{{ __upgrade.hops | selectattr('hosts', 'contains', inventory_hostname) }}"
   module_defaults:
-    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+    quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   pre_tasks:
     - name: Load the topology
       ansible.builtin.import_tasks: steps/topology.yml
@@ -24,13 +24,13 @@
         __roles: [kubeadm]
 
     - name: Wait for an interrupted step, or roll it back
-      quorum.kube.kubeadm_upgrade:
+      quorum.kube.internal.kubeadm_upgrade:
         step: recover
       when: __is_node
       ignore_unreachable: true
 
     - name: Get the state of the nodes and the cluster
-      quorum.kube.upgrade_info:
+      quorum.kube.internal.upgrade_info:
         node_name: "{{ __node_name }}"
         bin_dir: "{{ __bin_dir }}"
         objects: "{{ inventory_hostname == __api_host }}"
@@ -52,7 +52,7 @@
       ignore_unreachable: true
 
     - name: Check the upgrade and show its plan
-      quorum.kube.upgrade_plan:
+      quorum.kube.internal.upgrade_plan:
         info: __upgrade_info
         etcd: __upgrade_etcd
       run_once: true
@@ -71,7 +71,7 @@
 
   tasks:
     - name: Uncordon the nodes of an interrupted run
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ item }}"
         state: schedulable
       loop: "{{ __upgrade.cordoned }}"
@@ -90,7 +90,7 @@
       when: __own_hops | length > 0 and __topology.source != 'packages'
 
     - name: Import the image archives of each version
-      quorum.kube.container_images:
+      quorum.kube.internal.container_images:
         archives: "{{ container_runtime_image_archives | map('replace', __topology.version, item) }}"
         ctr: "{{ __bin_dir }}/ctr"
       loop: "{{ __own_hops | map(attribute='version') }}"
@@ -104,14 +104,14 @@
         __bundle_versions: "{{ __own_hops | map(attribute='version') }}"
 
     - name: Import the images of the offline bundle
-      quorum.kube.container_images:
+      quorum.kube.internal.container_images:
         archives: "{{ offline_bundle_archives }}"
         ctr: "{{ __bin_dir }}/ctr"
       when: offline_bundle_archives | default([]) | length > 0
       throttle: *one_member
 
     - name: Download packages and images, and verify the binaries
-      quorum.kube.kubeadm_upgrade:
+      quorum.kube.internal.kubeadm_upgrade:
         step: stage
         cluster_configuration: "{{ __upgrade.cluster_configuration }}"
       loop: "{{ __own_hops }}"
@@ -161,19 +161,19 @@
   any_errors_fatal: true
   vars_files: [steps/upgrade_values.yml]
   module_defaults:
-    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+    quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
     - name: Configure DNS for the new kubelets
-      quorum.kube.kubeadm_objects:
+      quorum.kube.internal.kubeadm_objects:
       when: inventory_hostname == __api_host
 
     - name: Wait for the rollout of CoreDNS
-      quorum.kube.kubeadm_upgrade:
+      quorum.kube.internal.kubeadm_upgrade:
         step: dns
       when: inventory_hostname == __api_host
 
     - name: Remove the staged files
-      quorum.kube.kubeadm_upgrade:
+      quorum.kube.internal.kubeadm_upgrade:
         step: clean
       # With online discard, removing large files delays etcd's writes.
       # Worker nodes also take turns, because their VMs can share a disk with etcd.

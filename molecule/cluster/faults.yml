@@ -13,7 +13,7 @@
     elsewhere: elsewhere.{{ site.name }}
     broken: /etc/systemd/system/kubelet.service.d/99-broken.conf
   module_defaults:
-    quorum.kube.kubeadm:
+    quorum.kube.internal.kubeadm:
       endpoint: "{{ site.address }}"
       endpoint_port: "{{ site.port }}"
       ignore_preflight_errors: "{{ kubeadm_ignore_preflight_errors | default([]) }}"
@@ -22,11 +22,11 @@
       ca_cert_hash: "{{ credentials.ca_cert_hash | default(omit) }}"
   tasks:
     - name: Reset the node
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: reset
 
     - name: Create the join credentials
-      quorum.kube.kubeadm_join_credentials:
+      quorum.kube.internal.kubeadm_join_credentials:
         name: node-2
         control_plane: true  # Only these get a token.
         address: "{{ hostvars['node-2'].ansible_host }}"
@@ -37,7 +37,7 @@
       register: credentials
 
     - name: Test a wrong endpoint address
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: init
         config: [{apiVersion: "{{ api }}", kind: InitConfiguration, nodeRegistration: "{{ node }}"}]
         endpoint: "{{ site.address | regex_replace('[0-9]+$', '250') }}"
@@ -46,7 +46,7 @@
       failed_when: result.msg is not search('^API endpoint. .*[.]250:.*expected a load balancer that accepts connections')
 
     - name: Test a missing image
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: init
         config:
           - {apiVersion: "{{ api }}", kind: InitConfiguration, nodeRegistration: "{{ node }}"}
@@ -55,7 +55,7 @@
       failed_when: result.cause is not search('^the image quorum.invalid/\S+ is not on the host and cannot be pulled') or result.log | length == 0
 
     - name: Reset the incomplete init
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: reset
 
     - name: Configure an endpoint name that is not a SAN
@@ -64,7 +64,7 @@
         line: "{{ site.address }} {{ elsewhere }}"
 
     - name: Test an endpoint name that is not a SAN
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: join
         config: ["{{ join_config | combine({'discovery': {'bootstrapToken': {'apiServerEndpoint': elsewhere ~ ':' ~ site.port}}}) }}"]
         endpoint: "{{ elsewhere }}"
@@ -88,7 +88,7 @@
         daemon_reload: true
 
     - name: Test a kubelet that keeps crashing
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: join
       register: result
       failed_when: result.cause is not search('^the kubelet keeps crashing .*unknown flag. --no-such-flag') or result.log_name != 'kubelet'
@@ -103,13 +103,13 @@
         daemon_reload: true
 
     - name: Revoke the bootstrap token
-      quorum.kube.kubeadm_join_credentials:
+      quorum.kube.internal.kubeadm_join_credentials:
         name: node-2
         state: absent
       delegate_to: master-1
 
     - name: Test a revoked token
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: join
       register: result
       failed_when: result.cause is not search('^the bootstrap token has expired or was revoked') or result.log | length == 0

@@ -28,7 +28,7 @@
   become: true
   tasks:
     - name: Create what a worker gets if it claims to be blank
-      quorum.kube.kubeadm_join_credentials:
+      quorum.kube.internal.kubeadm_join_credentials:
         name: node-2
         address: "{{ ansible_host }}"
       delegate_to: master-1

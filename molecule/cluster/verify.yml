@@ -123,7 +123,7 @@
         quiet: true
 
     - name: "H4: site has saved a backup on each control plane node and started its timer"
-      quorum.kube.etcd_backup_info:
+      quorum.kube.internal.etcd_backup_info:
       register: backup
       failed_when: backup.problems != [] or backup.age_seconds is not defined
       when: inventory_hostname in site.control_plane

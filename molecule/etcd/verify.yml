@@ -118,7 +118,7 @@
       changed_when: false
 
     - name: Get the flags of each minor version
-      quorum.kube.etcd_host_info:
+      quorum.kube.internal.etcd_host_info:
         version: "{{ item }}"
         members: [{name: alone, address: 127.0.0.1}]
         member_name: alone

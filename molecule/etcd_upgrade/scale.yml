@@ -61,13 +61,13 @@
       delegate_to: node-2
 
     - name: "F5: remove it while it is down"
-      quorum.kube.etcd_member:
+      quorum.kube.internal.etcd_member:
         members: "{{ members }}"
         member: node-2
         state: absent
 
     - name: "F5: a start with its old data fails with the cause"
-      quorum.kube.etcd_service:
+      quorum.kube.internal.etcd_service:
         members: "{{ members + [{'name': 'node-2', 'address': hostvars['node-2'].ansible_host}] }}"
         member_name: node-2
       delegate_to: node-2
@@ -100,7 +100,7 @@
       changed_when: true
 
     - name: "E9: removing a third member fails while two are down, and shows the numbers"
-      quorum.kube.etcd_member:
+      quorum.kube.internal.etcd_member:
         members: "{{ members }}"
         member: master-3
         state: absent
@@ -110,7 +110,7 @@
         then 2 of 4 voting members healthy, quorum 3 (expected a quorum: start or remove the failed members first)'
 
     - name: "E3: a part of a name matches no member"
-      quorum.kube.etcd_member:
+      quorum.kube.internal.etcd_member:
         members: "{{ members }}"
         member: node
         state: absent

@@ -104,7 +104,7 @@
       failed_when: after.rc != 0 or after.stdout != 'OK'
 
     - name: A second maintenance has nothing to do
-      quorum.kube.etcd_defrag:
+      quorum.kube.internal.etcd_defrag:
         members: "{{ members }}"
       register: again
       failed_when: again is changed or again.sizes.values() | map(attribute='after') | max > 30000000

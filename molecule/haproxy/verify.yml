@@ -140,7 +140,7 @@
         haproxy_bind_nonlocal: true
 
     - name: "L6: a reload has added the fourth server, which is down"
-      quorum.kube.service_config:
+      quorum.kube.internal.service_config:
         name: haproxy
       register: reloaded
       failed_when: "'MainPID=' ~ reloaded.pid not in before.stdout_lines

@@ -41,7 +41,7 @@
       changed_when: false
 
     - name: "K5: the interface is the one in the subnet of the VIP"
-      quorum.kube.keepalived_host_info:
+      quorum.kube.internal.keepalived_host_info:
         binary: /usr/sbin/keepalived
         config: /etc/keepalived/keepalived.conf
         script_dir: /usr/libexec/keepalived
@@ -102,7 +102,7 @@
           changed_when: true
 
         - name: Start keepalived
-          quorum.kube.service_config:
+          quorum.kube.internal.service_config:
             name: keepalived
           register: skipped
           failed_when: skipped.msg | default('') is not search('inactive')

@@ -35,7 +35,7 @@
       run_once: true
 
     - name: Test the SSH logins of the control plane nodes
-      quorum.kube.ssh_trust_logins_info:
+      quorum.kube.internal.ssh_trust_logins_info:
         cluster: "{{ site.cluster_name }}"
         hostname: "{{ inventory_hostname }}"
         hosts: "{{ site.ssh_trust_hosts }}"

@@ -9,7 +9,7 @@
       changed_when: true
 
     - name: Start a rotation and leave it incomplete
-      quorum.kube.ssh_trust_key:
+      quorum.kube.internal.ssh_trust_key:
         cluster: guide
         hostname: "{{ inventory_hostname }}"
         hosts: "{{ (hostvars | quorum.kube.topology(groups)).ssh_trust_hosts }}"

@@ -21,7 +21,7 @@
       when: __restore_file.has_etcd_ca
 
     - name: Copy the backup to the host
-      quorum.kube.backup_file:
+      quorum.kube.internal.backup_file:
         step: upload
         topology: "{{ __topology }}"
         plan: "{{ __restore.plan }}"
@@ -56,12 +56,12 @@
       run_once: true
 
     - name: Wait for the pods
-      quorum.kube.cluster_restore:
+      quorum.kube.internal.cluster_restore:
         step: wait
       when: inventory_hostname == __topology.control_plane[0]
 
     - name: Remove the staged backup
-      quorum.kube.remove_files:
+      quorum.kube.internal.remove_files:
         files: [/var/lib/quorum.kube/restore]
 
 - name: End the run

@@ -1,6 +1,6 @@
 ---
 - name: Get the certificates of the host
-  quorum.kube.node_certificates:
+  quorum.kube.internal.node_certificates:
     step: inspect
     node_name: "{{ __node.node_name }}"
     address: "{{ __node.address }}"
@@ -12,7 +12,7 @@
   register: __certificates
 
 - name: Show the certificates and the plan
-  quorum.kube.certificate_plan:
+  quorum.kube.internal.certificate_plan:
     states: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, '__certificates'))) }}"
     topology: "{{ __topology }}"
     quiet: "{{ __quiet | default(false) }}"

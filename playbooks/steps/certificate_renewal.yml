@@ -6,7 +6,7 @@
     __node: "{{ __topology.hosts | selectattr('name', 'equalto', inventory_hostname) | first }}"
   block:
     - name: Sign on the first control plane node that responds
-      quorum.kube.node_certificates:
+      quorum.kube.internal.node_certificates:
         step: sign
         node_name: "{{ __node.node_name }}"
         address: "{{ __node.address }}"
@@ -29,7 +29,7 @@
 
 # Unlike throttle, a loop stops at the first node that fails.
 - name: Renew the certificates, one node at a time
-  quorum.kube.node_certificates:
+  quorum.kube.internal.node_certificates:
     step: "{{ item.step }}"
     node_name: "{{ __node.node_name }}"
     address: "{{ __node.address }}"

@@ -5,7 +5,7 @@
   ansible.builtin.import_tasks: topology.yml
 
 - name: Fail if the cluster has nodes that the inventory lacks
-  quorum.kube.kubeadm_endpoint:
+  quorum.kube.internal.kubeadm_endpoint:
     step: check
     endpoint: "{{ __change.nodes[__change.control_plane[0]] }}"
     nodes: "{{ (__topology.control_plane + __topology.nodes) | map('extract', __node_names) }}"
@@ -17,7 +17,7 @@
   block:
     # Unlike throttle, a loop stops at the first node that fails.
     - name: Add the new endpoint to the API server certificates
-      quorum.kube.kubeadm_endpoint:
+      quorum.kube.internal.kubeadm_endpoint:
         step: certificate
         endpoint: "{{ __change.nodes[item] }}"
         node_name: "{{ __node_names[item] }}"
@@ -32,13 +32,13 @@
       ansible.builtin.import_tasks: add_endpoint.yml
 
     - name: Verify that the node reaches the new endpoint
-      quorum.kube.kubeadm_endpoint:
+      quorum.kube.internal.kubeadm_endpoint:
         step: probe
         endpoint: "{{ __change.nodes[inventory_hostname] }}"
       when: inventory_hostname in __change.nodes
 
     - name: Move the nodes to the new endpoint
-      quorum.kube.kubeadm_endpoint:
+      quorum.kube.internal.kubeadm_endpoint:
         step: node
         endpoint: "{{ __change.nodes[item] }}"
         node_name: "{{ __node_names[item] }}"
@@ -60,7 +60,7 @@
       run_once: true
 
     - name: Move kubeadm-config, cluster-info and kube-proxy to the new endpoint
-      quorum.kube.kubeadm_endpoint:
+      quorum.kube.internal.kubeadm_endpoint:
         step: cluster
         endpoint: "{{ __change.nodes[__change.control_plane[0]] }}"
         nodes: "{{ __change.nodes | map('extract', __node_names) }}"
@@ -75,7 +75,7 @@
       when: inventory_hostname in __change.leaving
 
     - name: Update the hosts files of running pods and complete the change
-      quorum.kube.kubeadm_endpoint:
+      quorum.kube.internal.kubeadm_endpoint:
         step: finish
         endpoint: "{{ __change.nodes[inventory_hostname] }}"
       when: inventory_hostname in __change.nodes

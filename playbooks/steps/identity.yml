@@ -2,13 +2,13 @@
 # Registers __run. A host that does not respond stays in the run, and the playbook decides what that means.
 # If it responds later, check_late_hosts repeats the check before each module.
 - name: Get the cluster of the host
-  quorum.kube.cluster_identity:
+  quorum.kube.internal.cluster_identity:
   register: __identity
   failed_when: false
   ignore_unreachable: true
 
 - name: Get the cluster of excluded control plane and etcd hosts
-  quorum.kube.cluster_identity:
+  quorum.kube.internal.cluster_identity:
   loop: >-
     {{ groups | quorum.kube.cluster_hosts(['kube_control_plane'] + ['etcd'] * (__playbook == 'reset'))
        | reject('in', ansible_play_hosts_all) }}
@@ -20,7 +20,7 @@
   ignore_unreachable: true
 
 - name: Check that the hosts belong to this cluster
-  quorum.kube.run_plan:
+  quorum.kube.internal.run_plan:
     playbook: "{{ __playbook }}"
     excluded: "{{ __excluded_identities.results | default([]) }}"
     confirm: "{{ kube_reset_confirm | default('') | string }}"

@@ -2,7 +2,7 @@
 # Takes or renews the cluster's lock, or stops the run. Only the control plane keeps it, even if --limit excludes that.
 # All runs lock the nodes in the same order, so one of two that start together wins.
 - name: Lock the cluster on each control plane node
-  quorum.kube.cluster_lock:
+  quorum.kube.internal.cluster_lock:
     holder: "{{ __run.holder }}"
     seconds: "{{ __run.lease_seconds }}"
     force: "{{ __break_lock | default(false) }}"

@@ -1,7 +1,7 @@
 ---
 # Registers the plan of __playbook as __plan. It delegates, because --limit can exclude the control plane.
 - name: Get the nodes, API servers and etcd members
-  quorum.kube.membership_info:
+  quorum.kube.internal.membership_info:
     api_servers: "{{ __topology.api_servers }}"
     etcd_members: "{{ __topology.etcd_members }}"
   loop: "{{ (__topology.control_plane + __topology.load_balancers + __topology.leaving) | unique }}"
@@ -13,7 +13,7 @@
   register: __membership
 
 - name: Check and show the plan
-  quorum.kube.nodes_plan:
+  quorum.kube.internal.nodes_plan:
     playbook: "{{ __playbook }}"
     probes: "{{ __membership.results }}"
   run_once: true

@@ -1,5 +1,5 @@
 ---
 - name: Write the name and the CA hash of the cluster
-  quorum.kube.cluster_identity:
+  quorum.kube.internal.cluster_identity:
     record: "{{ __run.records[inventory_hostname] }}"
   when: inventory_hostname in __run.records

@@ -1,6 +1,6 @@
 ---
 - name: Get the etcd CA from the backup
-  quorum.kube.backup_file:
+  quorum.kube.internal.backup_file:
     step: read_etcd_ca
     topology: "{{ __topology }}"
     newest: true

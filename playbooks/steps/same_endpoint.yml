@@ -2,7 +2,7 @@
 # Only site can move a running cluster to another API endpoint; any of its parts alone would disconnect nodes.
 # The first control plane node that has joined decides, even if --limit excludes it. One check per run is enough.
 - name: Check the API endpoint of the running cluster
-  quorum.kube.kubeadm_endpoint:
+  quorum.kube.internal.kubeadm_endpoint:
     step: verify
     endpoint: "{{ __topology.control_plane_endpoints[item] }}"
   vars:

@@ -1,7 +1,7 @@
 ---
 # The group also has the hosts that remove_node has just reset.
 - name: Unlock the cluster on each control plane node
-  quorum.kube.cluster_lock:
+  quorum.kube.internal.cluster_lock:
     holder: "{{ __run.holder }}"
     state: absent
   loop: "{{ [] if ansible_check_mode else groups.get('kube_control_plane', []) | sort(reverse=true) }}"

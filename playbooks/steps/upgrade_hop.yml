@@ -10,10 +10,10 @@
     __hop: "{{ hostvars[groups.kube_control_plane[0]].__upgrade_hops[__index] | default({}) }}"
   vars_files: [upgrade_values.yml]
   module_defaults:
-    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+    quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
     - name: Run the preflight checks of kubeadm
-      quorum.kube.kubeadm_upgrade:
+      quorum.kube.internal.kubeadm_upgrade:
         step: preflight
       run_once: true
       when: __hop.preflight
@@ -25,12 +25,12 @@
         loop_var: __turn
 
     - name: Upgrade kube-proxy and CoreDNS
-      quorum.kube.kubeadm_upgrade:
+      quorum.kube.internal.kubeadm_upgrade:
         step: addons
       run_once: true
 
     - name: Configure kube-proxy and start the rollout of CoreDNS
-      quorum.kube.kubeadm_objects:
+      quorum.kube.internal.kubeadm_objects:
       run_once: true
 
 - name: Upgrade the worker nodes
@@ -43,7 +43,7 @@
   vars: *hop
   vars_files: [upgrade_values.yml]
   module_defaults:
-    quorum.kube.kubeadm_upgrade: "{{ __upgrade_options }}"
+    quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
     # After a host has become unreachable, Ansible starts the next batch despite the two settings above.
     - name: Fail if an earlier batch has lost a node

@@ -7,26 +7,26 @@
   when: inventory_hostname == __turn.host
   block:
     - name: Drain the node
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
         timeout_seconds: "{{ __topology.upgrade_drain_timeout_seconds }}"
         force: "{{ __topology.upgrade_force_drain }}"
       delegate_to: "{{ __api_host }}"
 
     - name: Upgrade {{ __turn.step | replace('_', ' ') ~ ' for ' ~ __hop.version }}
-      quorum.kube.kubeadm_upgrade:
+      quorum.kube.internal.kubeadm_upgrade:
         step: "{{ __turn.step }}"
 
   always:
     - name: Uncordon the node when it is Ready
-      quorum.kube.node_drain:
+      quorum.kube.internal.node_drain:
         name: "{{ __node_name }}"
         state: schedulable
         timeout_seconds: 180
       delegate_to: "{{ __api_host }}"
 
 - name: Wait for the evicted workloads
-  quorum.kube.node_drain:
+  quorum.kube.internal.node_drain:
     name: "{{ __node_name }}"
     state: recovered
     timeout_seconds: "{{ __topology.upgrade_drain_timeout_seconds }}"

@@ -47,7 +47,7 @@ requirements:
     IDENTITIES = r"""
 options:
   identities:
-    description: Results of M(quorum.kube.ssh_trust_key) on the hosts that this run contacted.
+    description: Results of M(quorum.kube.internal.ssh_trust_key) on the hosts that this run contacted.
     type: list
     elements: dict
     default: []

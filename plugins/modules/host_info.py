@@ -52,7 +52,7 @@ options:
     type: float
     default: 1.5
   api_endpoint:
-    description: API endpoint to compare the host with, as for M(quorum.kube.kubeadm_endpoint).
+    description: API endpoint to compare the host with, as for M(quorum.kube.internal.kubeadm_endpoint).
     type: dict
 notes:
   - O(neighbors), O(vrrp_seconds), RV(sshd) and the processes of other users require root.

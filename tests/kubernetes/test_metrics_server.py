@@ -10,7 +10,7 @@ import json
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._addons.metrics_server import objects
 from ansible_collections.quorum.kube.plugins.module_utils._status.host.health import KUBELET_CONFIG
-from ansible_collections.quorum.kube.plugins.modules import metrics_server
+from ansible_collections.quorum.kube.plugins.modules.internal import metrics_server
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 

@@ -17,7 +17,7 @@ from urllib.parse import quote
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.runtime import ARCHITECTURES
-from ansible_collections.quorum.kube.plugins.modules import container_images
+from ansible_collections.quorum.kube.plugins.modules.internal import container_images
 from ansible_collections.quorum.kube.tests.offline import servers
 from ansible_collections.quorum.kube.tests.offline.servers import ASSETS, PASSWORD, USERNAME, VERSIONS, run
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost

@@ -12,7 +12,7 @@ from urllib.parse import quote
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import HOSTS_DIR, Downloads, parse_mirrors
-from ansible_collections.quorum.kube.plugins.modules import registry_mirrors
+from ansible_collections.quorum.kube.plugins.modules.internal import registry_mirrors
 from ansible_collections.quorum.kube.tests.offline.servers import ASSETS, PASSWORD, USERNAME, VERSIONS, containerd
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 

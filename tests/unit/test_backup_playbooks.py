@@ -36,7 +36,7 @@ SIGN = """
 - hosts: m1
   gather_facts: false
   tasks:
-    - quorum.kube.etcd_certificates:
+    - quorum.kube.internal.etcd_certificates:
         ca_cert: "{{ inventory_dir }}/.etcd-ca/guide/ca.crt"
         ca_key_content: "{{ lookup('file', inventory_dir ~ '/.etcd-ca/guide/ca.key') }}"
         ca_passphrase: "{{ etcd_ca_passphrase | default('') }}"
@@ -92,7 +92,7 @@ class Project:
             "etcd_ca_cert": (self.directory / CA / "ca.crt").read_text(),
             "cluster": {"cluster_configuration": cluster, **nodes},
         }
-        self.replace("modules/cluster_backup_info.py", STUB % (pack(b"data"), result))
+        self.replace("modules/internal/cluster_backup_info.py", STUB % (pack(b"data"), result))
 
     def replace(self, plugin, text):
         link = self._collection / "plugins" / plugin

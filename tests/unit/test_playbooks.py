@@ -130,7 +130,7 @@ def test_s3_10_a_run_gets_its_lease_unless_its_strategy_ignores_run_once(tmp_pat
     (tmp_path / "ansible_collections/quorum").mkdir(parents=True)
     (tmp_path / "ansible_collections/quorum/kube").symlink_to(PLAYBOOKS.parent)
     (tmp_path / "hosts").write_text("[kube_control_plane]\nm1\n[kube_node]\nn1 kube_timeout_factor=2\n")
-    task = {"quorum.kube.run_plan": {"playbook": "site"}, "run_once": True}
+    task = {"quorum.kube.internal.run_plan": {"playbook": "site"}, "run_once": True}
     (tmp_path / "site.yml").write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": [task]}]))
     env = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     env.update(ANSIBLE_COLLECTIONS_PATH=str(tmp_path), ANSIBLE_STRATEGY=strategy)

@@ -1,6 +1,6 @@
 ---
 - name: Load the kernel modules and set the sysctls
-  quorum.kube.kernel_settings:
+  quorum.kube.internal.kernel_settings:
     name: "{{ __container_runtime_kernel_file }}"
     modules: "{{ container_runtime_kernel_modules }}"
     sysctls: >-

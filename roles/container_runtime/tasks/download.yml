@@ -1,6 +1,6 @@
 ---
 - name: Download the missing binaries
-  quorum.kube.release_binaries:
+  quorum.kube.internal.release_binaries:
     releases: ["{{ __container_runtime_releases[item] | combine({'dest': __container_runtime_dest}) }}"]
     cache_dir: "{{ container_runtime_source_dir }}/.download"
     force: false

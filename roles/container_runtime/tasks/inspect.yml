@@ -1,6 +1,6 @@
 ---
 - name: Get the installed versions of the container runtime
-  quorum.kube.container_runtime_info:
+  quorum.kube.internal.container_runtime_info:
     version: "{{ container_runtime_version }}"
     source: "{{ container_runtime_source }}"
     bin_dir: "{{ __container_runtime_bin_dir }}"

@@ -8,7 +8,7 @@
 - name: Install the missing packages and binaries
   block:
     - name: Download the release archives
-      quorum.kube.release_binaries:
+      quorum.kube.internal.release_binaries:
         releases: "{{ __container_runtime_missing_releases | map('extract', __container_runtime_archives) }}"
       when: container_runtime_source == 'urls' and __container_runtime_missing_releases | length > 0
 
@@ -22,18 +22,18 @@
 
     # Uninstall leaves these packages, because other software can depend on them by then.
     - name: Install the SELinux policy and the kernel modules
-      quorum.kube.packages:
+      quorum.kube.internal.packages:
         names: "{{ __container_runtime_host.system_packages }}"
       when: __container_runtime_host.system_packages | length > 0
 
     - name: Install the packages
-      quorum.kube.packages:
+      quorum.kube.internal.packages:
         names: "{{ __container_runtime_missing_packages }}"
         record: "{{ __container_runtime_package_record }}"
       when: __container_runtime_missing_packages | length > 0
 
     - name: Install the binaries
-      quorum.kube.release_binaries:
+      quorum.kube.internal.release_binaries:
         releases: >-
           {{ __container_runtime_missing_releases | map('extract', __container_runtime_releases)
              | map('combine', {'source_dir': __container_runtime_release_dir}) }}
@@ -42,7 +42,7 @@
         - not (ansible_check_mode and __container_runtime_is_staged)
 
     - name: Save the version of the CNI plugins, which some builds do not report
-      quorum.kube.config_files:
+      quorum.kube.internal.config_files:
         files: [{path: "{{ __container_runtime_cni_record }}", content: "{{ container_runtime_cni_version }}\n"}]
       when: "'cni-plugins' in __container_runtime_missing_releases"
 

@@ -1,9 +1,9 @@
 ---
 - name: Get the pending changes of the service
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: containerd
   module_defaults:
-    quorum.kube.service_config: "{{ __container_runtime_service }}"
+    quorum.kube.internal.service_config: "{{ __container_runtime_service }}"
   check_mode: true
   diff: false
   changed_when: false

@@ -21,13 +21,13 @@
   changed_when: true
 
 - name: Remove the hold on the containerd package
-  quorum.kube.package_hold:
+  quorum.kube.internal.package_hold:
     packages: ["{{ __container_runtime_host.package }}"]
     state: absent
   when: __container_runtime_host.package | length > 0
 
 - name: Remove the packages that the role installed
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     record: "{{ __container_runtime_package_record }}"
     state: absent
   register: __container_runtime_recorded
@@ -39,12 +39,12 @@
   when: __container_runtime_backup in __container_runtime_host.paths
 
 - name: Remove the registry mirrors
-  quorum.kube.registry_mirrors:
+  quorum.kube.internal.registry_mirrors:
     marker: "{{ __container_runtime_mirror_marker }}"
     state: absent
 
 - name: Remove the kernel settings for the next boot
-  quorum.kube.kernel_settings:
+  quorum.kube.internal.kernel_settings:
     name: "{{ __container_runtime_kernel_file }}"
     state: absent
 
@@ -56,7 +56,7 @@
   when: container_runtime_remove_images | bool
 
 - name: Remove the managed files and empty directories
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: >-
       {{ ([] if __container_runtime_backup in __container_runtime_host.paths else [__container_runtime_config])
          + ([] if __container_runtime_from_packages else __container_runtime_unpackaged_files)

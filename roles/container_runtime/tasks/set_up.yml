@@ -9,7 +9,7 @@
   tags: [container_runtime, container_runtime_install, container_runtime_configure]
 
 - name: Save that the node must be verified
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files: [{path: "{{ __container_runtime_unverified }}", content: ""}]
   when: container_runtime_pending | default(false)
   tags: [container_runtime, container_runtime_install, container_runtime_configure, container_runtime_run]
@@ -24,7 +24,7 @@
 
 # A system update would restart containerd on all nodes at once.
 - name: Configure a hold on the containerd package
-  quorum.kube.package_hold:
+  quorum.kube.internal.package_hold:
     packages: ["{{ __container_runtime_host.package }}"]
   when: __container_runtime_host.package | length > 0
   tags: [container_runtime, container_runtime_install]
@@ -34,15 +34,15 @@
   tags: [container_runtime, container_runtime_configure]
 
 - name: Configure and start containerd
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: containerd
   module_defaults:
-    quorum.kube.service_config: "{{ __container_runtime_service }}"
+    quorum.kube.internal.service_config: "{{ __container_runtime_service }}"
   when: container_runtime_pending | default(true) or __container_runtime_plan.steps | default(['start']) | length > 0
   tags: [container_runtime, container_runtime_configure, container_runtime_run]
 
 - name: Configure the registry mirrors
-  quorum.kube.registry_mirrors:
+  quorum.kube.internal.registry_mirrors:
     marker: "{{ __container_runtime_mirror_marker }}"
   when: >-
     kube_mirrors is defined or kube_mirror_ca is defined
@@ -50,14 +50,14 @@
   tags: [container_runtime, container_runtime_configure]
 
 - name: Import the missing images
-  quorum.kube.container_images:
+  quorum.kube.internal.container_images:
     archives: "{{ container_runtime_image_archives + container_runtime_bundle_archives }}"
     ctr: "{{ __container_runtime_bin_dir }}/ctr"
   when: (container_runtime_image_archives + container_runtime_bundle_archives) | length > 0
   tags: [container_runtime, container_runtime_images]
 
 - name: Verify that the node still starts pods
-  quorum.kube.container_runtime_test:
+  quorum.kube.internal.container_runtime_test:
     image: "{{ __container_runtime_sandbox_image }}"
     ctr: "{{ __container_runtime_bin_dir }}/ctr"
     marker: "{{ __container_runtime_unverified }}"

@@ -1,6 +1,6 @@
 ---
 - name: Get the managed files of containerd
-  quorum.kube.container_runtime_info:
+  quorum.kube.internal.container_runtime_info:
     source: "{{ container_runtime_source }}"
     paths:
       - "{{ __container_runtime_drop_in }}"

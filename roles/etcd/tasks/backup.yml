@@ -8,7 +8,7 @@
   when: etcd_backup_now | bool and not ansible_check_mode
 
 - name: Get the state of the backups
-  quorum.kube.etcd_backup_info:
+  quorum.kube.internal.etcd_backup_info:
   register: __etcd_backup
 
 # A backup that you did not ask for must not stop the setup of the cluster. The playbook status reports its failure.

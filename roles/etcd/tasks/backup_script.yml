@@ -8,5 +8,5 @@
     mode: "0700"
 
 - name: Write the backup script and its settings
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files: "{{ __etcd_backup_files }}"

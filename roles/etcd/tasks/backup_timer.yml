@@ -1,6 +1,6 @@
 ---
 - name: Install the backup script and start its timer
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: etcd-backup.timer
     config: "{{ __etcd_backup_files + __etcd_backup_units }}"
     files: [/etc/systemd/system/etcd-backup.timer]

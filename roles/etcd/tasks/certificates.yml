@@ -10,7 +10,7 @@
 
 # etcd rereads its certificates for each connection, so they take effect at once: renew one member at a time.
 - name: Issue the member's certificates
-  quorum.kube.etcd_certificates:
+  quorum.kube.internal.etcd_certificates:
     ca_cert: "{{ __etcd_ca_cert }}"
     ca_key_content: "{{ __etcd_ca_key.content | default('') | b64decode }}"
     ca_passphrase: "{{ etcd_ca_passphrase }}"

@@ -10,7 +10,7 @@
   ansible.builtin.import_tasks: ca_key.yml
 
 - name: Issue the API server's client certificate
-  quorum.kube.etcd_certificates:
+  quorum.kube.internal.etcd_certificates:
     ca_cert: "{{ __etcd_ca_cert }}"
     ca_key_content: "{{ __etcd_ca_key.content | default('') | b64decode }}"
     ca_passphrase: "{{ etcd_ca_passphrase }}"

@@ -12,7 +12,7 @@
     - not (__etcd_host.has_directories and __etcd_cluster.member_state == 'member')
 
 - name: Write the initial cluster settings
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files:
       - path: /etc/etcd/initial.env
         content: "{{ lookup('ansible.builtin.template', 'initial.env.j2') }}"
@@ -20,7 +20,7 @@
 
 # A member with data gets the unit only just before its restart. `etcd --version` rejects unknown flags.
 - name: Stage the etcd systemd unit
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files:
       - path: "{{ item }}/etcd.service"
         content: "{{ lookup('ansible.builtin.template', 'etcd.service.j2') }}"

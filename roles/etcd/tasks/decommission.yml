@@ -1,7 +1,7 @@
 ---
 # etcd has no roles and checks no revocation list, so each of these keys could read and write everything.
 - name: Delete the member's keys and certificates
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: [/etc/etcd/pki]
   register: __etcd_keys
 

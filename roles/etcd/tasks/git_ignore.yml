@@ -1,6 +1,6 @@
 ---
 - name: Configure Git to ignore the CA and the snapshots
-  quorum.kube.git_ignore:
+  quorum.kube.internal.git_ignore:
     paths: "{{ (__etcd_ca_files + __etcd_key_files + __etcd_snapshots) | map('path_join') }}"
   vars:
     __etcd_ca_files: "{{ [etcd_ca_dir] | product(['ca.crt', 'next.crt', 'cluster-id']) }}"

@@ -1,6 +1,6 @@
 ---
 - name: Get the etcd state of the host
-  quorum.kube.etcd_host_info:
+  quorum.kube.internal.etcd_host_info:
     version: "{{ etcd_version }}"
     members: "{{ etcd_members }}"
     member_name: "{{ etcd_member_name }}"

@@ -8,7 +8,7 @@
   when: __etcd_is_staged
 
 - name: Install the binaries
-  quorum.kube.release_binaries:
+  quorum.kube.internal.release_binaries:
     releases:
       - "{{ __etcd_release | combine({'source_dir': __etcd_source_dir, 'dest': __etcd_bin_dir}) }}"
   when: etcd_source != 'packages' and not (ansible_check_mode and __etcd_is_staged)
@@ -21,7 +21,7 @@
   when: __etcd_is_staged
 
 - name: Install the packages without starting etcd
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: "{{ __etcd_host.packages }}"
     record: /var/lib/quorum.kube/etcd.installed
     start: false

@@ -19,7 +19,7 @@
   ansible.builtin.import_tasks: configure.yml
 
 - name: Join the cluster as a learner, one host at a time
-  quorum.kube.etcd_member:
+  quorum.kube.internal.etcd_member:
     members: "{{ etcd_members }}"
     member_name: "{{ etcd_member_name }}"
     bin_dir: "{{ __etcd_bin_dir }}"

@@ -13,7 +13,7 @@
 
 # A system update must not bypass the checks of an upgrade.
 - name: Configure a hold on the packages
-  quorum.kube.package_hold:
+  quorum.kube.internal.package_hold:
     packages: "{{ __etcd_host.unheld }}"
   when: __etcd_host.unheld | length > 0
   tags: [etcd, etcd_install]
@@ -53,7 +53,7 @@
   tags: [etcd, etcd_configure]
 
 - name: Create the member's data from the backup that a restore has staged
-  quorum.kube.cluster_restore:
+  quorum.kube.internal.cluster_restore:
     step: member
     members: "{{ etcd_members }}"
     member_name: "{{ etcd_member_name }}"

@@ -1,7 +1,7 @@
 ---
 # With the state "new", a shorter list could let a member that has lost its data start a cluster of its own.
 - name: Update the initial cluster settings
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files:
       - path: /etc/etcd/initial.env
         content: "{{ lookup('ansible.builtin.template', 'initial.env.j2') }}"

@@ -1,6 +1,6 @@
 ---
 - name: Remove the members one at a time
-  quorum.kube.etcd_member:
+  quorum.kube.internal.etcd_member:
     members: "{{ etcd_members }}"
     member: "{{ item }}"
     state: absent

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: remove_timer.yml
 
 - name: Remove the backup script and its settings
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files:
       - /etc/etcd/backup.json
       - "{{ __etcd_script_dir }}/__pycache__"

@@ -6,7 +6,7 @@
   loop: [disable etcd-backup.timer, stop etcd-backup.*, reset-failed etcd-backup.*]
 
 - name: Remove the backup timer
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files:
       - /var/lib/quorum.kube/etcd-backup.timer.taken
       - /var/lib/systemd/timers/stamp-etcd-backup.timer

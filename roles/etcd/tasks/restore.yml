@@ -41,5 +41,5 @@
   ansible.builtin.import_tasks: cluster_id.yml
 
 - name: Remove the snapshot from the host
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: ["{{ etcd_backup_dir }}/.restore.db", "{{ etcd_backup_dir }}/.restore.db.json"]

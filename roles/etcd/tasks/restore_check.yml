@@ -13,7 +13,7 @@
   ansible.builtin.import_tasks: backup_script.yml
 
 - name: Remove the metadata of an earlier attempt
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: ["{{ etcd_backup_dir }}/.restore.db.json"]
 
 - name: Copy the snapshot to the host
@@ -26,7 +26,7 @@
   when: not ansible_check_mode
 
 - name: Test the restore with a temporary member
-  quorum.kube.etcd_restore_info:
+  quorum.kube.internal.etcd_restore_info:
     path: "{{ etcd_backup_dir }}/.restore.db"
     script: "{{ __etcd_backup_script }}"
     directories: "{{ __etcd_data_dirs }}"

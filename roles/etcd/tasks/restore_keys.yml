@@ -3,7 +3,7 @@
   when: __etcd_secret_samples | length > 0 and not etcd_restore_unreadable_secrets | bool
   block:
     - name: Test the encryption keys
-      quorum.kube.encryption_keys_info:
+      quorum.kube.internal.encryption_keys_info:
         secret_samples: "{{ __etcd_secret_samples }}"
       register: __etcd_keys
       no_log: "{{ etcd_secure_logging }}"

@@ -12,18 +12,18 @@
     __etcd_suffix: removed
 
 - name: Remove the hold on the packages
-  quorum.kube.package_hold:
+  quorum.kube.internal.package_hold:
     packages: "{{ __etcd_host.held }}"
     state: absent
   when: __etcd_host.held | length > 0
 
 - name: Remove the packages that the role installed
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     record: /var/lib/quorum.kube/etcd.installed
     state: absent
 
 - name: Remove the binaries
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: ["{{ etcd_bin_dir }}/etcd", "{{ etcd_bin_dir }}/etcdctl", "{{ etcd_bin_dir }}/etcdutl"]
   when: etcd_source != 'packages'
 
@@ -39,7 +39,7 @@
 
 # initial.env marks the host as managed. It goes last, so that an interrupted run can be repeated.
 - name: Remove the managed files
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files:
       - /etc/systemd/system/etcd.service
       - /var/lib/quorum.kube/etcd.taken

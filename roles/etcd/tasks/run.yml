@@ -1,7 +1,7 @@
 ---
 - name: Start or restart the members
   module_defaults:
-    quorum.kube.etcd_service:
+    quorum.kube.internal.etcd_service:
       members: "{{ etcd_members }}"
       member_name: "{{ etcd_member_name }}"
       bin_dir: "{{ __etcd_bin_dir }}"
@@ -10,7 +10,7 @@
       postpone: "{{ not __etcd_cluster.healthy }}"
   block:
     - name: Start the first members together
-      quorum.kube.etcd_service:
+      quorum.kube.internal.etcd_service:
       when: __etcd_first_start
       register: __etcd_result
 
@@ -20,19 +20,19 @@
       when: __etcd_result.waiting_for | default([]) | length > 0
 
     - name: Check whether the member needs a restart
-      quorum.kube.etcd_service:
+      quorum.kube.internal.etcd_service:
       when: not __etcd_first_start
       check_mode: true
       changed_when: false
       register: __etcd_restart
 
     - name: Restart the followers one at a time
-      quorum.kube.etcd_service:
+      quorum.kube.internal.etcd_service:
       when: __etcd_restart.steps | default([]) | length > 0 and __etcd_cluster.leader != etcd_member_name
       throttle: 1
 
     - name: Restart the leader after a leadership transfer
-      quorum.kube.etcd_service:
+      quorum.kube.internal.etcd_service:
       when: __etcd_restart.steps | default([]) | length > 0 and __etcd_cluster.leader == etcd_member_name
       throttle: 1
 

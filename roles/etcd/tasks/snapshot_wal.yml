@@ -1,7 +1,7 @@
 ---
 # etcd 3.7 cannot replay the v2 entries that 3.5 has left in the WAL. A Raft snapshot supersedes them.
 - name: Get the v2 entries in the WAL
-  quorum.kube.etcd_wal_info:
+  quorum.kube.internal.etcd_wal_info:
     data_dir: "{{ etcd_data_dir }}"
     wal_dir: "{{ __etcd_wal_dir }}"
   register: __etcd_wal
@@ -12,14 +12,14 @@
   register: __etcd_result
 
 - name: Stage a unit that forces a Raft snapshot
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files:
       - path: /etc/etcd/etcd.service
         content: "{{ __etcd_result.content | b64decode | regex_replace('(?<=--snapshot-count=)[0-9]+', '1') }}"
   when: __etcd_wal.v2_entries | length > 0
 
 - name: Restart the members one at a time
-  quorum.kube.etcd_service:
+  quorum.kube.internal.etcd_service:
     members: "{{ etcd_members }}"
     member_name: "{{ etcd_member_name }}"
     bin_dir: "{{ __etcd_bin_dir }}"
@@ -28,7 +28,7 @@
   throttle: 1
 
 - name: Wait for the Raft snapshot
-  quorum.kube.etcd_wal_info:
+  quorum.kube.internal.etcd_wal_info:
     data_dir: "{{ etcd_data_dir }}"
     wal_dir: "{{ __etcd_wal_dir }}"
   register: __etcd_wal

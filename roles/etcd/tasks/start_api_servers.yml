@@ -1,4 +1,4 @@
 ---
 - name: Start the static pods of the control plane
-  quorum.kube.control_plane_pods:
+  quorum.kube.internal.control_plane_pods:
     state: started

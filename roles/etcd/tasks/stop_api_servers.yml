@@ -1,4 +1,4 @@
 ---
 - name: Stop the static pods of the control plane
-  quorum.kube.control_plane_pods:
+  quorum.kube.internal.control_plane_pods:
     state: stopped

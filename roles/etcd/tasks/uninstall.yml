@@ -1,6 +1,6 @@
 ---
 - name: Get the installed parts of etcd
-  quorum.kube.etcd_host_info:
+  quorum.kube.internal.etcd_host_info:
     client_dir: "{{ etcd_client_dir }}"
     source: {kind: "{{ etcd_source }}", packages: "{{ etcd_packages }}"}
   register: __etcd_host
@@ -23,7 +23,7 @@
   tags: [etcd, etcd_uninstall]
 
 - name: Remove the API server's client certificate
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: ["{{ etcd_client_dir }}"]
     directories: [/etc/kubernetes]
   when: __etcd_host.present.client

@@ -1,6 +1,6 @@
 ---
 - name: Check the cluster and plan the upgrade
-  quorum.kube.etcd_upgrade_info:
+  quorum.kube.internal.etcd_upgrade_info:
     members: "{{ etcd_members }}"
     version: "{{ etcd_version }}"
     downgrade_allowed: "{{ etcd_downgrade_allowed }}"
@@ -54,6 +54,6 @@
     that:
       - etcd_cluster.healthy
       - etcd_cluster.members | map(attribute='status.version') | unique == [etcd_version]
-    fail_msg: "{{ etcd_cluster.members | quorum.kube.etcd_table({}) + ['(expected ' ~ etcd_version ~ ', healthy)'] }}"
+    fail_msg: "{{ etcd_cluster.members | quorum.kube.internal.etcd_table({}) + ['(expected ' ~ etcd_version ~ ', healthy)'] }}"
     quiet: true
   when: not ansible_check_mode

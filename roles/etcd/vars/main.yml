@@ -11,7 +11,7 @@ __etcd_source_dir: "{{ __etcd_staging_dir if __etcd_is_staged else etcd_source_d
 __etcd_data_dirs: "{{ [etcd_data_dir, etcd_wal_dir] | select }}"
 # etcd creates the WAL directory under another name and renames it, so it needs write access to the parent.
 __etcd_wal_dir: "{{ etcd_wal_dir ~ '/wal' if etcd_wal_dir else '' }}"
-__etcd_peer_urls: "{{ etcd_members | quorum.kube.etcd_urls('peer') }}"
+__etcd_peer_urls: "{{ etcd_members | quorum.kube.internal.etcd_urls('peer') }}"
 __etcd_first_start: "{{ __etcd_cluster.member_state in ['new', 'joining'] }}"
 
 __etcd_script_dir: /usr/local/lib/quorum.kube
@@ -38,5 +38,5 @@ __etcd_id_file: "{{ etcd_ca_dir }}/cluster-id"
 __etcd_known_id: "{{ lookup('ansible.builtin.file', __etcd_id_file) | trim if __etcd_id_file is exists else '' }}"
 
 __etcd_ca_host_problems: >-
-  {{ etcd_ca_host | quorum.kube.etcd_ca_host_problems(etcd_members,
+  {{ etcd_ca_host | quorum.kube.internal.etcd_ca_host_problems(etcd_members,
   hostvars[etcd_ca_host].ansible_host | default('') if etcd_ca_host in groups.all else '', groups.all) }}

@@ -26,7 +26,7 @@
       when: external_lb_firewall_managed | bool and 'firewalld' in __external_lb_host.firewalls
 
 - name: Configure and start the components
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: quorum-kube-lb-{{ item }}.service
     config: "{{ __external_lb_files[item] }}"
     files: "{{ __external_lb_files[item] | map(attribute='path') }}"

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: components.yml
 
 - name: Update the endpoint's name in /etc/hosts
-  quorum.kube.hosts_file:
+  quorum.kube.internal.hosts_file:
     marker: external_lb
     state: "{{ 'present' if external_lb_name else 'absent' }}"
     entries: >-

@@ -1,6 +1,6 @@
 ---
 - name: Check the settings and the host
-  quorum.kube.external_lb_host_info:
+  quorum.kube.internal.external_lb_host_info:
     nft: "{{ external_lb_nft }}"
     health_check_ranges: "{{ external_lb_health_check_ranges }}"
     health_check_port: "{{ external_lb_health_check_port }}"

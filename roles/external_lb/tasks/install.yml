@@ -1,12 +1,12 @@
 ---
 - name: Save a record of the installation
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files:
       - path: "{{ __external_lb_host.package_record }}"
         content: "installed by quorum.kube\n"
 
 - name: Install the nftables package
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: ["{{ external_lb_nftables_package }}"]
 
 - name: Get the firewall chains, which only nft can list

@@ -8,7 +8,7 @@
   tags: [external_lb, external_lb_configure]
 
 - name: Configure the load balancer's address for haproxy
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: quorum-kube-lb-address.service
     config: "{{ __external_lb_files.address }}"
     files: "{{ __external_lb_files.address | map(attribute='path') }}"

@@ -17,7 +17,7 @@
 
 # The unit goes last, so that an interrupted run can be repeated.
 - name: Remove their files
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files:
       - /etc/quorum.kube/lb-{{ item }}.nft
       - /etc/quorum.kube/lb-{{ item }}.json
@@ -33,13 +33,13 @@
     daemon_reload: true
 
 - name: Remove the nftables package that the role installed
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: ["{{ external_lb_nftables_package }}"]
     state: absent
   when: __external_lb_host.remove_nft
 
 - name: Remove the record of its installation
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: ["{{ __external_lb_host.package_record }}"]
     directories: ["{{ __external_lb_host.package_record | dirname }}"]
   when: __external_lb_host.remove_record

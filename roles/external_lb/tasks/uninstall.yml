@@ -1,6 +1,6 @@
 ---
 - name: Get the installed components
-  quorum.kube.external_lb_host_info:
+  quorum.kube.internal.external_lb_host_info:
     nft: "{{ external_lb_nft }}"
     health_check_ranges: "{{ external_lb_health_check_ranges }}"
     health_check_port: "{{ external_lb_health_check_port }}"
@@ -12,7 +12,7 @@
   tags: [external_lb, external_lb_uninstall]
   block:
     - name: Remove the endpoint's name from /etc/hosts
-      quorum.kube.hosts_file:
+      quorum.kube.internal.hosts_file:
         marker: external_lb
         state: absent
 

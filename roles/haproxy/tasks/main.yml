@@ -13,7 +13,7 @@
   tags: [haproxy, haproxy_preflight, haproxy_install, haproxy_permit, haproxy_configure, haproxy_run]
 
 - name: Check the settings and the host
-  quorum.kube.haproxy_host_info:
+  quorum.kube.internal.haproxy_host_info:
     binary: "{{ haproxy_binary }}"
     config: "{{ haproxy_config_path }}"
     ca_cert: "{{ __haproxy_ca }}"
@@ -40,14 +40,14 @@
   tags: [haproxy, haproxy_install, haproxy_configure]
 
 - name: Install haproxy
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: ["{{ haproxy_package }}"]
     record: "{{ __haproxy_host.package_record }}"
   when: not __haproxy_host.installed
   tags: [haproxy, haproxy_install]
 
 - name: Enable binding to nonlocal addresses
-  quorum.kube.kernel_settings:
+  quorum.kube.internal.kernel_settings:
     name: "{{ __haproxy_host.sysctl_name }}"
     sysctls: "{{ __haproxy_host.sysctls }}"
   register: __haproxy_kernel

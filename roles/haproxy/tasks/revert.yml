@@ -1,6 +1,6 @@
 ---
 - name: Remove the packages that the role installed
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: "{{ __haproxy_host.packages }}"
     record: "{{ __haproxy_host.package_record }}"
     state: absent
@@ -21,14 +21,14 @@
   when: __haproxy_host.service == 'stopped'
 
 - name: Restart haproxy with the previous configuration
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: haproxy
     files: ["{{ haproxy_config_path }}"]
     apply: restart
   when: __haproxy_host.service == 'restarted'
 
 - name: Remove the managed files
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: "{{ __haproxy_host.files }}"
     directories: "{{ __haproxy_host.directories }}"
 

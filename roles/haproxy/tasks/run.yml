@@ -1,7 +1,7 @@
 ---
 # Changes roll out host by host, so an interrupted run leaves at most one host with files that it has not loaded.
 - name: Configure and start or reload haproxy
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: haproxy
     config: "{{ __haproxy_host.ca_copy + __haproxy_files if __haproxy_host.configurable else [] }}"
     files: ["{{ haproxy_config_path }}", "{{ __haproxy_host.ca_file }}"]

@@ -3,7 +3,7 @@
   tags: [haproxy, haproxy_uninstall]
   block:
     - name: Get the state of haproxy
-      quorum.kube.haproxy_host_info:
+      quorum.kube.internal.haproxy_host_info:
         binary: "{{ haproxy_binary }}"
         config: "{{ haproxy_config_path }}"
       register: __haproxy_host

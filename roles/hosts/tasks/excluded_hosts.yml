@@ -1,6 +1,6 @@
 ---
 - name: Write the hosts file of the excluded hosts
-  quorum.kube.hosts_file:
+  quorum.kube.internal.hosts_file:
     path: "{{ hosts_path }}"
     entries: "{{ hosts_entries }}"
     domain: "{{ hosts_domain }}"

@@ -1,6 +1,6 @@
 ---
 - name: Remove the managed block from the hosts file
-  quorum.kube.hosts_file:
+  quorum.kube.internal.hosts_file:
     path: "{{ hosts_path }}"
     cloud_init: "{{ hosts_cloud_init_managed }}"
     state: absent

@@ -1,6 +1,6 @@
 ---
 - name: Write the script that adds the firewall rules
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files:
       - path: "{{ keepalived_script_dir }}/allow_vrrp"
         content: "{{ lookup('ansible.builtin.file', 'allow_vrrp', rstrip=false) }}"

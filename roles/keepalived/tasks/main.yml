@@ -1,6 +1,6 @@
 ---
 - name: Check the settings and the host
-  quorum.kube.keepalived_host_info:
+  quorum.kube.internal.keepalived_host_info:
     binary: "{{ keepalived_binary }}"
     config: "{{ keepalived_config_path }}"
     script_dir: "{{ keepalived_script_dir }}"
@@ -28,7 +28,7 @@
   tags: [keepalived, keepalived_install, keepalived_configure]
 
 - name: Install keepalived
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: ["{{ keepalived_package }}"]
     record: "{{ __keepalived_host.package_record }}"
   when: not __keepalived_host.installed

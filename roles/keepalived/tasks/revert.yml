@@ -6,7 +6,7 @@
   when: __keepalived_host.installed
 
 - name: Remove the packages that the role installed
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: "{{ __keepalived_host.packages }}"
     record: "{{ __keepalived_host.package_record }}"
     state: absent
@@ -27,7 +27,7 @@
   when: __keepalived_host.remove_user
 
 - name: Restart keepalived with the previous configuration
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: keepalived
     files: ["{{ keepalived_config_path }}"]
     apply: restart
@@ -60,7 +60,7 @@
   when: keepalived_firewall == 'firewalld' and __keepalived_host.restore_from is none
 
 - name: Remove the managed files
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: "{{ [__keepalived_nftables_drop_in, __keepalived_filter] + __keepalived_host.files }}"
     directories: >-
       {{ [keepalived_script_dir, __keepalived_nftables_drop_in | dirname] + __keepalived_host.directories }}

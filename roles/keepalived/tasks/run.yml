@@ -11,7 +11,7 @@
 
 # Changes roll out host by host, so an interrupted run leaves at most one host with files that it has not loaded.
 - name: Configure and start or reload keepalived
-  quorum.kube.service_config: &service
+  quorum.kube.internal.service_config: &service
     name: keepalived
     config: "{{ __keepalived_files + __keepalived_nftables_files if __keepalived_host.configurable else [] }}"
     files: ["{{ keepalived_config_path }}"]
@@ -21,7 +21,7 @@
 
 # New hosts go last: until the others send them advertisements, they would claim the VIP, too.
 - name: Configure and start keepalived on new hosts
-  quorum.kube.service_config: *service
+  quorum.kube.internal.service_config: *service
   throttle: 1
   when: not __keepalived_host.installed
 

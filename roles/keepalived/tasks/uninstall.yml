@@ -3,7 +3,7 @@
   tags: [keepalived, keepalived_uninstall]
   block:
     - name: Get the state of keepalived
-      quorum.kube.keepalived_host_info:
+      quorum.kube.internal.keepalived_host_info:
         binary: "{{ keepalived_binary }}"
         config: "{{ keepalived_config_path }}"
         script_dir: "{{ keepalived_script_dir }}"

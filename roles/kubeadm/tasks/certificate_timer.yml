@@ -1,6 +1,6 @@
 ---
 - name: Set up the certificate timer
-  quorum.kube.certificate_timer:
+  quorum.kube.internal.certificate_timer:
     enabled: "{{ kubeadm_certificate_timer }}"
     node_name: "{{ kubeadm_node_name }}"
     address: "{{ kubeadm_address }}"

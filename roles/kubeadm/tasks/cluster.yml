@@ -4,7 +4,7 @@
 
 # Before the pod network, whose logs you need if it fails.
 - name: Sign the serving certificates of the kubelets
-  quorum.kube.kubelet_certificates:
+  quorum.kube.internal.kubelet_certificates:
     nodes: "{{ kubeadm_inventory_nodes }}"
     expected_nodes: "{{ kubeadm_expected_nodes }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"
@@ -20,7 +20,7 @@
     kubeadm_nodes: "{{ kubeadm_node_list.nodes | default([]) }}"
 
 - name: Set up metrics-server
-  quorum.kube.metrics_server:
+  quorum.kube.internal.metrics_server:
     enabled: "{{ kubeadm_metrics_server }}"
     cluster_configuration: "{{ kubeadm_cluster_configuration }}"
   delegate_to: "{{ kubeadm_control_plane_host }}"

@@ -1,18 +1,18 @@
 ---
 - name: Write the kubelet systemd unit
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files: "{{ __kubeadm_unit_files }}"
   when: kubeadm_source != 'packages' and kubeadm_state.state != 'joined'
 
 # A system update must not upgrade the cluster.
 - name: Configure a hold on the packages
-  quorum.kube.package_hold:
+  quorum.kube.internal.package_hold:
     packages: "{{ __kubeadm_binaries }}"
   when: kubeadm_source == 'packages'
 
 # The configuration that a node gets from its cluster can forbid swap.
 - name: Configure the kubelet of a new node to accept swap
-  quorum.kube.config_files:
+  quorum.kube.internal.config_files:
     files: "{{ __kubeadm_kubelet_files }}"
   when: __kubeadm_allows_swap and kubeadm_state.state != 'joined'
 
@@ -25,18 +25,18 @@
 
 # Uninstall leaves this package, because other software can depend on it by then.
 - name: Install nftables for the pod network
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: [nftables]
   when: kubeadm_network != 'none' and not kubeadm_state.nftables
 
 - name: Stop swap, now and at boot
-  quorum.kube.swap:
+  quorum.kube.internal.swap:
     state: disabled
   when: not __kubeadm_allows_swap and 'disabled' in kubeadm_state.swap_changes
 
 # This precedes the joins, because a new control plane node gets its etcd endpoints from kubeadm-config.
 - name: Update the etcd endpoints of one API server at a time
-  quorum.kube.api_server_update:
+  quorum.kube.internal.api_server_update:
     api_servers: "{{ kubeadm_control_plane | rejectattr('name', 'in', __kubeadm_new_hosts) }}"
     etcd_endpoints: "{{ __kubeadm_etcd_servers }}"
   vars:

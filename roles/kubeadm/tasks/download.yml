@@ -1,6 +1,6 @@
 ---
 - name: Download the missing binaries of each version
-  quorum.kube.release_binaries:
+  quorum.kube.internal.release_binaries:
     releases:
       - project: kubernetes
         version: "{{ item }}"

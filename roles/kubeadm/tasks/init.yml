@@ -5,9 +5,9 @@
   when: kubeadm_state.state == 'incomplete'
 
 - name: Run kubeadm init
-  quorum.kube.kubeadm:
+  quorum.kube.internal.kubeadm:
     command: init
-    config: "{{ __kubeadm_settings | quorum.kube.kubeadm_config('init') }}"
+    config: "{{ __kubeadm_settings | quorum.kube.internal.kubeadm_config('init') }}"
     security: "{{ kubeadm_security }}"
     cluster_name: "{{ kubeadm_cluster_name }}"
     endpoint: "{{ kubeadm_endpoint }}"

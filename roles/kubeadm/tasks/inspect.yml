@@ -1,6 +1,6 @@
 ---
 - name: Get the cluster state of the host
-  quorum.kube.kubeadm_info:
+  quorum.kube.internal.kubeadm_info:
     hostname: "{{ kubeadm_hostname }}"
     control_plane: "{{ kubeadm_control_plane }}"
     api_port: "{{ kubeadm_api_port }}"

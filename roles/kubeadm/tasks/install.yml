@@ -9,7 +9,7 @@
       when: __kubeadm_is_staged
 
     - name: Install the binaries
-      quorum.kube.release_binaries:
+      quorum.kube.internal.release_binaries:
         releases:
           - project: kubernetes
             version: "{{ kubeadm_version }}"
@@ -28,7 +28,7 @@
       when: __kubeadm_is_staged
 
 - name: Install the packages without starting the kubelet
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     names: "{{ __kubeadm_missing_binaries | product([kubeadm_version]) | map('join', '=') }}"
     record: "{{ __kubeadm_package_record }}"
     start: false

@@ -3,7 +3,7 @@
 - name: Join the cluster and revoke the bootstrap token
   block:
     - name: Create the join credentials
-      quorum.kube.kubeadm_join_credentials:
+      quorum.kube.internal.kubeadm_join_credentials:
         name: "{{ kubeadm_node_name }}"
         control_plane: "{{ __kubeadm_is_control_plane }}"
         cert_sans: "{{ kubeadm_cert_sans if __kubeadm_is_control_plane else [] }}"
@@ -27,9 +27,9 @@
         quiet: true
 
     - name: Run kubeadm join
-      quorum.kube.kubeadm:
+      quorum.kube.internal.kubeadm:
         command: join
-        config: "{{ __kubeadm_settings | quorum.kube.kubeadm_config(__kubeadm_node_role) }}"
+        config: "{{ __kubeadm_settings | quorum.kube.internal.kubeadm_config(__kubeadm_node_role) }}"
         ca_cert_hash: "{{ __kubeadm_credentials.ca_cert_hash }}"
         token: "{{ __kubeadm_credentials.token | default(omit) }}"
         kubelet_credentials: "{{ __kubeadm_credentials.kubelet_credentials | default(omit) }}"
@@ -47,7 +47,7 @@
 
   always:
     - name: Revoke the bootstrap token
-      quorum.kube.kubeadm_join_credentials:
+      quorum.kube.internal.kubeadm_join_credentials:
         name: "{{ kubeadm_node_name }}"
         state: absent
         bin_dir: "{{ __kubeadm_bin_dir }}"

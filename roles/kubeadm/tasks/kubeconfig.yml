@@ -14,7 +14,7 @@
   run_once: true
   when: >-
     not kubeadm_kubeconfig is exists
-    or lookup('ansible.builtin.file', kubeadm_kubeconfig) | quorum.kube.kubeconfig_outdated(__kubeadm_admin_kubeconfig)
+    or lookup('ansible.builtin.file', kubeadm_kubeconfig) | quorum.kube.internal.kubeconfig_outdated(__kubeadm_admin_kubeconfig)
   tags: [kubeadm, kubeadm_kubeconfig]
   block:
     - name: Create the kubeconfig directory
@@ -33,7 +33,7 @@
       no_log: true
 
 - name: Configure Git to ignore the admin kubeconfig
-  quorum.kube.git_ignore:
+  quorum.kube.internal.git_ignore:
     paths: ["{{ kubeadm_kubeconfig }}"]
   run_once: true
   tags: [kubeadm, kubeadm_kubeconfig]

@@ -38,11 +38,11 @@
     definition: {metadata: {labels: {pod-security.kubernetes.io/enforce: privileged}}}
   delegate_to: localhost
   become: false
-  loop: "{{ query('ansible.builtin.file', *kubeadm_network_manifests) | quorum.kube.unlabeled_namespaces }}"
+  loop: "{{ query('ansible.builtin.file', *kubeadm_network_manifests) | quorum.kube.internal.unlabeled_namespaces }}"
 
 - name: Show the changed objects
   ansible.builtin.debug:
     msg: "{{ __kubeadm_changes }}"
   vars:
-    __kubeadm_changes: "{{ __kubeadm_applied.results | quorum.kube.changed_objects }}"
+    __kubeadm_changes: "{{ __kubeadm_applied.results | quorum.kube.internal.changed_objects }}"
   when: ansible_diff_mode and __kubeadm_changes | length > 0

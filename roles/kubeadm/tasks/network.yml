@@ -1,7 +1,7 @@
 ---
 # This precedes the pod network, so that no pod starts without its rules.
 - name: Set up the enforcement of NetworkPolicy
-  quorum.kube.network_policy_service:
+  quorum.kube.internal.network_policy_service:
     enabled: "{{ kubeadm_network != 'none' and kubeadm_network_policy | bool }}"
     node_name: "{{ kubeadm_node_name }}"
     subnet: "{{ kubeadm_nodes | selectattr('name', 'equalto', kubeadm_node_name) | map(attribute='pod_cidr') | join }}"
@@ -31,7 +31,7 @@
   tags: [kubeadm, kubeadm_network]
 
 - name: Wait for the new nodes and their DNS
-  quorum.kube.nodes_info:
+  quorum.kube.internal.nodes_info:
     nodes: "{{ kubeadm_inventory_nodes }}"
     pod_subnet: "{{ kubeadm_pod_subnet }}"
     expected: "{{ __kubeadm_unready_nodes }}"

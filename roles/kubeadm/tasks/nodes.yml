@@ -1,6 +1,6 @@
 ---
 - name: Get the nodes
-  quorum.kube.nodes_info:
+  quorum.kube.internal.nodes_info:
     nodes: "{{ kubeadm_inventory_nodes }}"
     pod_subnet: "{{ kubeadm_pod_subnet }}"
     expected: "{{ kubeadm_expected_nodes }}"
@@ -12,7 +12,7 @@
   tags: [kubeadm, kubeadm_network]
 
 - name: Configure CoreDNS, kube-proxy and kubeadm-config
-  quorum.kube.kubeadm_objects:
+  quorum.kube.internal.kubeadm_objects:
     # Nodes that are excluded or down still run the service, and need their access.
     policy_nodes: >-
       {{ __kubeadm_names if __kubeadm_names and kubeadm_network_policy | bool

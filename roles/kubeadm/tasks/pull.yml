@@ -1,17 +1,17 @@
 ---
 # kubeadm would pull them too, but silently and within its timeout.
 - name: Get the images that the node lacks
-  quorum.kube.kubeadm_images:
+  quorum.kube.internal.kubeadm_images:
     version: "{{ kubeadm_version }}"
     source: "{{ kubeadm_source }}"
     control_plane: "{{ __kubeadm_is_control_plane }}"
     cluster_configuration: &configuration >-
-      {{ __kubeadm_settings | quorum.kube.kubeadm_config('init') | selectattr('kind', 'eq', 'ClusterConfiguration')
+      {{ __kubeadm_settings | quorum.kube.internal.kubeadm_config('init') | selectattr('kind', 'eq', 'ClusterConfiguration')
          | first }}
   register: __kubeadm_images
 
 - name: Download the images
-  quorum.kube.kubeadm_images:
+  quorum.kube.internal.kubeadm_images:
     version: "{{ kubeadm_version }}"
     source: "{{ kubeadm_source }}"
     cluster_configuration: *configuration

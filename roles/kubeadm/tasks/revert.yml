@@ -1,12 +1,12 @@
 ---
 - name: Remove the certificate timer
-  quorum.kube.certificate_timer:
+  quorum.kube.internal.certificate_timer:
     enabled: false
     node_name: "{{ kubeadm_node_name }}"
     address: "{{ kubeadm_address }}"
 
 - name: Reset the node
-  quorum.kube.kubeadm:
+  quorum.kube.internal.kubeadm:
     command: reset
     cri_socket: "{{ kubeadm_cri_socket }}"
     pod_network: "{{ __kubeadm_pod_network }}"
@@ -15,7 +15,7 @@
   throttle: "{{ 1 if __kubeadm_etcd_manifest in __kubeadm_existing.stdout_lines else 0 }}"
 
 - name: Remove the enforcement of NetworkPolicy
-  quorum.kube.network_policy_service:
+  quorum.kube.internal.network_policy_service:
     enabled: false
 
 - name: Stop the services
@@ -29,23 +29,23 @@
        + (['kubelet'] if __kubeadm_drop_in in __kubeadm_existing.stdout_lines else []) }}
 
 - name: Restore swap
-  quorum.kube.swap:
+  quorum.kube.internal.swap:
     state: restored
   when: __kubeadm_swap_record in __kubeadm_existing.stdout_lines
 
 - name: Remove the hold on the packages
-  quorum.kube.package_hold:
+  quorum.kube.internal.package_hold:
     packages: "{{ __kubeadm_binaries }}"
     state: absent
   when: __kubeadm_package_record in __kubeadm_existing.stdout_lines
 
 - name: Remove the packages that the role installed
-  quorum.kube.packages:
+  quorum.kube.internal.packages:
     record: "{{ __kubeadm_package_record }}"
     state: absent
 
 - name: Remove the managed files and empty directories
-  quorum.kube.remove_files:
+  quorum.kube.internal.remove_files:
     files: "{{ __kubeadm_managed_files + ([] if kubeadm_source == 'packages' else __kubeadm_unpackaged_files) }}"
     directories: "{{ __kubeadm_directories }}"
 

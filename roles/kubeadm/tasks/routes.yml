@@ -1,6 +1,6 @@
 ---
 - name: Configure the pod bridge, routes and masquerading
-  quorum.kube.pod_network:
+  quorum.kube.internal.pod_network:
     network: "{{ kubeadm_network }}"
     vxlan_port: "{{ kubeadm_vxlan_port }}"
     node_name: "{{ kubeadm_node_name }}"

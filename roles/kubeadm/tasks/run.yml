@@ -7,7 +7,7 @@
   when: kubeadm_result is defined and kubeadm_result is changed
 
 - name: Check whether the kubelet of a running node changes
-  quorum.kube.kubelet_update:
+  quorum.kube.internal.kubelet_update:
     node_name: "{{ kubeadm_node_name }}"
     configuration: "{{ kubeadm_state.kubelet_drop_in }}"
     schedulable: "{{ kubeadm_schedulable }}"
@@ -21,7 +21,7 @@
   when: kubeadm_state.state == 'joined' and kubeadm_result | default({}) is not changed
 
 - name: Start the kubelet with its current configuration
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: kubelet
     config: *config
     files: *files
@@ -35,7 +35,7 @@
 
 # Pods keep running while the kubelet restarts. Unlike throttle, a loop stops at the first node that fails.
 - name: Update the kubelets of running nodes one at a time
-  quorum.kube.kubelet_update:
+  quorum.kube.internal.kubelet_update:
     node_name: "{{ hostvars[item].__kubeadm_kubelet.pending.node_name }}"
     configuration: "{{ hostvars[item].__kubeadm_kubelet.pending.configuration }}"
     schedulable: "{{ hostvars[item].__kubeadm_kubelet.pending.schedulable }}"
@@ -53,12 +53,12 @@
 
 # After the kubelet has been configured to accept it.
 - name: Restore the swap that an earlier run has stopped
-  quorum.kube.swap:
+  quorum.kube.internal.swap:
     state: restored
   when: __kubeadm_allows_swap and 'restored' in kubeadm_state.swap_changes
 
 - name: Start the service that restores routes and rules
-  quorum.kube.service_config:
+  quorum.kube.internal.service_config:
     name: "{{ __kubeadm_watch_service }}"
     config:
       - path: "{{ __kubeadm_watch_script }}"

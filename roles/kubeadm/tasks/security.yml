@@ -1,6 +1,6 @@
 ---
 - name: Get the security settings of the API servers
-  quorum.kube.api_security:
+  quorum.kube.internal.api_security:
     step: inspect
     node_name: "{{ kubeadm_node_name }}"
   register: __kubeadm_server

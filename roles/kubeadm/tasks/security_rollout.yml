@@ -1,6 +1,6 @@
 ---
 - name: Get the encryption keys
-  quorum.kube.api_security:
+  quorum.kube.internal.api_security:
     step: keys
     new_version: "{{ __kubeadm_security_plan.new_key if item == __kubeadm_control_plane_hosts[0] else 0 }}"
   loop: "{{ __kubeadm_control_plane_hosts }}"
@@ -11,7 +11,7 @@
 
 # Unlike throttle, a loop stops at the first node that fails.
 - name: Update one API server at a time
-  quorum.kube.api_security:
+  quorum.kube.internal.api_security:
     step: "{{ item.step }}"
     settings: "{{ item.settings }}"
     encryption_keys: "{{ __kubeadm_keys.results | map(attribute='encryption_keys') | flatten }}"

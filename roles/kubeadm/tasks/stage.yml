@@ -8,7 +8,7 @@
   loop: "{{ kubeadm_staged_versions | product(__kubeadm_binaries) if __kubeadm_is_staged else [] }}"
 
 - name: Stage the binaries of each version
-  quorum.kube.release_binaries:
+  quorum.kube.internal.release_binaries:
     releases:
       - project: kubernetes
         version: "{{ item }}"

@@ -9,7 +9,7 @@
 
 - name: Save super-admin.conf on the controller
   ansible.builtin.copy:
-    content: "{{ __kubeadm_super_admin.content | b64decode | quorum.kube.plain_kubeconfig(__kubeadm_server_url) }}"
+    content: "{{ __kubeadm_super_admin.content | b64decode | quorum.kube.internal.plain_kubeconfig(__kubeadm_server_url) }}"
     dest: "{{ kubeadm_super_admin_kubeconfig }}"
     mode: "0600"
   vars:
@@ -22,7 +22,7 @@
   when: __kubeadm_super_admin.content is defined
 
 - name: Configure Git to ignore super-admin.conf
-  quorum.kube.git_ignore:
+  quorum.kube.internal.git_ignore:
     paths: ["{{ kubeadm_super_admin_kubeconfig }}"]
   when: __kubeadm_super_admin.content is defined
 

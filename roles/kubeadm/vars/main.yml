@@ -52,7 +52,7 @@ __kubeadm_cache: /run/quorum-kube-kubectl
 # For the entry points kubeconfig and network.
 __kubeadm_excluded_nodes: >-
   {{ kubeadm_excluded_hosts | selectattr('node_name', 'in', kubeadm_nodes | map(attribute='name')) }}
-__kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | quorum.kube.plain_kubeconfig(kubeadm_api_url) }}"
+__kubeadm_admin_kubeconfig: "{{ __kubeadm_admin.content | b64decode | quorum.kube.internal.plain_kubeconfig(kubeadm_api_url) }}"
 
 __kubeadm_is_control_plane: "{{ kubeadm_hostname in kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_api_is_down: "{{ kubeadm_state.state == 'joined' and kubeadm_state.api_servers | length == 0 }}"
@@ -69,7 +69,7 @@ __kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name')
 __kubeadm_server_states: >-
   {{ __kubeadm_control_plane_hosts | map('extract', hostvars) | map(attribute='__kubeadm_server.state', default={}) }}
 __kubeadm_security_plan: >-
-  {{ dict(__kubeadm_control_plane_hosts | zip(__kubeadm_server_states)) | quorum.kube.security_plan(kubeadm_security) }}
+  {{ dict(__kubeadm_control_plane_hosts | zip(__kubeadm_server_states)) | quorum.kube.internal.security_plan(kubeadm_security) }}
 
 __kubeadm_settings:
   name: "{{ kubeadm_node_name }}"

@@ -1,6 +1,6 @@
 ---
 - name: Download the images and packages
-  quorum.kube.bundle_download:
+  quorum.kube.internal.bundle_download:
     directory: "{{ offline_bundle_dir }}"
     version: "{{ item }}"
     cluster_configuration: "{{ offline_bundle_cluster_configuration }}"

@@ -1,11 +1,11 @@
 ---
 - name: Set up the bundle
   module_defaults:
-    quorum.kube.bundle_source: "{{ __offline_bundle_options }}"
+    quorum.kube.internal.bundle_source: "{{ __offline_bundle_options }}"
   tags: offline_bundle
   block:
     - name: Check the bundle and add its apt source
-      quorum.kube.bundle_source:
+      quorum.kube.internal.bundle_source:
         allow_missing: "{{ not offline_bundle_remote | bool }}"
       register: __offline_bundle_before
 
@@ -19,7 +19,7 @@
       diff: false
 
     - name: Verify the copies and add the apt source
-      quorum.kube.bundle_source:
+      quorum.kube.internal.bundle_source:
       when: __offline_bundle_before.missing | length > 0 and not ansible_check_mode
       register: __offline_bundle_after
 

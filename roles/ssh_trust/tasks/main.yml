@@ -14,7 +14,7 @@
   tags: ssh_trust
   block:
     - name: Generate the SSH key pair
-      quorum.kube.ssh_trust_key:
+      quorum.kube.internal.ssh_trust_key:
         type: "{{ ssh_trust_key_type }}"
         bits: "{{ ssh_trust_key_bits }}"
       register: __ssh_trust_key

@@ -10,11 +10,11 @@
   tags: [ssh_trust, ssh_trust_uninstall]
   block:
     - name: Remove the list of revoked keys
-      quorum.kube.ssh_trust_revoked_keys:
+      quorum.kube.internal.ssh_trust_revoked_keys:
         path: "{{ ssh_trust_revoked_keys_path }}"
 
     - name: Remove authorized keys, known hosts and client settings
-      quorum.kube.ssh_trust_peers:
+      quorum.kube.internal.ssh_trust_peers:
 
     - name: Remove the SSH key pairs
-      quorum.kube.ssh_trust_key:
+      quorum.kube.internal.ssh_trust_key:

@@ -1,6 +1,6 @@
 ---
 - name: Test the SSH logins
-  quorum.kube.ssh_trust_logins_info:
+  quorum.kube.internal.ssh_trust_logins_info:
     identities: "{{ __ssh_trust_identities }}"
     timeout: "{{ ssh_trust_verify_timeout_seconds }}"
   register: ssh_trust_logins
@@ -10,11 +10,11 @@
     msg: >-
       {{ ssh_trust_hosts | map(attribute='name') | map('extract', hostvars)
       | selectattr('ssh_trust_logins.logins', 'defined') | map(attribute='ssh_trust_logins')
-      | quorum.kube.login_matrix }}
+      | quorum.kube.internal.login_matrix }}
   run_once: true
 
 - name: Fail if a host rejects the login
   ansible.builtin.assert:
     that: ssh_trust_logins.rejected == []
-    fail_msg: "{{ [ssh_trust_logins] | quorum.kube.login_matrix }}"
+    fail_msg: "{{ [ssh_trust_logins] | quorum.kube.internal.login_matrix }}"
     quiet: true

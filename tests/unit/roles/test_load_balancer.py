@@ -15,7 +15,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.haproxy import frontend_binds
 from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.keepalived import configured_instances
-from ansible_collections.quorum.kube.plugins.modules import haproxy_host_info, keepalived_host_info
+from ansible_collections.quorum.kube.plugins.modules.internal import haproxy_host_info, keepalived_host_info
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 MODULES = {"haproxy": haproxy_host_info, "keepalived": keepalived_host_info}

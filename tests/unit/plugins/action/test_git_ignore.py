@@ -13,13 +13,13 @@ from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
 from ansible.plugins.loader import connection_loader
 from ansible.template import Templar
-from ansible_collections.quorum.kube.plugins.action import git_ignore
+from ansible_collections.quorum.kube.plugins.action.internal import git_ignore
 
 PATHS = ["secrets/etcd-*.db", "admin.conf", "missing/ca.key"]
 
 
 def run(project, check_mode):
-    task = Task.load({"action": "quorum.kube.git_ignore", "args": {"paths": PATHS}, "check_mode": check_mode})
+    task = Task.load({"action": "quorum.kube.internal.git_ignore", "args": {"paths": PATHS}, "check_mode": check_mode})
     context, loader = PlayContext(), DataLoader()
     loader.set_basedir(str(project))
     connection = connection_loader.get("local", context)

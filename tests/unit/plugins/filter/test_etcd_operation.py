@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.filter.etcd_ca_host_problems import etcd_ca_host_problems
-from ansible_collections.quorum.kube.plugins.filter.etcd_ca_key_problems import etcd_ca_key_problems
-from ansible_collections.quorum.kube.plugins.filter.etcd_table import etcd_table
-from ansible_collections.quorum.kube.plugins.filter.etcd_urls import etcd_urls
+from ansible_collections.quorum.kube.plugins.filter.internal.etcd_ca_host_problems import etcd_ca_host_problems
+from ansible_collections.quorum.kube.plugins.filter.internal.etcd_ca_key_problems import etcd_ca_key_problems
+from ansible_collections.quorum.kube.plugins.filter.internal.etcd_table import etcd_table
+from ansible_collections.quorum.kube.plugins.filter.internal.etcd_urls import etcd_urls
 
 MIB = 1 << 20
 

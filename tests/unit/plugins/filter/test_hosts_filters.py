@@ -16,10 +16,10 @@ VARIABLES = {
 }
 EXPRESSIONS: list[tuple[str, Any]] = [
     (
-        "logins | quorum.kube.login_matrix",
+        "logins | quorum.kube.internal.login_matrix",
         ["from / to  m2  m3", "m1         ok  FAIL", "m1 -> m3: Permission denied"],
     ),
-    ("[] | quorum.kube.login_matrix", []),
+    ("[] | quorum.kube.internal.login_matrix", []),
 ]
 
 

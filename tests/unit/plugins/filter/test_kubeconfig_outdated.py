@@ -7,7 +7,7 @@ import base64
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.filter.kubeconfig_outdated import kubeconfig_outdated
+from ansible_collections.quorum.kube.plugins.filter.internal.kubeconfig_outdated import kubeconfig_outdated
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 
 

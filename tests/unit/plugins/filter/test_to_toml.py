@@ -9,7 +9,7 @@ import json
 
 import pytest
 import tomllib
-from ansible_collections.quorum.kube.plugins.filter.to_toml import to_toml
+from ansible_collections.quorum.kube.plugins.filter.internal.to_toml import to_toml
 
 VALUES = {
     "version": 3,

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.filter.unlabeled_namespaces import unlabeled_namespaces
+from ansible_collections.quorum.kube.plugins.filter.internal.unlabeled_namespaces import unlabeled_namespaces
 
 DOCUMENTS = """
 ---

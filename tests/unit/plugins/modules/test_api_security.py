@@ -24,7 +24,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._security.security imp
     Settings,
     admission_file,
 )
-from ansible_collections.quorum.kube.plugins.modules import api_security
+from ansible_collections.quorum.kube.plugins.modules.internal import api_security
 
 CONFIG = [{"kind": "InitConfiguration"}, {"kind": "ClusterConfiguration"}]
 

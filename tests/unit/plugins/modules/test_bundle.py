@@ -12,7 +12,7 @@ import tarfile
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._bundle.host.bundle import APT_LISTS, APT_SOURCE, HOST_DIR
-from ansible_collections.quorum.kube.plugins.modules import bundle_download, bundle_source
+from ansible_collections.quorum.kube.plugins.modules.internal import bundle_download, bundle_source
 
 PAUSE = "images-v1.37.2/r.test+pause+1.tar"
 OLD_PAUSE = "images-v1.36.3/r.test+pause+1.tar"

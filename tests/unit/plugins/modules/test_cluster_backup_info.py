@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import cluster_backup_info
+from ansible_collections.quorum.kube.plugins.modules.internal import cluster_backup_info
 
 FLAGS = {"encryption-provider-config": "/keys/a.yaml", "audit-log-path": "/keys/log", "cert-dir": "/keys/certs"}
 API_SERVER = {

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import cluster_identity, upgrade_info
+from ansible_collections.quorum.kube.plugins.modules.internal import cluster_identity, upgrade_info
 
 RECORD = {"name": "prod", "ca_cert_hash": "sha256:ab"}
 NODE = "/var/lib/quorum.kube/kubeadm.json"

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import host_lock
 from ansible_collections.quorum.kube.plugins.module_utils._lock.host.cluster_lock import LEASE_SECONDS
-from ansible_collections.quorum.kube.plugins.modules import cluster_lock
+from ansible_collections.quorum.kube.plugins.modules.internal import cluster_lock
 
 FIRST, SECOND = {"playbook": "upgrade"}, {"playbook": "maintenance"}
 FREE = {"changed": False, "lease": None}

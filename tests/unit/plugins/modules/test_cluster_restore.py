@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import CHUNK_BYTES, RESTORE_DIR, pack
-from ansible_collections.quorum.kube.plugins.modules import cluster_backup_info, cluster_restore
+from ansible_collections.quorum.kube.plugins.modules.internal import cluster_backup_info, cluster_restore
 
 
 def test_a_snapshot_travels_in_chunks_and_replaces_what_was_staged(host):

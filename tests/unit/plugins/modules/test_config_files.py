@@ -9,7 +9,7 @@ import json
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import config_files
+from ansible_collections.quorum.kube.plugins.modules.internal import config_files
 
 PATH = "/etc/haproxy.cfg"
 TEXT = "global\n"

@@ -11,7 +11,7 @@ import tarfile
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import container_images
+from ansible_collections.quorum.kube.plugins.modules.internal import container_images
 
 PAUSE = "registry.test/pause:1"
 DIGEST = "sha256:" + "a" * 64

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import container_runtime_info
+from ansible_collections.quorum.kube.plugins.modules.internal import container_runtime_info
 
 
 def test_the_version_format_of_each_binary_is_parsed(host):

@@ -8,7 +8,7 @@ from __future__ import annotations
 import socket
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import control_plane_pods
+from ansible_collections.quorum.kube.plugins.modules.internal import control_plane_pods
 
 
 @pytest.fixture

@@ -11,7 +11,11 @@ import shutil
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import proxy_mode
 from ansible_collections.quorum.kube.plugins.module_utils._linux import info
-from ansible_collections.quorum.kube.plugins.modules import container_runtime_info, kubeadm_info, release_binaries
+from ansible_collections.quorum.kube.plugins.modules.internal import (
+    container_runtime_info,
+    kubeadm_info,
+    release_binaries,
+)
 
 RHEL = 'ID_LIKE="rhel centos fedora"'
 RELEASES = {

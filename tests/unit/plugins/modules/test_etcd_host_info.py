@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import etcd_host_info
+from ansible_collections.quorum.kube.plugins.modules.internal import etcd_host_info
 
 
 @pytest.fixture(autouse=True)

@@ -11,7 +11,7 @@ import subprocess
 from functools import partial
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import etcd_key_files
+from ansible_collections.quorum.kube.plugins.modules.internal import etcd_key_files
 
 KEY = "/pki/server.key"
 NO_CERTIFICATES = {"server": "", "ca": ""}

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 
-from ansible_collections.quorum.kube.plugins.modules import etcd_restore_info
+from ansible_collections.quorum.kube.plugins.modules.internal import etcd_restore_info
 
 CONTENT = {"revision": 7, "secret_samples": {"secretbox:key1": "0f"}}
 REPORT = {"cluster": "guide", "members": [{"name": "m1", "peer_urls": []}], "drill": {"keys": 5}, **CONTENT}

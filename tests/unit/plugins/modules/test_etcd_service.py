@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import CA_CERT, UNIT
 from ansible_collections.quorum.kube.plugins.module_utils._linux.services import Service, fingerprint_files
-from ansible_collections.quorum.kube.plugins.modules import etcd_service
+from ansible_collections.quorum.kube.plugins.modules.internal import etcd_service
 
 MEMBERS = [{"name": f"m{number}", "address": f"127.0.0.{number}"} for number in (1, 2, 3)]
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from ansible.module_utils.testing import patch_module_args
-from ansible_collections.quorum.kube.plugins.modules import hosts_file
+from ansible_collections.quorum.kube.plugins.modules.internal import hosts_file
 
 OPTIONS = {"entries": [{"name": "m1", "addresses": ["10.0.0.1"]}], "domain": "k8s.lan"}
 BLOCK = "# BEGIN quorum.kube hosts\n10.0.0.1 m1.k8s.lan m1\n# END quorum.kube hosts\n"

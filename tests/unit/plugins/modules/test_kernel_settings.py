@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import kernel_settings
+from ansible_collections.quorum.kube.plugins.modules.internal import kernel_settings
 
 FORWARDING = "net.ipv4.ip_forward"
 MODPROBE = """\

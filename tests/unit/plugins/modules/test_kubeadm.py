@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import kubeadm as kubeadm_module
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm as kubeadm_module
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 

@@ -12,7 +12,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.endpo
     pinned_pods,
 )
 from ansible_collections.quorum.kube.plugins.module_utils._endpoint_change.host.usage import read_usage
-from ansible_collections.quorum.kube.plugins.modules import kubeadm_endpoint
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_endpoint
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 
 OLD = Endpoint("keepalived", "api", "10.0.0.100", 8443, ["10.0.0.100"])

@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host import cluster_state
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import FIX
-from ansible_collections.quorum.kube.plugins.modules import kubeadm_info
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_info
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 

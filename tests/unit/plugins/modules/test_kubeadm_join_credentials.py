@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import kubeadm_join_credentials
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_join_credentials
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 

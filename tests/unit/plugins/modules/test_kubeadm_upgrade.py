@@ -9,7 +9,7 @@ import json
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import STAGING
-from ansible_collections.quorum.kube.plugins.modules import kubeadm_upgrade
+from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_upgrade
 
 STAGED = f"{STAGING}/kubernetes-v1.34.3"
 MANIFESTS = "/etc/kubernetes/manifests"

@@ -7,7 +7,7 @@ import json
 import re
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import kubelet_update, service_config
+from ansible_collections.quorum.kube.plugins.modules.internal import kubelet_update, service_config
 
 PATH = "/etc/kubelet.conf"
 FILES = {"files": [PATH], "config": [{"path": PATH, "content": "new"}]}

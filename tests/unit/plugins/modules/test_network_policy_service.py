@@ -11,7 +11,7 @@ import sys
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host import service as policy_service
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE
-from ansible_collections.quorum.kube.plugins.modules import network_policy_service as module
+from ansible_collections.quorum.kube.plugins.modules.internal import network_policy_service as module
 
 NODE = {"node_name": "node-1", "subnet": "10.244.3.0/24"}
 RUNNING = "LoadState=loaded\nActiveState=active\nSubState=running\nUnitFileState=enabled\nStatusText="

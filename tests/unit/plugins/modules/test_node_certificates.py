@@ -23,7 +23,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._certificates.renewal 
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import PKI, RECORD
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import DAY, YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._status.host.health import ADMIN_CONF, TIMER_SETTINGS
-from ansible_collections.quorum.kube.plugins.modules import certificate_timer, cluster_lock, node_certificates
+from ansible_collections.quorum.kube.plugins.modules.internal import certificate_timer, cluster_lock, node_certificates
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 

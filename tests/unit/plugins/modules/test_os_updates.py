@@ -9,7 +9,7 @@ import shutil
 import time
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import os_updates
+from ansible_collections.quorum.kube.plugins.modules.internal import os_updates
 
 SELECTIONS = {"containerd.io": "hold", "kubelet": "hold", "openssl": "install"}
 PACKAGE = "Package: {0}\nArchitecture: all\n"

@@ -12,7 +12,7 @@ import subprocess
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._packages.host.holds import DNF_CONFIG
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.release import Release
-from ansible_collections.quorum.kube.plugins.modules import (
+from ansible_collections.quorum.kube.plugins.modules.internal import (
     container_runtime_info,
     os_updates,
     package_hold,

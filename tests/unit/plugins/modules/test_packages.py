@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import Downloads, parse_proxy
-from ansible_collections.quorum.kube.plugins.modules import packages
+from ansible_collections.quorum.kube.plugins.modules.internal import packages
 
 INSTALL = """\
 NOTE: This is only a simulation!

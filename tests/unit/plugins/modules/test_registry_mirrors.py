@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors import HEADER, Downloads, parse_mirrors
-from ansible_collections.quorum.kube.plugins.modules import registry_mirrors
+from ansible_collections.quorum.kube.plugins.modules.internal import registry_mirrors
 
 DIRECTORY = "/etc/containerd/certs.d"
 HOSTS = f"{DIRECTORY}/docker.io/hosts.toml"

@@ -20,7 +20,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._downloads.mirrors imp
     parse_mirrors,
     parse_proxy,
 )
-from ansible_collections.quorum.kube.plugins.modules import release_binaries
+from ansible_collections.quorum.kube.plugins.modules.internal import release_binaries
 
 DEAD = "http://127.0.0.1:1"
 SILENCE, CUT = "silence", "cut"

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import remove_files
+from ansible_collections.quorum.kube.plugins.modules.internal import remove_files
 
 
 @pytest.fixture

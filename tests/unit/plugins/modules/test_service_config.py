@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules import service_config
+from ansible_collections.quorum.kube.plugins.modules.internal import service_config
 
 CONFIG = "/etc/haproxy.cfg"
 RECORD = "/var/lib/quorum.kube/haproxy.taken"

@@ -10,7 +10,11 @@ from typing import Any
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host.openssh import TrustOptions
-from ansible_collections.quorum.kube.plugins.modules.ssh_trust_key import create_pair, remove_pairs, repair_pair
+from ansible_collections.quorum.kube.plugins.modules.internal.ssh_trust_key import (
+    create_pair,
+    remove_pairs,
+    repair_pair,
+)
 
 COMMENT = "quorum.kube/guide/m1"
 

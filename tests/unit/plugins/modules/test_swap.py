@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.modules import swap
+from ansible_collections.quorum.kube.plugins.modules.internal import swap
 
 UNITS = "/etc/systemd/system"
 

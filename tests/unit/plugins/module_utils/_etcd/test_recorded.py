@@ -23,7 +23,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
 )
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import MembershipView, plan_join
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import NEWEST, parse_version
-from ansible_collections.quorum.kube.plugins.modules.etcd_member import TRANSIENT
+from ansible_collections.quorum.kube.plugins.modules.internal.etcd_member import TRANSIENT
 
 DIRECTORY = Path(__file__).parent / "recorded"
 VERSIONS = sorted(path.stem for path in DIRECTORY.glob("*.json"))

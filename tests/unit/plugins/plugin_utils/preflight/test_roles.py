@@ -10,7 +10,8 @@ import os
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._preflight.host.role_checks import check_role
-from ansible_collections.quorum.kube.plugins.modules import (
+from ansible_collections.quorum.kube.plugins.modules import node_labels
+from ansible_collections.quorum.kube.plugins.modules.internal import (
     bundle_source,
     container_runtime_info,
     etcd_host_info,
@@ -18,7 +19,6 @@ from ansible_collections.quorum.kube.plugins.modules import (
     hosts_file,
     keepalived_host_info,
     kubeadm_info,
-    node_labels,
     ssh_trust_key,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils.preflight import run_checks

@@ -1,0 +1,198 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The action `backup_file`."""
+
+from __future__ import annotations
+
+import json
+import time
+from pathlib import Path
+from typing import IO, Any
+
+from ansible.errors import AnsibleError
+from ansible.parsing.vault import PromptVaultSecret, VaultSecretsContext
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._backup.backup import CHUNK_BYTES, Backup, RestoreState, SavedFile, pack, unpack
+from ...module_utils._base.errors import InputError, Problem
+from ...plugin_utils.backup import archive, checks
+from ...plugin_utils.backup.plan import (
+    MIB,
+    describe_backup,
+    describe_restore,
+    plan_backup,
+    plan_restore,
+    saved_settings,
+)
+from ...plugin_utils.plain import plain
+from ...plugin_utils.preflight.role_options import role_options
+
+ARGUMENT_SPEC = {
+    "step": {
+        "type": "str",
+        "required": True,
+        "choices": ["plan_backup", "save", "read", "read_etcd_ca", "plan_restore", "upload"],
+    },
+    "topology": {"type": "dict", "required": True},
+    "registered": {"type": "str"},
+    "plan": {"type": "dict"},
+    "backup": {"type": "dict"},
+    "snapshot": {"type": "dict"},
+    "etcd_ca": {"type": "dict"},
+    "newest": {"type": "bool", "default": False},
+}
+Values = dict[str, Any]
+
+
+def _secrets() -> list[tuple[str, bytes]]:
+    """Return the ID and the password of each vault. ansible.cfg and the command line can name the same one."""
+    return list(dict.fromkeys((name, secret.bytes) for name, secret in VaultSecretsContext.current().secrets))
+
+
+def _is_typed(password: bytes) -> bool:
+    secrets = VaultSecretsContext.current().secrets
+    return all(isinstance(secret, PromptVaultSecret) for _name, secret in secrets if secret.bytes == password)
+
+
+def _newest(topology: Values) -> Path | None:
+    return archive.newest_backup(Path(topology["backup_dir"]), topology["cluster_name"])
+
+
+def _open(options: Values) -> tuple[archive.Content, IO[bytes]]:
+    topology = options["topology"]
+    path = Path(topology["restore_from"] or (options["newest"] and _newest(topology)) or "").expanduser()
+    if not path.is_file():
+        expected = f"a file on the controller; quorum.kube.backup writes them to {topology['backup_dir']}"
+        raise InputError([Problem("kube_restore_from", repr(topology["restore_from"]), expected)])
+    return archive.read(path, [password for _name, password in _secrets()])
+
+
+def _registered(options: Values, variables: Values) -> Values:
+    """Return the result of each host of the cluster; empty if it has none."""
+    names = (host["name"] for host in options["topology"]["hosts"])
+    return {name: plain(variables["hostvars"][name].get(options["registered"], {})) for name in names}
+
+
+class ActionModule(ActionBase):
+    """Keys and snapshots exist on the controller only in memory or encrypted."""
+
+    _supports_check_mode = True
+
+    def run(self, tmp: str | None = None, task_vars: Values | None = None) -> Values:
+        result = super().run(tmp, task_vars)
+        options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
+        writes = {"save": self._save, "upload": self._upload}
+        reads = {"read": self._read, "read_etcd_ca": self._read_etcd_ca}
+        steps = {"plan_backup": self._plan_backup, "plan_restore": self._plan_restore, **reads, **writes}
+        result["changed"] = options["step"] in writes
+        if result["changed"] and self._task.check_mode:
+            return result
+        try:
+            return {**result, **steps[options["step"]](options, task_vars or {})}
+        except (InputError, OSError) as error:
+            return {"failed": True, "msg": str(error)}
+        finally:
+            self._remove_tmp_path(self._connection._shell.tmpdir)
+
+    def _plan_backup(self, options: Values, variables: Values) -> Values:
+        topology, results = options["topology"], _registered(options, variables)
+        errors = {
+            name: "" if "cluster" in results[name] else results[name].get("msg") or "excluded from this run"
+            for name in topology["control_plane"]
+        }
+        members = [name for name, result in results.items() if "snapshot_command" in result]
+        plan = plan_backup(topology, errors, members, [name for name, _password in _secrets()])
+        password = dict(_secrets())[plan.vault_id]
+        previous = None if topology["backup_new_password"] else _newest(topology)
+        checks.check_password(password, previous, self._retype if _is_typed(password) else None)
+        for name in topology["control_plane"]:
+            if errors[name] and results[name]:
+                self._display.warning(f"{name} cannot provide the keys: {errors[name]}")
+        lines = [
+            f"backup will encrypt into {topology['backup_dir']}, with the vault ID {plan.vault_id}:",
+            f"  an etcd snapshot from {plan.member}",
+            *(["  the etcd CA"] if topology["etcd_mode"] == "external" else []),
+            f"  the kubeadm configuration and these files from {plan.control_plane_host}:",
+            *(f"    {SavedFile(*file).path}" for file in results[plan.control_plane_host]["files"]),
+        ]
+        self._display.display("\n".join(lines))
+        return {"plan": plan._asdict()}
+
+    def _retype(self) -> bytes:
+        try:
+            return bytes(self._display.prompt_until("Confirm the password of the backup: ", private=True)).strip()
+        except AnsibleError:  # no terminal, or Ctrl+C
+            return b""
+
+    def _save(self, options: Values, variables: Values) -> Values:
+        topology, plan, snapshot = options["topology"], options["plan"], options["snapshot"]
+        source = _registered(options, variables)[plan["control_plane_host"]]
+        backup = Backup(
+            time=time.strftime(archive.TIME_FORMAT, time.gmtime()),
+            settings=saved_settings(topology, source["cluster"]["cluster_configuration"]),
+            etcd_version=snapshot["version"],
+            revision=snapshot["revision"],
+            snapshot_bytes=snapshot["size"],
+            **source["cluster"],
+        )
+        chunks = (
+            unpack(self._module("cluster_backup_info", variables, snapshot=snapshot["path"], offset=offset)["chunk"])
+            for offset in range(0, backup.snapshot_bytes, CHUNK_BYTES)
+        )
+        content, incomplete = archive.Content(backup, [SavedFile(*file) for file in source["files"]], {}), ""
+        if "secret_samples" not in snapshot:
+            self._display.warning(f"{plan['member']}: cannot check the encryption keys until site has run again")
+        checks.check_encryption_keys(plan["control_plane_host"], content, snapshot.get("secret_samples", {}))
+        try:
+            if options["etcd_ca"]:
+                content = content._replace(etcd_ca=checks.etcd_ca_files(options["etcd_ca"], source["etcd_ca_cert"]))
+        except InputError as error:  # The file is still worth having, because a restore can create another CA.
+            incomplete = f", but without the etcd CA: {error}"
+        secret = (plan["vault_id"], dict(_secrets())[plan["vault_id"]])
+        path = archive.write(Path(topology["backup_dir"]), content, chunks, secret)
+        size = path.stat().st_size / MIB
+        message = f"saved {path}: etcd revision {backup.revision}, {size:.1f} MiB{incomplete}"
+        return {"path": str(path), "complete": not incomplete, "msg": message}
+
+    @staticmethod
+    def _read(options: Values, _variables: Values) -> Values:
+        backup, _files, etcd_ca = _open(options)[0]
+        return {"backup": backup._asdict(), "has_etcd_ca": bool(etcd_ca), "summary": describe_backup(backup)}
+
+    @staticmethod
+    def _read_etcd_ca(options: Values, _variables: Values) -> Values:
+        return {"etcd_ca": _open(options)[0].etcd_ca}
+
+    def _plan_restore(self, options: Values, variables: Values) -> Values:
+        topology, backup, results = options["topology"], Backup(**options["backup"]), _registered(options, variables)
+        states = {name: RestoreState(**result["state"]) for name, result in results.items() if "state" in result}
+        member = variables["hostvars"][(topology["etcd"] or topology["control_plane"])[0]]
+        etcd_version = str(member.get("etcd_version", role_options()["etcd_version"].spec["default"]))
+        plan = plan_restore(backup, topology, states, etcd_version)
+        self._display.display(describe_restore(backup, topology, plan))
+        if topology["restore_confirm"] != topology["cluster_name"] and not self._task.check_mode:
+            expected = f"{topology['cluster_name']}, the name of the cluster, to carry out the plan above"
+            raise InputError([Problem("kube_restore_confirm", topology["restore_confirm"] or "not set", expected)])
+        return {"plan": plan._asdict()}
+
+    def _upload(self, options: Values, variables: Values) -> Values:
+        topology, plan, name = options["topology"], options["plan"], variables["inventory_hostname"]
+        (backup, files, _etcd_ca), snapshot = _open(options)
+        for offset in range(0, backup.snapshot_bytes if name in plan["snapshot_hosts"] else 0, CHUNK_BYTES):
+            content = pack(snapshot.read(CHUNK_BYTES))
+            self._module("cluster_restore", variables, step="upload", offset=offset, content=content)
+        staged = {
+            "backup": backup._asdict(),
+            "files": files if name in topology["control_plane"] else [],
+            "rejoining": plan["rejoining"],
+            "deleted": plan["deleted"],
+        }
+        self._module("cluster_restore", variables, step="stage", content=pack(json.dumps(staged).encode()))
+        return {}
+
+    def _module(self, name: str, variables: Values, **options: Any) -> Any:
+        result = self._execute_module(f"quorum.kube.{name}", module_args=options, task_vars=variables)
+        if result.get("failed"):
+            raise OSError(f"{variables['inventory_hostname']}: {result.get('msg')}")
+        return result

@@ -1,0 +1,107 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The action `run_plan`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible import constants
+from ansible.plugins.action import ActionBase
+
+from ...module_utils._base.errors import Problem
+from ...plugin_utils.inventory.findings import ERROR, PreflightFinding
+from ...plugin_utils.inventory.hostvars import cluster_hosts
+from ...plugin_utils.inventory.variables import parse_variable
+from ...plugin_utils.plain import plain
+from ...plugin_utils.preflight import downgrade_ignored
+from ...plugin_utils.runs.holder import lease_seconds, this_run
+from ...plugin_utils.runs.identity import as_line, cluster_ca, foreign_hosts, parse_identity, pending_rollbacks
+from ...plugin_utils.runs.reset import PARTS, Reset, selected_parts
+from ...plugin_utils.topology_fact import fact_problems
+
+ARGUMENT_SPEC = {
+    "playbook": {"type": "str", "required": True},
+    "excluded": {"type": "list", "elements": "dict", "default": []},
+    "confirm": {"type": "str", "default": ""},
+}
+SETTINGS = ("kube_break_lock", "kube_cluster_name", "kube_preflight_ignore")
+# The playbooks that rewrite what a rollback restores: the manifests, and the files of the kubelet.
+STOPPED_BY_ROLLBACK = ("certificates", "etcd_restore", "etcd_rotate_ca", "kubeadm", "maintenance", "site")
+
+
+class ActionModule(ActionBase):
+    """Decides on the controller. It must work with an inventory that preflight rejects, because reset does."""
+
+    _supports_check_mode = True
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        dummy, options = self.validate_argument_spec(ARGUMENT_SPEC)
+        variables, playbook = task_vars or {}, str(options["playbook"])
+        groups, hosts = variables["groups"], plain(variables["ansible_play_hosts_all"])
+        control_plane = cluster_hosts(groups, ["kube_control_plane"])
+        settings, errors = _settings(variables["hostvars"], [*control_plane, *hosts][0])
+        # These ignore run_once and any_errors_fatal, so the other hosts would go on without the lock.
+        if constants.DEFAULT_STRATEGY.endswith(("free", "host_pinned")):
+            errors.append(str(Problem("strategy", constants.DEFAULT_STRATEGY, "linear; set ANSIBLE_STRATEGY=linear")))
+        errors += map(str, fact_problems(variables["hostvars"], hosts))
+        if errors:
+            return {**result, "failed": True, "msg": "\n".join(errors)}
+        name, results = settings["kube_cluster_name"], _results(variables["hostvars"], hosts, options["excluded"])
+        identities = {host: parse_identity(each["identity"]) for host, each in results.items()}
+
+        ca_cert_hash = cluster_ca(name, control_plane, identities)
+        expected = Expected(name, ca_cert_hash, allows_rollback=playbook not in STOPPED_BY_ROLLBACK)
+        for finding in downgrade_ignored(settings["kube_preflight_ignore"], expected.findings(identities)):
+            (errors.append if finding.severity == ERROR else self._display.warning)(as_line(finding))
+        parts = selected_parts(variables["ansible_run_tags"], variables["ansible_skip_tags"])
+        reset = Reset(name, hosts, parts, control_plane, cluster_hosts(groups, ["etcd"]), results)
+        if playbook == "reset" and not errors:
+            self._display.display("\n".join(reset.lines()), color=constants.COLOR_CHANGED)
+            errors += map(str, reset.problems(None if self._task.check_mode else options["confirm"]))
+        if errors:
+            return {**result, "failed": True, "msg": "\n".join(errors)}
+
+        # A node has the CA itself. Without word from the whole control plane, a recorded hash stays.
+        nodes = cluster_hosts(groups, ["kube_control_plane", "kube_node"])
+        checked = [host for host in hosts if host in results]
+        is_known = bool(ca_cert_hash) or results.keys() >= set(control_plane)
+        records = {host: {"name": name, "ca_cert_hash": "" if host in nodes else ca_cert_hash} for host in checked}
+        return {
+            **result,
+            "changed": False,
+            "holder": this_run(playbook),
+            "lease_seconds": lease_seconds(variables["hostvars"][host] for host in {*control_plane, *hosts}),
+            "break_lock": settings["kube_break_lock"],
+            "checked": checked,
+            "unchecked": [host for host in cluster_hosts(groups) if host not in results],
+            "expected": expected._asdict(),
+            "ignored": settings["kube_preflight_ignore"],
+            "records": {
+                host: record
+                for host, record in records.items()
+                if is_known and playbook != "reset" and record != results[host].get("record")
+            },
+            "awaits_ca": not ca_cert_hash and not set(checked) <= set(nodes),
+            "has_all_parts": len(parts) == len(PARTS),
+            "last_keys": reset.last_keys if playbook == "reset" else [],
+        }
+
+
+def _settings(hostvars: Mapping[str, Any], host: str) -> tuple[dict[str, Any], list[str]]:
+    """Return the settings of a control plane node, and their errors."""
+    findings: list[PreflightFinding] = []
+    values = {name: plain(hostvars[host][name]) for name in SETTINGS if name in hostvars[host]}
+    settings = {name: parse_variable(host, values, name, findings) for name in SETTINGS}
+    return settings, [str(Problem(finding.variable, finding.found, finding.expected)) for finding in findings]
+
+
+def _results(hostvars: Mapping[str, Any], hosts: list[str], excluded: list[Any]) -> dict[str, Mapping[str, Any]]:
+    """Return the results of the hosts that have responded."""
+    results = {result["item"]: result for result in plain(excluded)}
+    results |= {host: plain(hostvars[host].get("__identity", {})) for host in hosts}
+    return {host: result for host, result in results.items() if "identity" in result}

@@ -1,0 +1,82 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The action `status`."""
+
+from __future__ import annotations
+
+import json
+import time
+from pathlib import Path
+from typing import Any
+
+from ansible import constants
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
+
+from ...plugin_utils.backup.archive import newest_backup_age
+from ...plugin_utils.inventory.hostvars import REMOVED_GROUP
+from ...plugin_utils.inventory.nodes import declared_nodes
+from ...plugin_utils.plain import plain
+from ...plugin_utils.status.certificates import read_admin_certificate
+from ...plugin_utils.status.cluster import as_dict, new_problems, problems_by_check, render
+from ...plugin_utils.status.context import StatusContext, host_status
+from ...plugin_utils.topology_fact import topology
+
+OPTIONS = ("host", "haproxy", "endpoint", "logins", "etcd", "backup")
+FAILING_STATES = {"never": (), "problem": ("problem",), "warning": ("problem", "warning")}
+
+
+class ActionModule(ActionBase):
+    """Shows the results that the hosts of this run have registered."""
+
+    _supports_check_mode = True
+    _requires_connection = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        result: dict[str, Any] = super().run(tmp, task_vars)
+        string_list = {"type": "list", "elements": "str", "default": []}
+        comparison = {"baseline": {"type": "bool", "default": False}, "compare_with": {"type": "dict"}}
+        dummy, options = self.validate_argument_spec({**dict.fromkeys(OPTIONS, string_list), **comparison})
+        is_baseline, before = options.pop("baseline"), options.pop("compare_with")
+        variables = task_vars or {}
+        hostvars = variables["hostvars"]
+        cluster = topology(hostvars, variables["groups"])
+        names = [host["name"] for host in cluster["hosts"]]
+        failed = set(variables["ansible_play_hosts_all"]) - set(variables["ansible_play_hosts"])
+        results = {name: self._results(hostvars[name], options) for name in names}
+        hosts, now = [host_status(name, results[name], name in failed) for name in names], time.time()
+        admin = read_admin_certificate(cluster["kubeconfig"], now)
+        age = newest_backup_age(Path(cluster["backup_dir"]), cluster["cluster_name"], now)
+        context = StatusContext(cluster, hosts, now, admin, declared_nodes(hostvars, variables["groups"]), age)
+        if is_baseline:
+            return {**result, "changed": False, "baseline": problems_by_check(context)}
+        report = as_dict(context)
+        color = constants.COLOR_OK if report["state"] == "healthy" else constants.COLOR_WARN
+        self._display.display(render(context), color=color)
+        if cluster["status_json"]:
+            self._write(Path(cluster["status_json"]).expanduser(), report)
+        if before is not None:
+            removed = variables["groups"].get(REMOVED_GROUP, ())
+            result["new_problems"] = new_problems(plain(before), problems_by_check(context), removed)
+        elif report["state"] in FAILING_STATES[cluster["status_fail_on"]]:
+            result.update(failed=True, msg=f"the cluster has a {report['state']}; see above")
+        return {**result, "changed": False, "problems": report["problems"]}
+
+    @staticmethod
+    def _write(path: Path, report: dict[str, Any]) -> None:
+        try:
+            path.write_text(json.dumps(report, indent=2) + "\n", encoding="utf-8")
+        except OSError as error:
+            raise AnsibleActionFail(f"kube_status_json: {path}: {error.strerror} (expected a writable file)") from None
+
+    @staticmethod
+    def _results(variables: Any, options: dict[str, list[str]]) -> dict[str, Any]:
+        """Return, for each option, the host's first registered result that was not skipped."""
+        registered: dict[str, Any] = {}
+        for option, names in options.items():
+            values = (plain(variables[name]) for name in names if name in variables)
+            value = next((value for value in values if not value.get("skipped")), None)
+            if value is not None:
+                registered[option] = value
+        return registered

@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: security_plan
+short_description: "Internal: plan the change of encryption at rest, the audit log and Pod Security"
+author: The quorum.kube authors (@quorum-kube)
+description: Returns the calls of M(quorum.kube.internal.api_security) that are due, in a safe order.
+positional: requested
+options:
+  _input: {type: dict, required: true, description: State of each control plane host by name. Empty if unknown.}
+  requested: {type: dict, required: true, description: The variable C(kubeadm_security) of the role kubeadm.}
+"""
+
+EXAMPLES = r"""
+- name: Show the steps that enable the audit log
+  ansible.builtin.debug:
+    msg: "{{ (states | quorum.kube.internal.security_plan({'audit_log': true})).steps }}"
+"""
+
+RETURN = r"""
+_value: {type: dict, description: "C(steps), C(warnings), and C(new_key): the version of a key to generate, or 0."}
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible.errors import AnsibleFilterError
+
+from ...module_utils._base.errors import InputError
+from ...module_utils._security.plan import ServerState, plan
+
+
+def security_plan(states: Mapping[str, Any], requested: Mapping[str, Any]) -> dict[str, Any]:
+    hosts = {host: ServerState(**state) if state else None for host, state in states.items()}
+    try:
+        result = plan(requested, hosts)
+    except InputError as error:
+        raise AnsibleFilterError(str(error)) from None
+    steps = [{**step._asdict(), "settings": step.settings._asdict()} for step in result.steps]
+    return {"steps": steps, "new_key": result.new_key, "warnings": list(result.warnings)}
+
+
+class FilterModule:
+    def filters(self) -> dict[str, Any]:
+        return {"security_plan": security_plan}

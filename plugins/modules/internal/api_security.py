@@ -1,0 +1,115 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: api_security
+short_description: "Internal: change encryption at rest, the audit log or Pod Security on a control plane node"
+description: Runs one step of the plan from the filter P(quorum.kube.internal.security_plan#filter).
+options:
+  step:
+    description: What to do.
+    type: str
+    required: true
+    choices:
+      inspect: Return RV(state).
+      keys: Return RV(encryption_keys). Set C(no_log) on the task.
+      server: Restart the API server with O(settings).
+      configuration: Store the flags of O(settings) in the ConfigMap C(kubeadm-config).
+      secrets: Store all Secrets with the current write key.
+      finish: Record that the Secrets are rewritten.
+  node_name: {type: str, description: Name of the Node. Required with O(step=inspect).}
+  new_version: {type: int, default: 0, description: "Version of a key to generate with O(step=keys), or 0."}
+  settings: {type: dict, description: Settings from the plan. Required with O(step=server) and O(step=configuration).}
+  encryption_keys: {type: list, elements: str, default: [], description: RV(encryption_keys) of all nodes.}
+  api_servers: {type: list, elements: dict, default: [], description: Hosts with C(name) and C(address).}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
+attributes:
+  diff_mode:
+    support: none
+  idempotent:
+    support: partial
+    details: The plan contains only the steps that are due.
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the security settings of the API server
+  quorum.kube.internal.api_security:
+    step: inspect
+    node_name: master-1
+"""
+
+RETURN = r"""
+state: {type: dict, returned: with O(step=inspect), description: Input of the plan. Empty without an API server.}
+encryption_keys: {type: list, elements: str, returned: with O(step=keys), description: "Keys as C(VERSION:KEY)."}
+count: {type: int, returned: with O(step=secrets), description: Number of Secrets.}
+"""
+
+from typing import Any
+
+from ...module_utils._kubeadm.host.cluster_state import host_lock
+from ...module_utils._linux.host import Host
+from ...module_utils._module import Params, Result, run
+from ...module_utils._security.host import security
+from ...module_utils._security.security import Settings, new_key
+
+ARGUMENT_SPEC = {
+    "step": {
+        "type": "str",
+        "required": True,
+        "choices": ["inspect", "keys", "server", "configuration", "secrets", "finish"],
+    },
+    "node_name": {"type": "str"},
+    "new_version": {"type": "int", "default": 0},
+    "settings": {"type": "dict"},
+    "encryption_keys": {"type": "list", "elements": "str", "default": [], "no_log": True},
+    "api_servers": {"type": "list", "elements": "dict", "default": []},
+}
+CONSTRAINTS: dict[str, Any] = {
+    "required_if": [
+        ("step", "inspect", ("node_name",)),
+        ("step", "server", ("settings",)),
+        ("step", "configuration", ("settings",)),
+    ]
+}
+
+
+def work(host: Host, params: Params) -> Result:
+    # The step of an interrupted run may still be at work.
+    with host_lock(host):
+        if params["step"] == "inspect":
+            state = security.read_state(host, params["node_name"])
+            return {"state": state._asdict() if state else {}}
+        if params["step"] == "keys":
+            generated = {params["new_version"]: new_key()} if params["new_version"] else {}
+            keys = {**generated, **security.stored_keys(host)}
+            return {"encryption_keys": [f"{version}:{key}" for version, key in keys.items()]}
+        return {"changed": True, **({} if host.check_mode else change(host, params))}
+
+
+def change(host: Host, params: Params) -> Result:
+    if params["step"] == "secrets":
+        return {"count": security.rewrite_secrets(host)}
+    if params["step"] == "finish":
+        host.remove(security.REWRITE_MARKER)
+    elif params["step"] == "configuration":
+        security.update_configuration(host, Settings(**params["settings"]))
+    else:
+        keys = {int(version): key for version, key in (entry.split(":") for entry in params["encryption_keys"])}
+        security.update_server(host, Settings(**params["settings"]), keys, params["api_servers"])
+    return {}
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC, **CONSTRAINTS)
+
+
+if __name__ == "__main__":
+    main()

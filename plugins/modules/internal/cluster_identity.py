@@ -1,0 +1,83 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: cluster_identity
+short_description: "Internal: get or record which cluster a host belongs to"
+description: Without options, changes nothing.
+options:
+  record:
+    description: C(name) and C(ca_cert_hash) to write to C(/var/lib/quorum.kube/cluster.json).
+    type: dict
+  save_keys:
+    description: Whether to copy C(/etc/kubernetes/pki) to C(/var/backups/quorum.kube), if it has the CA key.
+    type: bool
+    default: false
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
+attributes:
+  diff_mode:
+    support: none
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the cluster of the host
+  quorum.kube.internal.cluster_identity:
+"""
+
+RETURN = r"""
+identity: {type: dict, returned: success, description: C(Identity) of C(module_utils/_identity/identity.py).}
+record: {type: dict, returned: success, description: The record before any change. Empty if the host has none.}
+etcd: {type: str, returned: success, description: V(external) or V(stacked) if an etcd member runs.}
+has_keys: {type: bool, returned: success, description: Whether the host has the key of the cluster CA.}
+directory: {type: str, returned: if it has saved keys, description: Where the copy is.}
+"""
+
+import json
+
+from ...module_utils._identity.host.identity import (
+    IDENTITY,
+    has_keys,
+    read_identity,
+    read_mapping,
+    running_etcd,
+    save_keys,
+)
+from ...module_utils._linux.host import Host
+from ...module_utils._module import Params, Result, run
+
+ARGUMENT_SPEC = {
+    "record": {"type": "dict"},
+    "save_keys": {"type": "bool", "default": False},
+}
+
+
+def work(host: Host, params: Params) -> Result:
+    result = {
+        "identity": read_identity(host)._asdict(),
+        "record": read_mapping(host, IDENTITY),
+        "etcd": running_etcd(host),
+        "has_keys": has_keys(host),
+    }
+    if params["record"] and params["record"] != result["record"]:
+        result["changed"] = True
+        if not host.check_mode:
+            host.write(IDENTITY, json.dumps(params["record"]))
+    if params["save_keys"] and result["has_keys"]:
+        result.update(changed=True, directory=save_keys(host))
+    return result
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,123 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: container_runtime_info
+short_description: "Internal: get the versions of containerd, the OCI runtime and the CNI plugins"
+description: Runs each binary to get its version. The version is empty if the binary is missing or does not start.
+options:
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of the containerd binaries.}
+  cni_bin_dir: {type: path, default: /opt/cni/bin, description: Directory of the CNI plugins.}
+  cni_plugins: {type: list, elements: str, default: [], description: Names of the CNI plugins.}
+  cni_record: {type: path, description: File with the version of the plugins that report C(unknown).}
+  oci_runtime: {type: str, default: runc, description: Name or path of the OCI runtime.}
+  paths: {type: list, elements: path, default: [], description: Paths to test for existence.}
+  version: {type: str, description: Desired version of containerd. The module fails if the host cannot get it.}
+  source: {type: str, default: urls, description: Source of containerd.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the versions of containerd and runc
+  quorum.kube.internal.container_runtime_info:
+  register: runtime
+"""
+
+RETURN = r"""
+binaries:
+  type: dict
+  returned: always
+  description:
+    - Version of each containerd binary by name.
+    - A suffix such as V(+unknown) is omitted unless O(version) has one.
+plugins: {type: dict, returned: always, description: Version of each CNI plugin by name.}
+oci_name: {type: str, returned: always, description: "O(oci_runtime), or crun where runc is not available."}
+oci_runtime: {type: str, returned: always, description: Path of the OCI runtime. Empty if it is missing.}
+oci_runtime_version: {type: str, returned: always, description: Version of the OCI runtime., sample: 1.1.15}
+paths: {type: list, elements: str, returned: always, description: The O(paths) that exist.}
+package: {type: str, returned: always, description: The package that owns containerd. Can be empty.}
+system_packages: {type: list, elements: str, returned: always, description: Missing SELinux and kernel packages.}
+sandbox_image: {type: str, returned: always, description: The sandbox image of a node. Empty on other hosts.}
+is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
+"""
+
+import os
+import re
+
+from ...module_utils._base.errors import InputError
+from ...module_utils._container_runtime.host.runtime import (
+    BUILD_VERSION,
+    find_oci_runtime,
+    read_runtime_state,
+    read_version,
+)
+from ...module_utils._container_runtime.runtime import runtime_problems
+from ...module_utils._linux.distribution import runtime_packages
+from ...module_utils._linux.host import Host
+from ...module_utils._linux.services import Service
+from ...module_utils._module import Params, Result, run
+from ...module_utils._packages.host.packages import package_of
+
+BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
+
+ARGUMENT_SPEC = {
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
+    "cni_bin_dir": {"type": "path", "default": "/opt/cni/bin"},
+    "cni_plugins": {"type": "list", "elements": "str", "default": []},
+    "cni_record": {"type": "path"},
+    "oci_runtime": {"type": "str", "default": "runc"},
+    "paths": {"type": "list", "elements": "path", "default": []},
+    "version": {"type": "str"},
+    "source": {"type": "str", "default": "urls"},
+}
+
+
+def binary_version(host: Host, name: str, params: Params) -> str:
+    """Return 2.1.9 for 2.1.9+unknown (SemVer 2.0.0, item 10), unless the option `version` also has a suffix."""
+    version = read_version(host, f"{params['bin_dir']}/{name}", "-v")
+    return version if "+" in (params["version"] or "") else version.partition("+")[0]
+
+
+def plugin_version(host: Host, name: str, params: Params) -> str:
+    version = read_version(host, f"{params['cni_bin_dir']}/{name}", pattern=BUILD_VERSION)
+    if version == "unknown" and params["cni_record"]:
+        return host.read(params["cni_record"]).strip() or version
+    return version
+
+
+def work(host: Host, params: Params) -> Result:
+    state = read_runtime_state(host, params["oci_runtime"], params["source"])
+    if params["version"] is not None and (
+        problems := list(runtime_problems(state, params["version"], params["source"]))
+    ):
+        raise InputError(problems)
+    sandbox = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
+    return {
+        "binaries": {name: binary_version(host, name, params) for name in BINARIES},
+        "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
+        "oci_name": state.oci_runtime,
+        "oci_runtime": find_oci_runtime(host, state.oci_runtime),
+        "oci_runtime_version": state.oci_version,
+        "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
+        "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
+        "system_packages": runtime_packages(host),
+        "sandbox_image": sandbox[1] if sandbox and host.exists("/etc/kubernetes/kubelet.conf") else "",
+        # A kubelet that keeps crashing counts, because a broken containerd causes that.
+        "is_node": host.exists("/etc/kubernetes/kubelet.conf") and Service(host, "kubelet").show().active != "inactive",
+    }
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,139 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: etcd_host_info
+short_description: "Internal: get the problems that prevent a host from running etcd"
+description: Checks the settings and the host, and plans the flags. Contacts no other host.
+options:
+  version: {type: str, description: Desired version of etcd. Omit it to get only RV(present) and RV(held).}
+  members: {type: list, elements: dict, default: [], description: Name and address of each member.}
+  member_name: {type: str, default: "", description: Name of this host in O(members).}
+  allow_even_members: {type: bool, default: false, description: Whether to accept an even number of members.}
+  upgrade_allowed: {type: bool, default: false, description: Whether to accept a change of the minor version.}
+  source: {type: dict, default: {}, description: "C(kind), C(directory) and C(packages)."}
+  settings: {type: dict, default: {}, description: Unprefixed role variables that become flags.}
+  ca_cert: {type: str, default: "", description: PEM bundle of the CA. Empty if it does not exist yet.}
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of the binaries.}
+  data_dir: {type: path, default: /var/lib/etcd, description: Data directory.}
+  wal_dir: {type: str, default: "", description: WAL directory if it is outside O(data_dir).}
+  client_dir: {type: path, default: /etc/kubernetes/etcd, description: Directory of the API server's certificate.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the installed parts of etcd
+  quorum.kube.internal.etcd_host_info:
+  register: etcd_host
+"""
+
+RETURN = r"""
+present: {type: dict, returned: always, description: "Whether C(member), C(unit), C(backup) and C(client) files exist."}
+held: {type: list, elements: str, returned: always, description: Packages of etcd that are held.}
+unheld: {type: list, elements: str, returned: always, description: Installed packages of etcd that are not held.}
+problems: {type: list, elements: str, returned: with O(version), description: One message per problem.}
+binaries: {type: dict, returned: with O(version), description: Version of each binary in O(bin_dir).}
+installed: {type: bool, returned: with O(version), description: Whether all binaries have O(version).}
+packages: {type: list, elements: str, returned: with O(version), description: Packages to install.}
+flags: {type: list, elements: str, returned: with O(version), description: Flags of etcd. Empty for invalid settings.}
+managed: {type: bool, returned: with O(version), description: Whether the role has configured a member here.}
+has_user: {type: bool, returned: with O(version), description: Whether the user etcd exists.}
+has_directories: {type: bool, returned: with O(version), description: Whether only etcd can access its directories.}
+has_data: {type: bool, returned: with O(version), description: Whether O(data_dir) contains the data of a member.}
+restoring: {type: bool, returned: with O(version), description: Whether a restore has staged a snapshot here.}
+data_owner: {type: str, returned: with O(version), description: Member and cluster that wrote the data.}
+"""
+
+import os
+import re
+import stat
+from pathlib import Path
+
+from ...module_utils._backup.backup import RESTORE_SNAPSHOT
+from ...module_utils._etcd.declared import member_problems, version_problems
+from ...module_utils._etcd.flags import build_flags
+from ...module_utils._etcd.host.state import PACKAGED, read_state, read_version
+from ...module_utils._etcd.host_problems import DesiredMember, host_problems
+from ...module_utils._etcd.install import BINARIES, Source, package_names, source_problems
+from ...module_utils._etcd.paths import BACKUP_SCRIPTS, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
+from ...module_utils._linux.host import Host
+from ...module_utils._module import Params, Result, run
+from ...module_utils._packages.host.holds import read_holds
+
+ARGUMENT_SPEC = {
+    "version": {"type": "str"},
+    "members": {"type": "list", "elements": "dict", "default": []},
+    "member_name": {"type": "str", "default": ""},
+    "allow_even_members": {"type": "bool", "default": False},
+    "upgrade_allowed": {"type": "bool", "default": False},
+    "source": {"type": "dict", "default": {}},
+    "settings": {"type": "dict", "default": {}},
+    "ca_cert": {"type": "str", "default": ""},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
+    "data_dir": {"type": "path", "default": "/var/lib/etcd"},
+    "wal_dir": {"type": "str", "default": ""},
+    "client_dir": {"type": "path", "default": "/etc/kubernetes/etcd"},
+}
+
+
+def is_private(host: Host, directory: str) -> bool:
+    path = Path(host.path(directory))
+    try:
+        return (path.owner(), path.group(), path.stat().st_mode) == ("etcd", "etcd", stat.S_IFDIR | 0o700)
+    except (OSError, KeyError):  # KeyError: the ID has no name
+        return False
+
+
+def work(host: Host, params: Params) -> Result:
+    present = {
+        "member": any(map(host.exists, (PKI_DIR, PACKAGE_RECORD, UNIT, INITIAL_ENV))),
+        "unit": host.exists(UNIT),
+        "backup": bool(host.glob(BACKUP_SCRIPTS)),
+        "client": host.exists(f"{params['client_dir']}/client.crt"),
+    }
+    version, name, source = params["version"], params["member_name"], Source(**params["source"])
+    packages = package_names(source.packages, host.exists("/usr/bin/apt-get")) if source.kind == "packages" else []
+    installation = {"present": present, **read_holds(host, packages)}
+    if version is None:
+        return installation
+
+    desired = DesiredMember(version, params["data_dir"], params["wal_dir"], params["upgrade_allowed"])
+    settings = {**params["settings"], "data_dir": desired.data_dir, "wal_dir": desired.wal_dir}
+    problems = member_problems(params["members"], name, params["allow_even_members"])
+    problems += version_problems(version, settings.get("extra_flags", {})) + source_problems(source, version)
+    members = {str(member["name"]): member for member in params["members"]}
+
+    paths = {binary: os.path.join(params["bin_dir"], binary) for binary in BINARIES}
+    binaries = {binary: read_version(host, path) for binary, path in paths.items() if host.which(path)}
+    state = read_state(host, desired, binaries.get("etcd", ""), paths["etcd"] == PACKAGED, params["ca_cert"])
+    directories = filter(None, (desired.data_dir, os.path.dirname(desired.wal_dir)))
+    return {
+        **installation,
+        "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
+        "binaries": binaries,
+        "installed": binaries == dict.fromkeys(BINARIES, version),
+        "packages": [f"{package}={version}" for package in packages],
+        "flags": [] if problems else build_flags(members[name], settings, version),
+        "managed": state.managed,
+        "has_user": bool(re.search("^etcd:", host.read("/etc/passwd"), re.MULTILINE)),
+        "has_directories": all(is_private(host, path) for path in directories),
+        "has_data": "member" in state.data,
+        "restoring": host.exists(RESTORE_SNAPSHOT),
+        "data_owner": state.data_owner,
+    }
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

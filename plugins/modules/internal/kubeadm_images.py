@@ -1,0 +1,66 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kubeadm_images
+short_description: "Internal: list the images that a new node lacks, or pull one"
+description: containerd pulls with its mirrors and its proxy. A pull is repeated up to four times.
+options:
+  version: {type: str, required: true, description: Kubernetes version. Its kubeadm must be installed.}
+  source: {type: str, choices: [local, packages, urls], default: urls, description: Source of the binaries.}
+  cluster_configuration: {type: dict, default: {}, description: Fields of the ClusterConfiguration.}
+  control_plane: {type: bool, default: false, description: Whether the host becomes a control plane node.}
+  pull: {type: str, description: Image to pull. Without it the module only lists.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
+attributes:
+  diff_mode:
+    support: none
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the images that a worker node lacks
+  quorum.kube.internal.kubeadm_images:
+    version: 1.37.2
+"""
+
+RETURN = r"""
+missing: {type: list, elements: str, returned: without O(pull), description: Images that the node needs and lacks.}
+"""
+
+from ...module_utils._linux.host import Host
+from ...module_utils._module import Params, Result, run
+from ...module_utils._upgrade.host.release import Release
+
+ARGUMENT_SPEC = {
+    "version": {"type": "str", "required": True},
+    "source": {"type": "str", "choices": ["local", "packages", "urls"], "default": "urls"},
+    "cluster_configuration": {"type": "dict", "default": {}},
+    "control_plane": {"type": "bool", "default": False},
+    "pull": {"type": "str"},
+}
+
+
+def work(host: Host, params: Params) -> Result:
+    release = Release(host, params["version"], params["source"] == "packages")
+    config = release.configuration({"kind": "ClusterConfiguration", **params["cluster_configuration"]})
+    if params["pull"]:
+        if not host.check_mode:
+            release.pull(config, params["pull"])
+        return {"changed": True}
+    return {"missing": release.missing_images(config, is_worker=not params["control_plane"])}
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,180 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: kubeadm_info
+short_description: "Internal: get the cluster state of a host and its next step"
+description:
+  - Only the first host of O(control_plane) initializes a cluster, and only if no API server is ready.
+  - If M(quorum.kube.internal.kubeadm) is still running after an interrupted run, waits until it ends.
+options:
+  hostname: {type: str, required: true, description: Name of the current host.}
+  control_plane:
+    description: The control plane nodes.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      name: {type: str, required: true, description: Name of the host.}
+      address: {type: str, required: true, description: Address of its API server.}
+  api_port: {type: int, default: 6443, description: Port of the API servers.}
+  endpoint: {type: str, required: true, description: Name or address of the API endpoint.}
+  endpoint_port: {type: int, default: 6443, description: Port of the API endpoint.}
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of the Kubernetes binaries.}
+  version: {type: str, description: Desired Kubernetes version.}
+  kubelet_configuration: {type: dict, default: {}, description: Fields that replace those of RV(kubelet_drop_in).}
+  wait: {type: int, default: 0, description: Seconds to wait for an API server unless the host runs C(init).}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Get the next step of this host
+  quorum.kube.internal.kubeadm_info:
+    hostname: "{{ inventory_hostname }}"
+    control_plane:
+      - {name: master-1, address: 172.19.170.183}
+    endpoint: api.k8s.example.com
+    endpoint_port: 8443
+  register: host
+"""
+
+RETURN = r"""
+next_step: {type: str, returned: success, description: "V(none), V(init), V(join), V(wait) or V(fail)."}
+state: {type: str, returned: success, description: "V(clean), V(incomplete), V(joined) or V(foreign)."}
+reason: {type: str, returned: success, description: Reason for RV(next_step)., sample: joins the cluster}
+control_plane_host: {type: str, returned: success, description: Host that can issue join credentials. Can be empty.}
+api_servers:
+  description: The API servers that are ready. The API endpoint comes last and has an empty name.
+  returned: success
+  type: list
+  elements: dict
+  sample: [{name: master-1, version: v1.37.2, ca_cert_hash: "sha256:0f…"}]
+binaries: {type: dict, returned: success, description: "Versions of kubeadm, kubelet and kubectl; empty if missing."}
+cert_sans: {type: list, elements: str, returned: success, description: SANs of the local API server certificate.}
+used_etcd_servers: {type: list, elements: str, returned: success, description: etcd URLs of the local API server.}
+kubelet_drop_in: {type: dict, returned: success, description: KubeletConfiguration with the reservations of this host.}
+manifests: {type: list, elements: dict, returned: success, description: Static pod manifests that need an update.}
+readable_files: {type: list, elements: str, returned: success, description: Files that need the mode 0600.}
+python: {type: str, returned: success, description: Python interpreter for services., sample: /usr/bin/python3}
+kernel: {type: str, returned: success, description: Kernel version., sample: 6.1.0-18-amd64}
+debian: {type: bool, returned: success, description: Whether the OS belongs to the Debian family.}
+swap_changes: {type: list, elements: str, returned: success, description: States of M(quorum.kube.internal.swap) that differ.}
+nftables: {type: bool, returned: success, description: Whether C(nft) is installed.}
+problems: {type: list, elements: str, returned: success, description: Why the host must not get O(version).}
+"""
+
+import os
+import sys
+
+from ...module_utils._base.errors import InputError, Problem
+from ...module_utils._base.x509 import alternative_names
+from ...module_utils._container_runtime.host.runtime import kubernetes_versions
+from ...module_utils._kubeadm.host.cluster_state import PKI, read_host_state, ready_api_servers
+from ...module_utils._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
+from ...module_utils._kubeadm.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
+from ...module_utils._kubeadm.versions import FIX, parse_version, skew_problems
+from ...module_utils._linux import swap
+from ...module_utils._linux.distribution import kubelet_resolver
+from ...module_utils._linux.host import Host
+from ...module_utils._linux.host_facts import memory_bytes
+from ...module_utils._module import Params, Result, run
+from ...module_utils._nodes.membership import etcd_servers
+
+CONTROLLER_MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml"
+ETCD_UNIT = "/etc/systemd/system/etcd.service"
+# CIS Kubernetes Benchmark 1.12: 1.1.9, 4.1.1 and 4.1.9.
+PRIVATE_FILES = (
+    "/etc/cni/net.d/10-quorum-kube.conflist",
+    "/etc/systemd/system/kubelet.service",
+    "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf",
+    "/usr/lib/systemd/system/kubelet.service",
+    "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf",
+    "/var/lib/kubelet/config.yaml",
+)
+
+ARGUMENT_SPEC = {
+    "hostname": {"type": "str", "required": True},
+    "control_plane": {
+        "type": "list",
+        "elements": "dict",
+        "required": True,
+        "options": {"name": {"type": "str", "required": True}, "address": {"type": "str", "required": True}},
+    },
+    "api_port": {"type": "int", "default": 6443},
+    "endpoint": {"type": "str", "required": True},
+    "endpoint_port": {"type": "int", "default": 6443},
+    "bin_dir": {"type": "path", "default": "/usr/local/bin"},
+    "version": {"type": "str"},
+    "kubelet_configuration": {"type": "dict", "default": {}},
+    "wait": {"type": "int", "default": 0},
+}
+
+
+def work(host: Host, params: Params) -> Result:
+    hostname, control_plane = params["hostname"], [node["name"] for node in params["control_plane"]]
+    if not control_plane:
+        raise InputError([Problem("control_plane", "empty", "at least one host")])
+    targets = [(node["name"], node["address"], params["api_port"]) for node in params["control_plane"]]
+    targets.append((ENDPOINT, params["endpoint"], params["endpoint_port"]))
+
+    def inspect() -> tuple[NextStep, list[ApiServer]]:
+        state, servers = read_host_state(host), ready_api_servers(targets)
+        return next_step(hostname, control_plane, state, servers), servers
+
+    def is_final(result: tuple[NextStep, list[ApiServer]]) -> bool:
+        step, servers = result
+        return bool(servers) if step.next_step == "none" else step.next_step != "wait"
+
+    step, servers = host.poll(inspect, is_final, params["wait"], interval=1)
+    binaries = kubernetes_versions(host, params["bin_dir"])
+    desired = parse_version(params["version"] or "")
+    running = servers[0].version if servers else ""
+    problems = skew_problems(desired, binaries["kubelet"], running, hostname in control_plane) if desired else []
+    certificate = host.read(f"{PKI}/apiserver.crt")
+    return {
+        **step._asdict(),
+        "api_servers": [server._asdict() for server in servers],
+        "binaries": binaries,
+        "cert_sans": alternative_names(certificate) if certificate else [],
+        "used_etcd_servers": etcd_servers(host.read("/etc/kubernetes/manifests/kube-apiserver.yaml")),
+        **node_files(host, params["kubelet_configuration"]),
+        "python": host.which("/usr/bin/python3") or sys.executable,
+        "kernel": os.uname().release,
+        "debian": host.exists("/etc/debian_version"),
+        "swap_changes": swap.possible_changes(host),
+        "nftables": host.which("/usr/sbin/nft") is not None,
+        "problems": [f"{problem}; {FIX}" for problem in problems],
+    }
+
+
+def node_files(host: Host, overrides: Params) -> Result:
+    """Return the configuration that the role adds to that of kubeadm."""
+    memory, quota = memory_bytes(host.read("/proc/meminfo")), etcd_quota(host.read(ETCD_UNIT))
+    current = host.read(CONTROLLER_MANAGER)
+    desired = controller_manager_manifest(current)
+    resolver = {name: overrides.get(name, value) for name, value in kubelet_resolver(host).items()}
+    return {
+        "kubelet_drop_in": {**kubelet_drop_in(memory, quota, overrides), **resolver},
+        "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
+        "readable_files": [
+            path
+            for path in PRIVATE_FILES
+            if os.path.isfile(host.path(path)) and os.stat(host.path(path)).st_mode & 0o077
+        ],
+    }
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

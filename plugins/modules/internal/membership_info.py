@@ -1,0 +1,84 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: membership_info
+short_description: "Internal: get the nodes, API servers and etcd members of a running cluster"
+description: Runs on any host, but only a control plane node with a working API server returns the cluster.
+options:
+  api_servers: {type: list, elements: dict, required: true, description: Hosts with C(name) and C(address).}
+  etcd_members: {type: list, elements: dict, required: true, description: Members with C(name) and C(address).}
+  wait:
+    description: Whether to wait until all API servers and members are healthy, and return nothing. Fails after 120 s.
+    type: bool
+    default: false
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Wait for a healthy control plane
+  quorum.kube.internal.membership_info:
+    api_servers: [{name: master-1, address: 172.19.170.183}]
+    etcd_members: [{name: master-1, address: 172.19.170.183}]
+    wait: true
+"""
+
+RETURN = r"""
+can_hold_vip: {type: bool, returned: success, description: Whether haproxy and keepalived run on the host.}
+cluster: {type: dict, returned: with an API, description: C(Membership) of C(module_utils/_nodes/membership.py).}
+etcd_tls: {type: list, elements: str, returned: with an API, description: "Paths of CA, certificate and key."}
+"""
+
+from ...module_utils._base.errors import InputError
+from ...module_utils._kubeadm.host.control_plane import api_error, local_api_server, wait_for
+from ...module_utils._linux.host import Host
+from ...module_utils._linux.services import Service
+from ...module_utils._module import Params, Result, run
+from ...module_utils._nodes.host.membership import etcd_client, read_nodes
+from ...module_utils._nodes.membership import Membership, member_states
+from ...module_utils._status.health import as_data
+from ...module_utils._status.host.health import admission_error
+
+ARGUMENT_SPEC = {
+    "api_servers": {"type": "list", "elements": "dict", "required": True},
+    "etcd_members": {"type": "list", "elements": "dict", "required": True},
+    "wait": {"type": "bool", "default": False},
+}
+
+
+def work(host: Host, params: Params) -> Result:
+    result = {"can_hold_vip": all(Service(host, name).show().healthy for name in ("haproxy", "keepalived"))}
+    if not (local := local_api_server(host)):
+        return {**result, "failed": params["wait"], "msg": "it has no API server"}
+    client, port = etcd_client(host, params["etcd_members"]), local[1]
+
+    def read_control_plane() -> Membership:
+        errors = {each["name"]: api_error(host, each["address"], port, "kubernetes") for each in params["api_servers"]}
+        return Membership((), member_states(client.read_cluster()), errors)
+
+    if params["wait"]:
+        wait_for(host, "control plane", "only healthy components", lambda: "; ".join(read_control_plane().failures()))
+        return result
+    if error := api_error(host, *local, "kubernetes", timeout=10):
+        return {**result, "msg": f"kube-apiserver: {error}"}
+    try:
+        cluster = read_control_plane()._replace(nodes=read_nodes(host), admission_error=admission_error(host))
+    except (InputError, OSError) as failure:
+        return {**result, "msg": getattr(failure, "strerror", None) or str(failure)}
+    return {**result, "cluster": as_data(cluster), "etcd_tls": client.tls_files}
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,114 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: node_certificates
+short_description: "Internal: get or renew the certificates of a node"
+description: Works while the API is down. Each step can be repeated. In check mode, each step is V(inspect).
+options:
+  step:
+    description: What to do.
+    type: str
+    required: true
+    choices:
+      inspect: Return all certificates of the host, and what a renewal would do.
+      issue: Replace the certificates that are due, and wait for nothing.
+      renew: Replace them, and wait until all components are healthy and use them.
+      sign: On a control plane node, return a client certificate for the kubelet of O(node_name).
+  renew_all: {type: bool, default: false, description: Whether to also renew the certificates that are not due.}
+  ca_cert_hash: {type: str, default: "", description: Hash of the CA that the kubelet trusts. V(sign) needs it.}
+  kubelet_pem: {type: str, default: "", description: The result of V(sign) for this worker node.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
+  - quorum.kube.renewal
+attributes:
+  diff_mode:
+    support: none
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Renew the certificates that are due
+  quorum.kube.internal.node_certificates:
+    step: renew
+    node_name: master-1
+    address: 172.19.170.183
+"""
+
+RETURN = r"""
+renewal: {type: dict, returned: except for V(sign), description: The fields of C(Renewal) before the step.}
+certificates: {type: list, elements: dict, returned: for V(inspect), description: Those of Kubernetes and etcd.}
+etcd_due: {type: list, elements: str, returned: for V(inspect), description: Files that the role etcd has to renew.}
+unhealthy: {type: list, elements: str, returned: for V(inspect), description: Control plane components.}
+ca_cert_hash: {type: str, returned: for V(inspect), description: Hash of the cluster CA's public key.}
+clock: {type: dict, returned: for V(inspect), description: When the module C(started) and C(ended) on the host.}
+controller_clock: {type: dict, returned: always, description: The same on the clock of the Ansible controller.}
+kubelet_pem: {type: str, returned: for V(sign), description: Certificate and private key.}
+"""
+
+import signal
+
+from ...module_utils._base.errors import InputError, Problem
+from ...module_utils._certificates.expiry import Kind, kind
+from ...module_utils._certificates.host import renewal as certificate_renewal
+from ...module_utils._certificates.host.files import sign_kubelet_client
+from ...module_utils._certificates.host.timer import SERVICE
+from ...module_utils._certificates.renewal import OPTIONS, Settings, parse_settings
+from ...module_utils._kubeadm.host.cluster_state import PKI, ca_cert_hash, host_lock
+from ...module_utils._linux.host import Host
+from ...module_utils._linux.services import Service
+from ...module_utils._module import Params, Result, run
+from ...module_utils._status.health import as_data
+from ...module_utils._status.host.health import certificates, components
+
+ARGUMENT_SPEC = {
+    **OPTIONS,
+    "step": {"type": "str", "choices": ["inspect", "issue", "renew", "sign"], "required": True},
+    "renew_all": {"type": "bool", "default": False},
+    "ca_cert_hash": {"type": "str", "default": ""},
+    "kubelet_pem": {"type": "str", "default": "", "no_log": True},
+}
+
+
+def inspect(host: Host, settings: Settings) -> Result:
+    started, found = host.clock.time(), tuple(certificates(host, settings.validity_seconds))
+    return {
+        "certificates": as_data(found),
+        "renewal": as_data(certificate_renewal.inspect(host, settings)),
+        "etcd_due": [entry.path for entry in found if kind(entry.path) is Kind.ETCD and settings.selects(entry)],
+        "unhealthy": [component.name for component in components(host) if component.error],
+        "ca_cert_hash": ca_cert_hash(host),
+        "clock": {"started": started, "ended": host.clock.time()},
+    }
+
+
+def work(host: Host, params: Params) -> Result:
+    settings, step = parse_settings(params)._replace(renew_all=params["renew_all"]), params["step"]
+    if step == "inspect" or host.check_mode:
+        return inspect(host, settings)
+    if step == "sign":
+        if ca_cert_hash(host) != params["ca_cert_hash"]:
+            raise InputError([Problem(f"{PKI}/ca.crt", f"not the CA of {settings.node_name}", "the same cluster")])
+        return {"kubelet_pem": sign_kubelet_client(host, settings)}
+    with host_lock(host):
+        renewal = certificate_renewal.inspect(host, settings)
+        certificate_renewal.issue(host, settings, renewal, params["kubelet_pem"])
+        if step == "renew":
+            certificate_renewal.activate(host, settings, renewal)
+            Service(host, SERVICE).systemctl(["reset-failed"])
+    return {"changed": bool(renewal.due or renewal.restart), "renewal": as_data(renewal)}
+
+
+def main() -> None:
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)  # sent if an SSH connection with a terminal breaks
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,89 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: pod_network
+short_description: "Internal: set up the bridge, the tunnel, the routes and the rules of a node"
+description:
+  - Writes the files of the service C(quorum-kube-routes), which applies them now and at boot.
+  - The MTU of new pods is that of the interfaces that lead to the other nodes, minus the headers of the tunnel.
+options:
+  network: {type: str, choices: [routed, vxlan], required: true, description: The pod network.}
+  vxlan_port: {type: int, default: 4789, description: UDP port of the tunnel.}
+  node_name: {type: str, required: true, description: Name of this node.}
+  nodes: {type: list, elements: dict, required: true, description: The nodes from M(quorum.kube.internal.nodes_info).}
+  pod_subnet: {type: str, required: true, description: Subnet of all pods.}
+  service_subnet: {type: str, required: true, description: Subnet of all Services.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.state_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Set up the pod network
+  quorum.kube.internal.pod_network:
+    network: vxlan
+    node_name: node-1
+    nodes: [{name: node-1, address: 172.19.170.186, pod_cidr: 10.244.3.0/24}]
+    pod_subnet: 10.244.0.0/16
+    service_subnet: 10.96.0.0/16
+"""
+
+RETURN = r"""
+mtu: {type: int, returned: success, description: MTU of new pods., sample: 1450}
+log: {type: list, elements: str, returned: failure, description: Last lines of the service's journal.}
+"""
+
+from ...module_utils._linux.config_files import write_config_files
+from ...module_utils._linux.host import Host
+from ...module_utils._linux.services import converge
+from ...module_utils._module import Params, Result, run
+from ...module_utils._pod_network.host.pod_network import link_mtu
+from ...module_utils._pod_network.pod_network import BRIDGE, BRIDGE_FILE, RULES_FILE, SERVICE, Node, PodNetwork
+
+ARGUMENT_SPEC = {
+    "network": {"type": "str", "choices": ["routed", "vxlan"], "required": True},
+    "vxlan_port": {"type": "int", "default": 4789},
+    "node_name": {"type": "str", "required": True},
+    "nodes": {"type": "list", "elements": "dict", "required": True},
+    "pod_subnet": {"type": "str", "required": True},
+    "service_subnet": {"type": "str", "required": True},
+}
+
+
+def work(host: Host, params: Params) -> Result:
+    nodes = [Node(**node) for node in params["nodes"]]
+    port = params["vxlan_port"] if params["network"] == "vxlan" else 0
+    network = PodNetwork(params["node_name"], nodes, params["pod_subnet"], params["service_subnet"], port, 0)
+    network = network._replace(link_mtu=link_mtu(host, network.local.address, [peer.address for peer in network.peers]))
+    validate = "nft --check --file %s" if host.which("nft") or not host.check_mode else ""
+    files = [
+        {
+            "path": path,
+            "content": text,
+            "mode": "0600" if path == BRIDGE_FILE else "0644",
+            "validate": validate if path == RULES_FILE else "",
+        }
+        for path, text in network.files().items()
+    ]
+    config = write_config_files(host, files)
+    pods = (path.rpartition("/")[2] for path in host.glob(f"/sys/class/net/{BRIDGE}/brif/*"))
+    if count := sum(int(host.read(f"/sys/class/net/{name}/mtu") or 0) > network.mtu for name in pods):
+        host.warn(f"{count} pods of {params['node_name']} have an MTU above {network.mtu} until you replace them")
+    service = {"name": SERVICE, "files": [file["path"] for file in files], "config": files, "drop_ins": []}
+    result = converge(host, {**service, "apply": "reload", "timeout": 30})
+    return {**config, **result, "changed": config["changed"] or bool(result["steps"]), "mtu": network.mtu}
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,85 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: pod_network_probe
+short_description: "Internal: test whether the network delivers the packets of the pod network"
+description:
+  - Runs in three steps on all nodes. V(listen) starts a process that ends with V(collect), or after 10 minutes.
+  - For V(vxlan), the probes go to its UDP port. For V(routed), they also have the source address of a pod.
+options:
+  step: {type: str, choices: [listen, send, collect], required: true, description: The step.}
+  node:
+    description: This node and its pod network.
+    type: dict
+    required: true
+    suboptions:
+      network: {type: str, choices: [routed, vxlan], required: true, description: The pod network.}
+      address: {type: str, required: true, description: Address of this node.}
+      port: {type: int, required: true, description: UDP port.}
+      pod_subnet: {type: str, required: true, description: Subnet of all pods.}
+  targets: {type: list, elements: str, default: [], description: Addresses of the nodes that listen.}
+extends_documentation_fragment:
+  - quorum.kube.attributes
+  - quorum.kube.attributes.info_module
+  - quorum.kube.attributes.internal
+author: The quorum.kube authors (@quorum-kube)
+"""
+
+EXAMPLES = r"""
+- name: Start to record probes
+  quorum.kube.internal.pod_network_probe:
+    step: listen
+    node: {network: vxlan, address: 172.19.170.186, port: 4789, pod_subnet: 10.244.0.0/16}
+"""
+
+RETURN = r"""
+error: {type: str, returned: success, description: Why the host cannot listen or send. Empty if it can.}
+heard: {type: dict, returned: with V(collect), description: "Senders by source address, C(own) or C(pod)."}
+"""
+
+import ipaddress
+
+from ...module_utils._linux.host import Host
+from ...module_utils._module import Params, Result, run
+from ...module_utils._pod_network.host.pod_network import send_probes, start_listener, stop_listener
+
+NODE_OPTIONS = {
+    "network": {"type": "str", "choices": ["routed", "vxlan"], "required": True},
+    "address": {"type": "str", "required": True},
+    "port": {"type": "int", "required": True},
+    "pod_subnet": {"type": "str", "required": True},
+}
+ARGUMENT_SPEC = {
+    "step": {"type": "str", "choices": ["listen", "send", "collect"], "required": True},
+    "node": {"type": "dict", "required": True, "options": NODE_OPTIONS},
+    "targets": {"type": "list", "elements": "str", "default": []},
+}
+
+
+def work(_host: Host, params: Params) -> Result:
+    node = params["node"]
+    address, port, is_routed = node["address"], node["port"], node["network"] == "routed"
+    if params["step"] == "collect":
+        return {"error": "", "heard": stop_listener()}
+    try:
+        if params["step"] == "listen":
+            start_listener(address, port, before_firewall=is_routed)
+        else:
+            pod_address = str(ipaddress.ip_network(node["pod_subnet"])[-2]) if is_routed else ""
+            send_probes(address, [target for target in params["targets"] if target != address], port, pod_address)
+    except OSError as error:
+        return {"error": error.strerror}
+    return {"error": ""}
+
+
+def main() -> None:
+    run(work, ARGUMENT_SPEC)
+
+
+if __name__ == "__main__":
+    main()
