@@ -9,11 +9,11 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd', 'kube_control_plane']) }}"
   gather_facts: false
   become: true
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: [always, backup]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
     - name: Get the keys and the configuration
@@ -43,7 +43,7 @@
         - name: Get the etcd CA
           ansible.builtin.include_role:
             name: quorum.kube.etcd
-            tasks_from: backup_ca
+            tasks_from: ca/back_up
           when: __topology.etcd_mode == 'external'
 
         - name: Write the encrypted file

@@ -8,7 +8,7 @@
   tags: always
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     - name: Verify the backup
       quorum.kube.internal.backup_file:

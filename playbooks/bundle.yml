@@ -6,7 +6,7 @@
   gather_facts: false
   become: false
   any_errors_fatal: true
-  vars_files: [steps/container_runtime_values.yml]
+  vars_files: [vars/container_runtime.yml]
   vars:
     # The variables of these two hosts select the versions.
     __node: "{{ (__topology.control_plane + ansible_play_batch) | select('in', ansible_play_batch) | first }}"
@@ -14,7 +14,7 @@
     __versions: "{{ (__topology.upgrade_via + [__topology.version]) | unique }}"
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [container_runtime, etcd, kubeadm, offline_bundle]
 

@@ -10,14 +10,14 @@
   become: true
   any_errors_fatal: false
   tags: certificates
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
     - name: Check the certificates
-      ansible.builtin.import_tasks: steps/certificate_plan.yml
+      ansible.builtin.import_tasks: tasks/certificate_plan.yml
 
     - name: Stop after the plan in check mode
       ansible.builtin.meta: end_play
@@ -38,7 +38,7 @@
       when: inventory_hostname in __renewal.etcd and inventory_hostname in __topology.control_plane
 
     - name: Renew the certificates of the nodes
-      ansible.builtin.import_tasks: steps/certificate_renewal.yml
+      ansible.builtin.import_tasks: tasks/certificate_renewal.yml
 
     - name: Update the timer and the controller's kubeconfig
       ansible.builtin.include_role:
@@ -83,7 +83,7 @@
           when: __approval.results[-1].approved is not defined
 
     - name: Show the new certificates
-      ansible.builtin.include_tasks: steps/certificate_plan.yml
+      ansible.builtin.include_tasks: tasks/certificate_plan.yml
       vars:
         __renew_all: false
       when: __renewal.etcd | length > 0 or __renewal.steps | length > 0

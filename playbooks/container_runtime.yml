@@ -11,16 +11,16 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [steps/container_runtime_values.yml]
+  vars_files: [vars/container_runtime.yml]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [container_runtime]
 
   tasks:
     - name: Copy and verify the images and packages
-      ansible.builtin.import_tasks: steps/offline_bundle.yml
+      ansible.builtin.import_tasks: tasks/offline_bundle.yml
 
     - name: Set up containerd
       ansible.builtin.include_role:
@@ -48,10 +48,10 @@
   serial: >-
     {{ [1] * groups.get('__runtime_pending', []) | intersect(groups.get('kube_control_plane', [])) | length
        + [1, '25%'] }}
-  vars_files: [steps/container_runtime_values.yml]
+  vars_files: [vars/container_runtime.yml]
   tasks:
     - name: Renew the lock
-      ansible.builtin.import_tasks: steps/lock.yml
+      ansible.builtin.import_tasks: tasks/lock.yml
 
     - name: Update containerd
       ansible.builtin.include_role:

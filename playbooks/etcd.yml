@@ -12,7 +12,7 @@
   gather_facts: false
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [etcd]
 
@@ -24,7 +24,7 @@
   serial: >-
     {{ kube_etcd_serial | default(hostvars[groups | quorum.kube.cluster_hosts(['etcd']) | first].kube_etcd_serial)
     | default('100%') }}
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tasks:
     - name: Set up etcd
       ansible.builtin.include_role:
@@ -38,10 +38,10 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
   gather_facts: false
   become: true
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [etcd]
 

@@ -9,16 +9,16 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
     - name: Save a snapshot and install the timer
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: backup
+        tasks_from: backup/save
         apply:
           tags: [etcd, etcd_backup]
       when: __topology.etcd_mode != 'none' and inventory_hostname in etcd_members | map(attribute='name')

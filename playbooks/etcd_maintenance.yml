@@ -9,10 +9,10 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
     - name: Run the maintenance

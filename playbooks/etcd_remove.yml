@@ -12,11 +12,11 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: [always, etcd_remove]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     # A peer URL or an ID leaves its host in this play, and the first host removes the members.
     - name: Test the connection
@@ -34,7 +34,7 @@
     - name: Remove the members
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: remove
+        tasks_from: remove/members
       vars:
         etcd_remove: "{{ kube_etcd_remove | default('', true) | split(',') | select }}"
 
@@ -75,7 +75,7 @@
     - name: Stop the member and move its data aside
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: decommission
+        tasks_from: remove/decommission
 
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml

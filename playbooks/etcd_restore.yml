@@ -13,11 +13,11 @@
   become: true
   any_errors_fatal: true
   max_fail_percentage: 0
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: [always, etcd_restore]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     - name: Fail if kubeadm runs etcd
       ansible.builtin.assert:
@@ -48,7 +48,7 @@
     - name: Check and stage the restore
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: restore_check
+        tasks_from: restore/check
 
 - name: Stop the control plane
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"
@@ -61,7 +61,7 @@
     - name: Check the encryption keys
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: restore_keys
+        tasks_from: restore/keys
       vars:
         __member: "{{ groups | quorum.kube.cluster_hosts(['etcd']) | first }}"
         __etcd_secret_samples: "{{ hostvars[__member].__etcd_restore.secret_samples | default({}) }}"
@@ -77,13 +77,13 @@
   become: true
   any_errors_fatal: true
   max_fail_percentage: 0
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: [always, etcd_restore]
   tasks:
     - name: Restart the members with the restored data
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: restore
+        tasks_from: restore/members
 
 - name: Start the control plane
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_control_plane']) }}"

@@ -8,11 +8,11 @@
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
   gather_facts: false
   run_once: true
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: always
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     - name: Fail if the backup has no etcd CA of this cluster
       ansible.builtin.assert:
@@ -21,4 +21,4 @@
         quiet: true
 
     - name: Restore the CA
-      ansible.builtin.import_tasks: steps/restore_etcd_ca.yml
+      ansible.builtin.import_tasks: tasks/restore_etcd_ca.yml

@@ -11,11 +11,11 @@
   become: true
   any_errors_fatal: true
   max_fail_percentage: 0
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: [always, etcd_rotate_ca]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [etcd]
 
@@ -33,7 +33,7 @@
     - name: Create the new CA and trust both
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: rotate_begin
+        tasks_from: ca/rotate_begin
 
 - name: Configure the members to trust both CAs
   ansible.builtin.import_playbook: etcd.yml
@@ -58,13 +58,13 @@
   become: true
   any_errors_fatal: true
   max_fail_percentage: 0
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: [always, etcd_rotate_ca]
   tasks:
     - name: Sign with the new CA from now on
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: rotate_switch
+        tasks_from: ca/rotate_switch
 
 - name: Issue certificates with the new CA
   ansible.builtin.import_playbook: etcd.yml
@@ -76,13 +76,13 @@
   become: true
   any_errors_fatal: true
   max_fail_percentage: 0
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tags: [always, etcd_rotate_ca]
   tasks:
     - name: Remove the old CA
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: rotate_end
+        tasks_from: ca/rotate_end
 
 - name: Configure the members to trust only the new CA
   ansible.builtin.import_playbook: etcd.yml

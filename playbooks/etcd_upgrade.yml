@@ -10,10 +10,10 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [etcd]
 
@@ -21,7 +21,7 @@
     - name: Update etcd to the desired version
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: upgrade
+        tasks_from: upgrade/members
         apply:
           tags: [etcd, etcd_upgrade]
       tags: always

@@ -9,7 +9,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: false
-  vars_files: [steps/external_lb_values.yml]
+  vars_files: [vars/external_lb.yml]
   vars:
     __external: "{{ __topology.mode == 'external' }}"
     __proxy: "{{ __topology.external_lb_proxies.get(inventory_hostname) }}"
@@ -20,15 +20,15 @@
     __obsolete: "{{ __installed | difference(__external_roles if __external else __vip_roles) }}"
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [haproxy, external_lb]
 
     - name: Check the API endpoint
-      ansible.builtin.import_tasks: steps/same_endpoint.yml
+      ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
     - name: Set up the needed roles and remove the others
-      ansible.builtin.include_tasks: steps/external_lb.yml
+      ansible.builtin.include_tasks: tasks/external_lb.yml
       when: __external or __obsolete | length > 0
       tags: always
 

@@ -19,7 +19,7 @@
     __hosts: "{{ ansible_play_hosts | map('extract', hostvars) }}"
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     - name: Fail if the cluster has no VIP
       ansible.builtin.fail:

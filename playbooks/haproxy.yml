@@ -10,12 +10,12 @@
   gather_facts: false
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [haproxy, keepalived, external_lb]
 
     - name: Check the API endpoint
-      ansible.builtin.import_tasks: steps/same_endpoint.yml
+      ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
 - name: Set up haproxy
   hosts: "{{ groups | quorum.kube.cluster_hosts(['kube_load_balancer']) }}"

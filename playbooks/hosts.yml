@@ -12,12 +12,12 @@
   any_errors_fatal: false
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [hosts]
 
     - name: Check the API endpoint
-      ansible.builtin.import_tasks: steps/same_endpoint.yml
+      ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
   roles:
     - role: quorum.kube.hosts

@@ -10,7 +10,7 @@
   gather_facts: false
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [keepalived]
 
@@ -26,7 +26,7 @@
       tags: keepalived
 
     - name: Check the API endpoint
-      ansible.builtin.import_tasks: steps/same_endpoint.yml
+      ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
 # They go first: once the others ignore their advertisements, they would hold the VIP, too.
 - name: Remove keepalived from former load balancers

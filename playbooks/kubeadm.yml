@@ -63,15 +63,15 @@
     kubeadm_excluded_hosts: "{{ __topology.hosts | selectattr('name', 'in', __excluded_hosts) }}"
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [kubeadm]
 
     - name: Renew the lock
-      ansible.builtin.import_tasks: steps/lock.yml
+      ansible.builtin.import_tasks: tasks/lock.yml
 
     - name: Check the API endpoint
-      ansible.builtin.import_tasks: steps/same_endpoint.yml
+      ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
   tasks:
     - name: Set up the node

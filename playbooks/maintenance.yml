@@ -9,10 +9,10 @@
   gather_facts: false
   become: true
   tags: always
-  vars_files: [steps/container_runtime_values.yml]
+  vars_files: [vars/container_runtime.yml]
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [container_runtime]
 
@@ -29,7 +29,7 @@
       register: __updates
 
     - name: Check the cluster
-      ansible.builtin.import_tasks: steps/nodes_plan.yml
+      ansible.builtin.import_tasks: tasks/nodes_plan.yml
       vars:
         __playbook: maintenance
 
@@ -52,12 +52,12 @@
   become: true
   serial: 1
   tags: always
-  vars_files: [steps/container_runtime_values.yml]
+  vars_files: [vars/container_runtime.yml]
   vars:
     __node_name: "{{ (__topology.hosts | items2dict('name', 'node_name'))[inventory_hostname] }}"
   tasks:
     - name: Renew the lock
-      ansible.builtin.import_tasks: steps/lock.yml
+      ansible.builtin.import_tasks: tasks/lock.yml
 
     - name: Start what an interrupted run has stopped
       quorum.kube.internal.node_services: &started
@@ -94,7 +94,7 @@
         or __topology.maintenance_reboot == 'if_required' and __updates.reboot_required
       block:
         - name: Renew the lock
-          ansible.builtin.import_tasks: steps/lock.yml
+          ansible.builtin.import_tasks: tasks/lock.yml
 
         - name: Verify that the control plane is still healthy
           quorum.kube.internal.membership_info: &healthy
@@ -119,7 +119,7 @@
 
         # The boot has deleted this host's copy, which can be the only one.
         - name: Renew the lock
-          ansible.builtin.import_tasks: steps/lock.yml
+          ansible.builtin.import_tasks: tasks/lock.yml
           when: inventory_hostname in __topology.control_plane
 
     - name: Wait for the services of the host

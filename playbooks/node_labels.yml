@@ -12,7 +12,7 @@
     __needs_update: "{{ __has_declarations or kubeadm_node_list.has_label_records | default(true) }}"
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [node_labels]
 

@@ -11,9 +11,9 @@
   any_errors_fatal: false
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [offline_bundle]
 
     - name: Copy and verify the images and packages
-      ansible.builtin.import_tasks: steps/offline_bundle.yml
+      ansible.builtin.import_tasks: tasks/offline_bundle.yml

@@ -12,15 +12,15 @@
   tags: always
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     - name: Check the cluster
-      ansible.builtin.import_tasks: steps/nodes_plan.yml
+      ansible.builtin.import_tasks: tasks/nodes_plan.yml
       vars:
         __playbook: remove_node
 
     - name: Check the API endpoint
-      ansible.builtin.import_tasks: steps/same_endpoint.yml
+      ansible.builtin.import_tasks: tasks/same_endpoint.yml
 
     - name: Create the groups of the plan
       ansible.builtin.add_host:
@@ -68,7 +68,7 @@
       register: __step
 
     - name: Renew the lock
-      ansible.builtin.import_tasks: steps/lock.yml
+      ansible.builtin.import_tasks: tasks/lock.yml
 
     - name: Remove the hosts from the other API servers
       quorum.kube.internal.api_server_update:
@@ -145,12 +145,12 @@
   gather_facts: false
   become: true
   tags: always
-  vars_files: [steps/etcd_values.yml]
+  vars_files: [vars/etcd.yml]
   tasks:
     - name: Update the routes to the pods
       ansible.builtin.include_role:
         name: quorum.kube.kubeadm
-        tasks_from: routes
+        tasks_from: network/routes
       vars:
         kubeadm_nodes: "{{ hostvars[__plan.coordinator].kubeadm_node_list.nodes }}"
         kubeadm_network: "{{ __topology.network }}"
@@ -163,7 +163,7 @@
     - name: Update the member lists of etcd
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: member_lists
+        tasks_from: remove/member_lists
       when: inventory_hostname in __plan.staying_members | intersect(etcd_members | map(attribute='name'))
 
 - name: Remove the hosts from the load balancers

@@ -10,7 +10,7 @@
   tags: always
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
     - name: Fail if tags select a part of the restore

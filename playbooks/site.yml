@@ -27,13 +27,13 @@
   become: true
   any_errors_fatal: true
   tags: endpoint
-  vars_files: [steps/external_lb_values.yml]
+  vars_files: [vars/external_lb.yml]
   vars:
     __change: "{{ __preflight.endpoint_change | default(none) }}"
     __node_names: "{{ __topology.hosts | items2dict('name', 'node_name') }}"
   tasks:
     - name: Run the plan of preflight
-      ansible.builtin.include_tasks: steps/change_endpoint.yml
+      ansible.builtin.include_tasks: tasks/change_endpoint.yml
       when: __change is not none
 
 - name: Set up /etc/hosts
@@ -63,17 +63,17 @@
     __quiet: true
   tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
     - name: Stop unless the collection manages the cluster
       ansible.builtin.meta: end_play
       when: __topology.bootstrap != 'kubeadm'
 
     - name: Check the certificates
-      ansible.builtin.import_tasks: steps/certificate_plan.yml
+      ansible.builtin.import_tasks: tasks/certificate_plan.yml
 
     - name: Renew the certificates that are due
-      ansible.builtin.include_tasks: steps/certificate_renewal.yml
+      ansible.builtin.include_tasks: tasks/certificate_renewal.yml
       when: __renewal.steps | length > 0 and not ansible_check_mode
 
 # Check mode cannot preview the plays that need the new endpoint and its certificates.

@@ -12,7 +12,7 @@
   any_errors_fatal: false
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [ssh_trust]
 

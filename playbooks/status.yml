@@ -12,7 +12,7 @@
     __reachable: "{{ not (__status_host.unreachable | default(false)) }}"
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
 
   tasks:
     - name: Get the health of the host

@@ -10,7 +10,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars_files: [steps/upgrade_values.yml, steps/etcd_values.yml]
+  vars_files: [vars/upgrade.yml, vars/etcd.yml]
   vars:
     __bin_dir: "{{ '/usr/bin' if __topology.source == 'packages' else '/usr/local/bin' }}"
     __is_member: "{{ inventory_hostname in etcd_members | map(attribute='name') }}"
@@ -19,7 +19,7 @@
     quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   pre_tasks:
     - name: Load the topology
-      ansible.builtin.import_tasks: steps/topology.yml
+      ansible.builtin.import_tasks: tasks/topology.yml
       vars:
         __roles: [kubeadm]
 
@@ -60,7 +60,7 @@
       failed_when: false
 
     - name: Stop if the plan has errors
-      ansible.builtin.include_tasks: steps/stop.yml
+      ansible.builtin.include_tasks: tasks/stop.yml
       vars:
         __reason: "{{ __upgrade.msg }}"
       when: __upgrade.hops is not defined
@@ -99,7 +99,7 @@
       throttle: &one_member "{{ 1 if __is_member else 0 }}"
 
     - name: Copy and verify the images of an offline bundle
-      ansible.builtin.import_tasks: steps/offline_bundle.yml
+      ansible.builtin.import_tasks: tasks/offline_bundle.yml
       vars:
         __bundle_versions: "{{ __own_hops | map(attribute='version') }}"
 
@@ -123,7 +123,7 @@
     - name: Save a snapshot of etcd
       ansible.builtin.include_role:
         name: quorum.kube.etcd
-        tasks_from: backup
+        tasks_from: backup/save
       when: __is_member and __upgrade.hops | selectattr('preflight') | length > 0
 
     - name: Start the upgrade
@@ -138,19 +138,19 @@
 
 # Ansible cannot loop over plays. The longest path leads from the oldest supported minor version to the newest.
 - name: Upgrade to the first version of the path
-  ansible.builtin.import_playbook: steps/upgrade_hop.yml
+  ansible.builtin.import_playbook: plays/upgrade_hop.yml
   vars: {__index: 0}
 
 - name: Upgrade to the second version of the path
-  ansible.builtin.import_playbook: steps/upgrade_hop.yml
+  ansible.builtin.import_playbook: plays/upgrade_hop.yml
   vars: {__index: 1}
 
 - name: Upgrade to the third version of the path
-  ansible.builtin.import_playbook: steps/upgrade_hop.yml
+  ansible.builtin.import_playbook: plays/upgrade_hop.yml
   vars: {__index: 2}
 
 - name: Upgrade to the fourth version of the path
-  ansible.builtin.import_playbook: steps/upgrade_hop.yml
+  ansible.builtin.import_playbook: plays/upgrade_hop.yml
   vars: {__index: 3}
 
 - name: Complete the upgrade
@@ -159,7 +159,7 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars_files: [steps/upgrade_values.yml]
+  vars_files: [vars/upgrade.yml]
   module_defaults:
     quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:

@@ -9,15 +9,15 @@
   tags: always
   tasks:
     - name: Check the cluster of each host
-      ansible.builtin.import_tasks: ../steps/identity.yml
+      ansible.builtin.import_tasks: ../tasks/identity.yml
 
     - name: Lock the cluster, and record it on the hosts
       when: __lock | default(true)
       block:
         - name: Lock the cluster
-          ansible.builtin.import_tasks: ../steps/lock.yml
+          ansible.builtin.import_tasks: ../tasks/lock.yml
           vars:
             __break_lock: "{{ __run.break_lock }}"
 
         - name: Record the cluster
-          ansible.builtin.import_tasks: ../steps/record.yml
+          ansible.builtin.import_tasks: ../tasks/record.yml

@@ -8,12 +8,12 @@
   tags: always
   tasks:
     - name: Unlock the cluster
-      ansible.builtin.import_tasks: ../steps/unlock.yml
+      ansible.builtin.import_tasks: ../tasks/unlock.yml
 
     # Hosts that are only load balancers or etcd members have no copy of the CA.
     - name: Record the CA of a new cluster
       ansible.builtin.include_tasks: "{{ __step_file }}"
-      loop: "{{ ['../steps/identity.yml', '../steps/record.yml'] if __is_due else [] }}"
+      loop: "{{ ['../tasks/identity.yml', '../tasks/record.yml'] if __is_due else [] }}"
       loop_control:
         loop_var: __step_file
       vars:

@@ -12,10 +12,10 @@
   gather_facts: false
   become: true
   any_errors_fatal: true
-  vars_files: [../steps/etcd_values.yml]
+  vars_files: [../vars/etcd.yml]
   tasks:
     - name: Restore the etcd CA unless the controller has one
-      ansible.builtin.import_tasks: ../steps/restore_etcd_ca.yml
+      ansible.builtin.import_tasks: ../tasks/restore_etcd_ca.yml
       vars:
         __etcd_keep_other_ca: true
       when: __restore_file.has_etcd_ca

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import yaml
 
-TASKS = Path(__file__).resolve().parents[2] / "roles/kubeadm/tasks/manifests.yml"
+TASKS = Path(__file__).resolve().parents[2] / "roles/kubeadm/tasks/network/manifests.yml"
 
 
 def manifest(kind, field, value, name="network"):

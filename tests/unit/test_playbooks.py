@@ -122,7 +122,7 @@ def test_s3_10_maintenance_takes_the_lock_again_after_a_reboot():
     block = next(task["block"] for play in plays("maintenance") for task in play.get("tasks", ()) if "block" in task)
 
     assert "ansible.builtin.reboot" in block[-2]
-    assert "steps/lock.yml" == block[-1]["ansible.builtin.import_tasks"]
+    assert "tasks/lock.yml" == block[-1]["ansible.builtin.import_tasks"]
 
 
 @pytest.mark.parametrize(("strategy", "expected"), [("linear", '"lease_seconds": 7200'), ("free", "strategy: free (")])
@@ -153,7 +153,7 @@ def test_f6_site_continues_without_an_unreachable_control_plane_node_but_not_wit
     }
     hosts["m2"] = {"ansible_host": "127.0.0.1", "ansible_port": 1}
     facts = {"__preflight": {}, "__topology": {"control_plane": ["m1", "m2", "m3"]}}
-    step = {"import_tasks": str(PLAYBOOKS / "steps/topology.yml")}
+    step = {"import_tasks": str(PLAYBOOKS / "tasks/topology.yml")}
     site = [
         {"name": "m2 is down", "hosts": "all", "tasks": [{"raw": "true"}]},
         {"name": "m1 fails", "hosts": "all", "tasks": [step, {"fail": {}, "when": "inventory_hostname == 'm1'"}]},
@@ -233,7 +233,7 @@ def test_f5_a_dead_first_member_can_be_removed(tmp_path, member):
     [
         *product(["etcd_rotate_ca"], [0, 2, 3, 5]),
         *product(["etcd_restore"], [0, 1, 2]),
-        *product(["steps/upgrade_hop"], [0, 1]),
+        *product(["plays/upgrade_hop"], [0, 1]),
     ],
 )
 def test_m4_o13_a_run_ends_when_a_host_is_lost(tmp_path, playbook, index):

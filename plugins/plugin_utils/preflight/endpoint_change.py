@@ -21,7 +21,7 @@ _CHECK = "endpoint-change"
 
 
 class EndpointChange(NamedTuple):
-    """The input of playbooks/steps/change_endpoint.yml. All hosts have their inventory names."""
+    """The input of playbooks/tasks/change_endpoint.yml. All hosts have their inventory names."""
 
     reasons: list[str]
     nodes: dict[str, dict[str, Any]]  # the endpoint for each host that has joined

@@ -260,7 +260,7 @@ argument_specs:
     short_description: Uninstall etcd
     description: Moves the data aside and never deletes it. The CA and the snapshots stay.
     options: *options
-  backup:
+  backup/save:
     short_description: Back up etcd
     description: Installs the timer, saves and verifies a snapshot, and runs the backups that are due.
     options: *options
@@ -268,7 +268,7 @@ argument_specs:
     short_description: Defragment the members
     description: Defragments one member at a time, the leader last, and clears NOSPACE alarms.
     options: *options
-  remove:
+  remove/members:
     short_description: Remove members from the cluster
     description: Runs on a remaining member. Fails if the cluster would lose its quorum.
     options: *options
@@ -280,15 +280,15 @@ argument_specs:
     short_description: Restart the control plane
     description: Stops and starts its static pods. They start again even if the run is interrupted.
     options: *options
-  restore:
+  restore/members:
     short_description: Restore all members from a snapshot
     description: Moves the old data aside, and starts the members with the data that C(restore_check) has staged.
     options: *options
-  restore_check:
+  restore/check:
     short_description: Check and stage a restore
     description: Tests the binaries and the snapshot, and stages the restored data. Stops nothing.
     options: *options
-  decommission:
+  remove/decommission:
     short_description: Decommission a removed member
     description: Stops etcd and its backups, deletes its keys, and moves its data aside.
     options: *options
@@ -304,7 +304,7 @@ argument_specs:
     short_description: Stop the control plane
     description: Moves its static pod manifests aside, and waits until the API server has stopped.
     options: *options
-  upgrade:
+  upgrade/members:
     short_description: Upgrade or downgrade etcd
     description: Checks the upgrade path, saves a snapshot, and updates one member at a time.
     options: *options

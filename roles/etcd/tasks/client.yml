@@ -7,7 +7,7 @@
   tags: [etcd, etcd_certificates]
 
 - name: Load the CA key
-  ansible.builtin.import_tasks: ca_key.yml
+  ansible.builtin.import_tasks: ca/key.yml
 
 - name: Issue the API server's client certificate
   quorum.kube.internal.etcd_certificates:

@@ -20,7 +20,7 @@
 
 - name: Create the etcd CA
   ansible.builtin.include_tasks:
-    file: ca.yml
+    file: ca/create.yml
     apply:
       tags: [etcd, etcd_certificates]
   vars:
@@ -68,5 +68,5 @@
   tags: [etcd, etcd_run]
 
 - name: Set up the backup timer
-  ansible.builtin.import_tasks: backup_timer.yml
+  ansible.builtin.import_tasks: backup/timer.yml
   tags: [etcd, etcd_backup]

@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: inspect.yml
 
 - name: Load the CA key
-  ansible.builtin.import_tasks: ca_key.yml
+  ansible.builtin.import_tasks: ca/key.yml
 
 - name: Fail if the host cannot run etcd
   ansible.builtin.assert:

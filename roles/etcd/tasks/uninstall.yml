@@ -8,7 +8,7 @@
 
 - name: Remove the backup timer and its script
   ansible.builtin.include_tasks:
-    file: remove_backup.yml
+    file: backup/remove.yml
     apply:
       tags: [etcd, etcd_uninstall]
   when: __etcd_host.present.backup

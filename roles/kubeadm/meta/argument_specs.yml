@@ -232,7 +232,7 @@ argument_specs:
         description: Whether metrics-server runs.
         type: bool
         default: true
-  network:
+  network/set_up:
     short_description: Set up the pod network
     description: Configures the built-in pod network or applies manifests, then waits until the nodes are ready.
     author: [The quorum.kube authors]

@@ -15,7 +15,7 @@
   ansible.builtin.import_tasks: kubeconfig.yml
 
 - name: Set up the pod network
-  ansible.builtin.import_tasks: network.yml
+  ansible.builtin.import_tasks: network/set_up.yml
   vars:
     kubeadm_nodes: "{{ kubeadm_node_list.nodes | default([]) }}"
 
@@ -28,5 +28,5 @@
   tags: kubeadm_network
 
 - name: Update encryption, audit log and Pod Security
-  ansible.builtin.import_tasks: security.yml
+  ansible.builtin.import_tasks: security/plan.yml
   tags: kubeadm_security

@@ -34,7 +34,7 @@
 
 - name: Join the cluster
   ansible.builtin.include_tasks:
-    file: join.yml
+    file: join/node.yml
     apply:
       tags: [kubeadm, kubeadm_join]
   when: kubeadm_state.next_step in ['join', 'wait']

@@ -64,7 +64,7 @@ __kubeadm_missing_binaries: >-
 __kubeadm_join_host: >-
   {{ __kubeadm_control_plane_hosts | select('equalto', kubeadm_state.control_plane_host) | first | default('') }}
 
-# For security.yml.
+# For security/plan.yml.
 __kubeadm_control_plane_hosts: "{{ kubeadm_control_plane | map(attribute='name') }}"
 __kubeadm_server_states: >-
   {{ __kubeadm_control_plane_hosts | map('extract', hostvars) | map(attribute='__kubeadm_server.state', default={}) }}

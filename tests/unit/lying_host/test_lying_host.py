@@ -206,7 +206,7 @@ OWN_PLAYBOOK = """
   gather_facts: false
   tasks:
     # Its run_once would give all hosts the Python interpreter that the first one names.
-    - include_role: {name: quorum.kube.etcd, tasks_from: remove, rolespec_validate: false}
+    - include_role: {name: quorum.kube.etcd, tasks_from: remove/members, rolespec_validate: false}
       vars: {etcd_members: [], etcd_remove: [old]}
     - assert: {that: kube_admin_kubeconfig is not defined}
     - ping: {data: harmless}

@@ -10,7 +10,7 @@
     quiet: true
 
 - name: Install the backup script
-  ansible.builtin.import_tasks: backup_script.yml
+  ansible.builtin.import_tasks: backup/script.yml
 
 - name: Remove the metadata of an earlier attempt
   quorum.kube.internal.remove_files:

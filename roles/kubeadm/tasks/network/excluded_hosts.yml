@@ -2,7 +2,7 @@
 # Every node needs a route to the pods of a new node, even if --limit excludes it.
 - name: Update the pod routes on excluded hosts
   ansible.builtin.include_tasks:
-    file: routes.yml
+    file: network/routes.yml
     apply:
       delegate_to: "{{ __kubeadm_excluded_node.name }}"
       ignore_unreachable: true

@@ -10,4 +10,4 @@
   when: not etcd_stacked | bool
 
 - name: Update the endpoints of the backups
-  ansible.builtin.import_tasks: backup_timer.yml
+  ansible.builtin.import_tasks: backup/timer.yml

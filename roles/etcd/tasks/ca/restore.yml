@@ -16,7 +16,7 @@
       when: __etcd_has_other_ca
 
     - name: Create the directories of the CA
-      ansible.builtin.import_tasks: ca_dirs.yml
+      ansible.builtin.import_tasks: ca/directories.yml
 
     - name: Restore the CA key
       ansible.builtin.copy:

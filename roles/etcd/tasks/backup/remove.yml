@@ -1,6 +1,6 @@
 ---
 - name: Remove the timer
-  ansible.builtin.import_tasks: remove_timer.yml
+  ansible.builtin.import_tasks: backup/remove_timer.yml
 
 - name: Remove the backup script and its settings
   quorum.kube.internal.remove_files:

@@ -16,7 +16,7 @@
 
 - name: Change the security settings
   ansible.builtin.include_tasks:
-    file: security_rollout.yml
+    file: security/rollout.yml
     apply:
       tags: [kubeadm, kubeadm_security]
   when: __kubeadm_security_plan.steps | length > 0

@@ -23,7 +23,7 @@
 
 - name: Join with temporary credentials
   ansible.builtin.include_tasks:
-    file: join_with_credentials.yml
+    file: join/with_credentials.yml
     apply:
       tags: [kubeadm, kubeadm_join]
   when: kubeadm_state.next_step == 'join'

@@ -12,21 +12,21 @@
   run_once: true
 
 - name: Install the backup script
-  ansible.builtin.import_tasks: backup_script.yml
+  ansible.builtin.import_tasks: backup/script.yml
 
 - name: Set up the cluster for the new version
   when: not ansible_check_mode
   block:
     - name: Check the v2 store
-      ansible.builtin.import_tasks: v2store.yml
+      ansible.builtin.import_tasks: upgrade/v2store.yml
       when: __etcd_upgrade.check_v2store and etcd_member_name in __etcd_upgrade.members
 
     - name: Save a snapshot
-      ansible.builtin.import_tasks: snapshot.yml
+      ansible.builtin.import_tasks: backup/snapshot.yml
       when: __etcd_upgrade.kind != 'none'
 
     - name: Remove the v2 entries from the WAL
-      ansible.builtin.include_tasks: snapshot_wal.yml
+      ansible.builtin.include_tasks: upgrade/snapshot_wal.yml
       when: __etcd_upgrade.snapshot_wal and etcd_member_name in __etcd_upgrade.members
 
     # An interrupted run may have installed etcdctl 3.5, which has no downgrade command.

@@ -1,10 +1,10 @@
 ---
 - name: Set up the backup timer
-  ansible.builtin.import_tasks: backup_timer.yml
+  ansible.builtin.import_tasks: backup/timer.yml
   when: not __etcd_has_timer | default(false)
 
 - name: Save a snapshot and copy it to the controller
-  ansible.builtin.include_tasks: snapshot.yml
+  ansible.builtin.include_tasks: backup/snapshot.yml
   when: etcd_backup_now | bool and not ansible_check_mode
 
 - name: Get the state of the backups

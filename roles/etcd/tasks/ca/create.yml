@@ -1,7 +1,7 @@
 ---
 # Creates the key and the certificate named __etcd_ca_name: "ca", or "next" during a rotation.
 - name: Create the directories of the CA
-  ansible.builtin.import_tasks: ca_dirs.yml
+  ansible.builtin.import_tasks: ca/directories.yml
 
 - name: Create the CA key and certificate
   when: not ansible_check_mode
@@ -63,4 +63,4 @@
         mode: "0644"
 
 - name: Load the CA key
-  ansible.builtin.import_tasks: ca_key.yml
+  ansible.builtin.import_tasks: ca/key.yml

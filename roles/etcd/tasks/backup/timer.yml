@@ -12,7 +12,7 @@
     file: "{{ __etcd_file }}"
     apply:
       tags: [etcd, etcd_backup]
-  loop: [remove_timer.yml, backup_script.yml]
+  loop: [backup/remove_timer.yml, backup/script.yml]
   loop_control:
     loop_var: __etcd_file
   when: etcd_backup_schedule is falsy

@@ -11,6 +11,6 @@
 - name: Restore the etcd CA
   ansible.builtin.include_role:
     name: quorum.kube.etcd
-    tasks_from: restore_ca
+    tasks_from: ca/restore
   vars:
     __etcd_backup_ca: "{{ __restore_ca.etcd_ca }}"

@@ -24,7 +24,7 @@
       failed_when: __etcd_result is failed and 'Could not find' not in __etcd_result.msg
 
     - name: Remove the backup timer and its script
-      ansible.builtin.import_tasks: remove_backup.yml
+      ansible.builtin.import_tasks: backup/remove.yml
 
     - name: Move the data aside
       ansible.builtin.import_tasks: move_data.yml

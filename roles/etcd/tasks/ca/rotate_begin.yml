@@ -1,7 +1,7 @@
 ---
 # Two files record the progress of a rotation: next.crt exists until its end, next.key until the new CA signs.
 - name: Create the new CA
-  ansible.builtin.include_tasks: ca.yml
+  ansible.builtin.include_tasks: ca/create.yml
   vars:
     __etcd_ca_name: next
   when: (etcd_ca_dir ~ '/next.crt') is not exists

@@ -9,12 +9,12 @@
   tags: [kubeadm, kubeadm_network]
 
 - name: Set up the built-in pod network
-  ansible.builtin.import_tasks: routes.yml
+  ansible.builtin.import_tasks: network/routes.yml
   when: [kubeadm_network != 'none', *has_joined]
 
 - name: Update the excluded hosts
   ansible.builtin.include_tasks:
-    file: excluded_hosts.yml
+    file: network/excluded_hosts.yml
     apply:
       tags: [kubeadm, kubeadm_network]
   run_once: true
@@ -23,7 +23,7 @@
 
 - name: Install the pod network from manifests
   ansible.builtin.include_tasks:
-    file: manifests.yml
+    file: network/manifests.yml
     apply:
       tags: [kubeadm, kubeadm_network]
   run_once: true

@@ -8,7 +8,7 @@
   max_fail_percentage: 0
   vars: &hop
     __hop: "{{ hostvars[groups.kube_control_plane[0]].__upgrade_hops[__index] | default({}) }}"
-  vars_files: [upgrade_values.yml]
+  vars_files: [../vars/upgrade.yml]
   module_defaults:
     quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
@@ -19,7 +19,7 @@
       when: __hop.preflight
 
     - name: Upgrade one node at a time
-      ansible.builtin.include_tasks: upgrade_node.yml
+      ansible.builtin.include_tasks: ../tasks/upgrade_node.yml
       loop: "{{ __hop.turns }}"
       loop_control:
         loop_var: __turn
@@ -41,7 +41,7 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   vars: *hop
-  vars_files: [upgrade_values.yml]
+  vars_files: [../vars/upgrade.yml]
   module_defaults:
     quorum.kube.internal.kubeadm_upgrade: "{{ __upgrade_options }}"
   tasks:
@@ -56,6 +56,6 @@
       run_once: true
 
     - name: Upgrade the nodes of this batch
-      ansible.builtin.import_tasks: upgrade_node.yml
+      ansible.builtin.import_tasks: ../tasks/upgrade_node.yml
       vars:
         __turn: {step: kubelet, host: "{{ inventory_hostname }}"}
