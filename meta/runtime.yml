@@ -87,6 +87,12 @@ plugin_routing:
 action_groups:
   kube:
     - affinity_info
+    - endpoint_downtime
+    - endpoint_probe
+    - etcd_cluster_info
+    - eviction_info
+    - haproxy_info
+    - host_info
     - internal.api_security
     - internal.api_server_update
     - internal.backup_file
@@ -104,11 +110,8 @@ action_groups:
     - internal.container_runtime_test
     - internal.control_plane_pods
     - internal.encryption_keys_info
-    - endpoint_downtime
-    - endpoint_probe
     - internal.etcd_backup_info
     - internal.etcd_certificates
-    - etcd_cluster_info
     - internal.etcd_defrag
     - internal.etcd_host_info
     - internal.etcd_key_files
@@ -117,14 +120,11 @@ action_groups:
     - internal.etcd_service
     - internal.etcd_upgrade_info
     - internal.etcd_wal_info
-    - eviction_info
     - internal.eviction_table
     - internal.external_lb_host_info
     - internal.git_ignore
     - internal.haproxy_host_info
-    - haproxy_info
     - internal.health_info
-    - host_info
     - internal.hosts_file
     - internal.keepalived_host_info
     - internal.kernel_settings
@@ -137,15 +137,11 @@ action_groups:
     - internal.kubeadm_upgrade
     - internal.kubelet_certificates
     - internal.kubelet_update
-    - load_balancer_info
-    - manifest
     - internal.membership_info
     - internal.metrics_server
     - internal.network_policy_service
     - internal.node_certificates
     - internal.node_drain
-    - node_eviction_info
-    - node_labels
     - internal.node_services
     - internal.nodes_info
     - internal.nodes_plan
@@ -154,15 +150,11 @@ action_groups:
     - internal.packages
     - internal.pod_network
     - internal.pod_network_probe
-    - pod_qos_info
-    - preflight
     - internal.registry_mirrors
     - internal.release_binaries
     - internal.remove_files
     - internal.run_plan
-    - schedule_info
     - internal.service_config
-    - snapshot
     - internal.ssh_trust_key
     - internal.ssh_trust_logins_info
     - internal.ssh_trust_peers
@@ -171,6 +163,14 @@ action_groups:
     - internal.swap
     - internal.upgrade_info
     - internal.upgrade_plan
+    - load_balancer_info
+    - manifest
+    - node_eviction_info
+    - node_labels
+    - pod_qos_info
+    - preflight
+    - schedule_info
+    - snapshot
     - vrrp_info
   ssh_trust:
     - internal.ssh_trust_key

@@ -67,9 +67,8 @@
         __etcd_secret_samples: "{{ hostvars[__member].__etcd_restore.secret_samples | default({}) }}"
 
     - name: Stop the API server and its controllers
-      ansible.builtin.include_role:
-        name: quorum.kube.etcd
-        tasks_from: stop_api_servers
+      quorum.kube.internal.control_plane_pods:
+        state: stopped
 
 - name: Restore etcd
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"
@@ -93,9 +92,8 @@
   tags: [always, etcd_restore]
   tasks:
     - name: Start the API server and its controllers
-      ansible.builtin.include_role:
-        name: quorum.kube.etcd
-        tasks_from: start_api_servers
+      quorum.kube.internal.control_plane_pods:
+        state: started
 
 - name: End the run
   ansible.builtin.import_playbook: plays/end.yml

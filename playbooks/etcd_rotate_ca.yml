@@ -48,9 +48,8 @@
   tags: [always, etcd_rotate_ca]
   tasks:
     - name: Restart the API server
-      ansible.builtin.include_role:
-        name: quorum.kube.etcd
-        tasks_from: restart_api_servers
+      quorum.kube.internal.control_plane_pods:
+        state: restarted
 
 - name: Enable the new CA for signing
   hosts: "{{ groups | quorum.kube.cluster_hosts(['etcd']) }}"

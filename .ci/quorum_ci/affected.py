@@ -18,7 +18,7 @@ SHARED = (
 )
 # Where `quorum.kube.NAME` can be defined, apart from playbooks/.
 NAMED = ("roles/{}", *(f"plugins/{kind}/{{}}.py" for kind in ("action", "filter", "modules", "test")))
-FULL_NAME = re.compile(r"\bquorum\.kube\.(\w+)")
+FULL_NAME = re.compile(r"\bquorum\.kube\.((?:internal\.)?\w+)")
 IMPORTED_PLAYBOOK = re.compile(rf"import_playbook: {FULL_NAME.pattern}")
 PATH = re.compile(r"[\w./-]+\.(?:yml|py|sh|json)\b|\.\./[\w./-]+")
 IMPORT = re.compile(r"^ *from (\.+|ansible_collections\.quorum\.kube\.)([\w.]*) import (\([^)]*|.*)", re.MULTILINE)
@@ -62,9 +62,11 @@ def _references(path: Path) -> list[Path]:
     text = path.read_text(errors="replace")
     candidates = list(_imports(path, text)) if path.suffix == ".py" else []
     # Of the plugins, only actions call others by name.
-    if path.suffix != ".md" and (ROOT / "plugins" not in path.parents or path.parent.name == "action"):
+    if path.suffix != ".md" and (ROOT / "plugins" not in path.parents or ROOT / "plugins/action" in path.parents):
         code = re.sub(r"^ *#.*", "", text, flags=re.MULTILINE)
-        candidates += [ROOT / place.format(name) for name in FULL_NAME.findall(code) for place in NAMED]
+        candidates += [
+            ROOT / place.format(name.replace(".", "/")) for name in FULL_NAME.findall(code) for place in NAMED
+        ]
         # Only scenarios run playbooks as commands. Elsewhere, such a name is part of a message.
         playbooks = FULL_NAME if ROOT / "molecule" in path.parents else IMPORTED_PLAYBOOK
         candidates += [ROOT / f"playbooks/{name}.yml" for name in playbooks.findall(code)]

@@ -14,7 +14,6 @@ import yaml
 
 from quorum_docs import GALAXY, ROOT
 
-INTERNAL = re.compile(r"^short_description: \W*Internal: ", re.MULTILINE)
 # The defaults lead to Ansible Galaxy, where the collection is not published.
 SETTINGS = """
 collection_url = {
@@ -54,12 +53,9 @@ def write_reference(directory: Path) -> None:
 def _copy_public_parts(collection: Path) -> None:
     """Copy the collection without internal plugins, and with the options of each role only once."""
     for name in ("meta", "plugins", "roles"):
-        shutil.copytree(ROOT / name, collection / name)
+        shutil.copytree(ROOT / name, collection / name, ignore=shutil.ignore_patterns("internal"))
     metadata = {key: value for key, value in GALAXY.items() if key not in ("issues", "repository")}
     (collection / "galaxy.yml").write_text(yaml.safe_dump(metadata), encoding="utf-8")
-    for plugin in list(collection.glob("plugins/*/*.py")):
-        if INTERNAL.search(plugin.read_text(encoding="utf-8")):
-            plugin.unlink()
     for path in collection.glob("roles/*/meta/argument_specs.yml"):
         specs = yaml.safe_load(path.read_bytes())["argument_specs"]
         for name, spec in specs.items():

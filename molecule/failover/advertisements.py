@@ -13,8 +13,8 @@ from contextlib import contextmanager
 from itertools import combinations, groupby, product
 from typing import NamedTuple
 
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host.vrrp import ETHERTYPES, PROTOCOL_OFFSETS
 from ansible_collections.quorum.kube.plugins.module_utils._net.vrrp import PROTOCOL, parse_packet
-from ansible_collections.quorum.kube.plugins.modules.vrrp_info import ETHERTYPES, PROTOCOL_OFFSETS
 
 EVERYTHING = 0x0003
 ATTACH_FILTER = 26

@@ -19,8 +19,8 @@ from itertools import groupby, takewhile
 from pathlib import Path
 
 from advertisements import Advertisements
+from ansible_collections.quorum.kube.plugins.module_utils._load_balancer.host.downtime import measure_downtime
 from ansible_collections.quorum.kube.plugins.module_utils._net.host.https import HttpClient, tls_context
-from ansible_collections.quorum.kube.plugins.modules.endpoint_downtime import measure_downtime
 from quorum_lab.settings import read_settings
 
 LAB = Path(__file__).resolve().parents[1] / "lab" / "lab"

@@ -34,16 +34,17 @@ _value:
 """
 
 from collections.abc import Mapping
+from typing import Any
 
 from ..module_utils._kube.api.names import label_key_errors, label_value_errors
 from ..module_utils._kube.api.versions import parse_feature_gates
 
 
-def label_errors(label, kubernetes_version=None):
+def label_errors(label: Any, kubernetes_version: str | None = None) -> list[str]:
     if not isinstance(label, Mapping) or not {"key", "value"} & set(label):
         raise ValueError("expected a mapping with key and value")
     gates = parse_feature_gates(kubernetes_version, None)
-    errors = []
+    errors: list[str] = []
     for part, check in (("key", label_key_errors), ("value", label_value_errors)):
         if part in label:
             text = label[part]
@@ -54,5 +55,5 @@ def label_errors(label, kubernetes_version=None):
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"label_errors": label_errors}

@@ -25,15 +25,17 @@ _value:
   sample: {cpu: 250m, memory: 64Mi}
 """
 
+from typing import Any
+
 from ..module_utils._kube.resources import requests
 from ..plugin_utils.pods import stored_pod
 
 
-def pod_requests(value, **options):
+def pod_requests(value: Any, **options: Any) -> dict[str, str]:
     totals = requests.pod_requests(*stored_pod(value, **options))
     return {name: amount.canonical() for name, amount in totals.items()}
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"pod_requests": pod_requests}

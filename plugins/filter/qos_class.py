@@ -29,5 +29,5 @@ from ..plugin_utils.pods import pod_qos_class
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"qos_class": pod_qos_class}

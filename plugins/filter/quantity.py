@@ -31,10 +31,12 @@ _value:
   sample: {canonical: 1536Mi, value: 1610612736, milli_value: 1610612736000, format: BinarySI}
 """
 
+from typing import Any
+
 from ..plugin_utils.quantities import to_quantity
 
 
-def quantity(value):
+def quantity(value: Any) -> dict[str, Any]:
     parsed = to_quantity(value)
     return {
         "canonical": parsed.canonical(),
@@ -45,5 +47,5 @@ def quantity(value):
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"quantity": quantity}

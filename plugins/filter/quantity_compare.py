@@ -34,13 +34,15 @@ _value:
   sample: 0
 """
 
+from typing import Any
+
 from ..plugin_utils.quantities import to_quantity
 
 
-def quantity_compare(value, other):
+def quantity_compare(value: Any, other: Any) -> int:
     return to_quantity(value).compare(to_quantity(other))
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"quantity_compare": quantity_compare}

@@ -34,13 +34,15 @@ _value:
   sample: 14848Mi
 """
 
+from typing import Any
+
 from ..plugin_utils.quantities import to_quantity
 
 
-def quantity_sub(value, other):
+def quantity_sub(value: Any, other: Any) -> str:
     return (to_quantity(value) - to_quantity(other)).canonical()
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"quantity_sub": quantity_sub}

@@ -30,16 +30,18 @@ _value:
   sample: 1636Mi
 """
 
+from typing import Any
+
 from ..module_utils._kube.api.quantity import total
 from ..plugin_utils.quantities import to_quantity
 
 
-def quantity_sum(values):
+def quantity_sum(values: Any) -> str:
     if isinstance(values, (str, int, float)) or not hasattr(values, "__iter__"):
         raise ValueError(f"expected a list of quantities, found {type(values).__name__}")
     return total(to_quantity(value) for value in values).canonical()
 
 
 class FilterModule:
-    def filters(self):
+    def filters(self) -> dict[str, object]:
         return {"quantity_sum": quantity_sum}

@@ -11,12 +11,11 @@ from typing import Any, Callable, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ._base.data import Params, Result
 from ._base.errors import InputError
 from ._base.log_text import without_commands
 from ._linux.host import Host
 
-Params = Mapping[str, Any]
-Result = Mapping[str, Any]
 Work = Callable[[Host, Params], Result]
 
 

@@ -134,11 +134,12 @@ unreadable:
 
 from typing import Any
 
+from ..module_utils._base.data import Params
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, ManifestOptions
 from ..module_utils._kube.api.documents import Document
 from ..module_utils._kube.results.validity import ValidityChecker
 from ..module_utils._linux.host import Host
-from ..module_utils._module import Params, run
+from ..module_utils._module import run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:

@@ -83,11 +83,12 @@ member_state:
   type: str
 """
 
+from ..module_utils._base.data import Params, Result
 from ..module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient
 from ..module_utils._etcd.host.data import read_data_owner
 from ..module_utils._etcd.member_state import member_state, obsolete_data_state
 from ..module_utils._linux.host import Host
-from ..module_utils._module import Params, Result, run
+from ..module_utils._module import run
 
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,

@@ -182,6 +182,7 @@ unreadable:
 
 from typing import Any, Optional
 
+from ..module_utils._base.data import Params
 from ..module_utils._base.errors import Problem
 from ..module_utils._input.manifest_options import parse_bytes
 from ..module_utils._input.manifests import load
@@ -190,7 +191,7 @@ from ..module_utils._kube.kubelet import thresholds
 from ..module_utils._kube.kubelet.eviction import DiskLayout
 from ..module_utils._kube.results.eviction import NodePods
 from ..module_utils._linux.host import Host
-from ..module_utils._module import Params, run
+from ..module_utils._module import run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     "pods": {

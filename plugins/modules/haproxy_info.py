@@ -45,47 +45,15 @@ servers:
       sessions: 3
 """
 
-import socket
-from typing import Optional
 
-from ..module_utils._linux.host import Host
-from ..module_utils._load_balancer.haproxy import Server, isolation, parse_servers
-from ..module_utils._module import Params, Result, run
+from ..module_utils._load_balancer.host.haproxy_stats import work
+from ..module_utils._module import run
 
 ARGUMENT_SPEC = {
     "socket": {"type": "path", "default": "/run/haproxy/admin.sock"},
     "backends": {"type": "list", "elements": "str", "default": []},
     "wait": {"type": "int", "default": 0},
 }
-
-
-def read_servers(path: str) -> Optional[list[Server]]:
-    """Return the servers of all backends, or None if haproxy is not running."""
-    try:
-        with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM) as connection:
-            connection.settimeout(5)
-            connection.connect(path)
-            connection.sendall(b"show stat\n")
-            return parse_servers(b"".join(iter(lambda: connection.recv(65536), b"")).decode())
-    except (FileNotFoundError, ConnectionRefusedError):
-        return None
-
-
-def work(host: Host, params: Params) -> Result:
-    def selected(server: Server) -> bool:
-        return not params["backends"] or server.backend in params["backends"]
-
-    servers = host.poll(
-        lambda: read_servers(host.path(params["socket"])),
-        lambda servers: servers is not None and all(server.checked for server in servers if selected(server)),
-        params["wait"],
-        interval=0.2,
-    )
-    return {
-        "running": servers is not None,
-        "isolation": isolation(servers or []),
-        "servers": [{**server._asdict(), "up": server.up} for server in servers or [] if selected(server)],
-    }
 
 
 def main() -> None:

@@ -33,11 +33,12 @@ units:
   sample: {"haproxy": {"active": "active", "sub": "running", "text": "active (running)"}}
 """
 
+from ..module_utils._base.data import Params, Result
 from ..module_utils._base.errors import InputError
 from ..module_utils._base.parameters import not_addresses
 from ..module_utils._linux.host import Host
 from ..module_utils._linux.services import Service
-from ..module_utils._module import Params, Result, run
+from ..module_utils._module import run
 from ..module_utils._net.host.endpoint import is_local
 
 ARGUMENT_SPEC = {

@@ -85,6 +85,7 @@ version:
 
 from typing import Any
 
+from ..module_utils._base.data import Params
 from ..module_utils._kube.api.quantity import parse_quantity
 from ..module_utils._kube.api.versions import FeatureGates, parse_feature_gates
 from ..module_utils._kube.kubelet.eviction import DiskLayout
@@ -92,7 +93,7 @@ from ..module_utils._kube.results.eviction import NodePods
 from ..module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._kube_api.kubelet import KubeletStats, read_kubelet_stats
 from ..module_utils._linux.host import Host
-from ..module_utils._module import Params, run
+from ..module_utils._module import run
 
 ARGUMENT_SPEC: dict[str, dict[str, Any]] = {
     **ACCESS_ARGUMENT_SPEC,

@@ -171,12 +171,13 @@ unreadable:
 
 from typing import Any
 
+from ..module_utils._base.data import Params
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, ManifestOptions, parse_bytes
 from ..module_utils._kube.kubelet.cgroups import NodeMemory
 from ..module_utils._kube.resources.limit_ranges import is_limit_range
 from ..module_utils._kube.results.qos import qos_report
 from ..module_utils._linux.host import Host
-from ..module_utils._module import Params, run
+from ..module_utils._module import run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:

@@ -265,13 +265,14 @@ unreadable:
 
 from typing import Any
 
+from ..module_utils._base.data import Params
 from ..module_utils._input.manifest_options import ARGUMENT_SPEC, REQUIRED_ONE_OF, ManifestOptions
 from ..module_utils._input.schedule_options import SCHEDULE_ARGUMENT_SPEC, read_schedule_options, schedule_request
 from ..module_utils._input.snapshot import SNAPSHOT_REQUIRED_ONE_OF, ClusterOptions, fetch_live, read_cluster
 from ..module_utils._kube.results.schedule import affects_scheduling, schedule_report
 from ..module_utils._kube_api.access import ClusterAccess
 from ..module_utils._linux.host import Host
-from ..module_utils._module import Params, run
+from ..module_utils._module import run
 
 
 def work(host: Host, params: Params) -> dict[str, Any]:

@@ -74,11 +74,12 @@ import filecmp
 import os
 import tempfile
 
+from ..module_utils._base.data import Params, Result
 from ..module_utils._base.errors import InputError, Problem
 from ..module_utils._kube_api.access import ACCESS_ARGUMENT_SPEC, ClusterAccess
 from ..module_utils._kube_api.snapshot_writer import write_snapshot
 from ..module_utils._linux.host import Host
-from ..module_utils._module import Params, Result, run
+from ..module_utils._module import run
 
 
 def work(host: Host, params: Params) -> Result:

@@ -28,7 +28,7 @@ DOWNLOADING = (
 """The modules with the option `downloads`."""
 
 
-class HostAction(NormalAction):  # type: ignore[misc]
+class HostAction(NormalAction):
     """Passes `kube_timeout_factor` in the environment, and the mirrors and the proxy as an option.
 
     The environment is part of the command line, which sudo logs, so it must not contain a password.

@@ -24,14 +24,16 @@ _value:
   type: bool
 """
 
+from typing import Any
+
 from ..module_utils._kube.resources.qos import BEST_EFFORT
 from ..plugin_utils.pods import pod_qos_class
 
 
-def is_best_effort(value, **options):
+def is_best_effort(value: Any, **options: Any) -> bool:
     return pod_qos_class(value, **options) == BEST_EFFORT
 
 
 class TestModule:
-    def tests(self):
+    def tests(self) -> dict[str, object]:
         return {"best_effort": is_best_effort}

@@ -24,14 +24,16 @@ _value:
   type: bool
 """
 
+from typing import Any
+
 from ..module_utils._kube.resources.qos import BURSTABLE
 from ..plugin_utils.pods import pod_qos_class
 
 
-def is_burstable(value, **options):
+def is_burstable(value: Any, **options: Any) -> bool:
     return pod_qos_class(value, **options) == BURSTABLE
 
 
 class TestModule:
-    def tests(self):
+    def tests(self) -> dict[str, object]:
         return {"burstable": is_burstable}

@@ -24,14 +24,16 @@ _value:
   type: bool
 """
 
+from typing import Any
+
 from ..module_utils._kube.resources.qos import GUARANTEED
 from ..plugin_utils.pods import pod_qos_class
 
 
-def is_guaranteed(value, **options):
+def is_guaranteed(value: Any, **options: Any) -> bool:
     return pod_qos_class(value, **options) == GUARANTEED
 
 
 class TestModule:
-    def tests(self):
+    def tests(self) -> dict[str, object]:
         return {"guaranteed": is_guaranteed}

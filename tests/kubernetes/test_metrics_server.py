@@ -8,14 +8,15 @@ from __future__ import annotations
 import json
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._addons.host.metrics_server import label, send
 from ansible_collections.quorum.kube.plugins.module_utils._addons.metrics_server import objects
-from ansible_collections.quorum.kube.plugins.module_utils._status.host.health import KUBELET_CONFIG
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONFIG
 from ansible_collections.quorum.kube.plugins.modules.internal import metrics_server
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 
 WORKLOAD = objects({})[:-1]
-LABELS = list(map(metrics_server.label, WORKLOAD))
+LABELS = list(map(label, WORKLOAD))
 
 
 @pytest.fixture(scope="module")
@@ -30,12 +31,12 @@ def host(tmp_path, plane):
     node.add_script("kubectl", f'shift 2; exec {binary} --kubeconfig={plane.write_kubeconfig()} --cache-dir=cache "$@"')
     node.write(KUBELET_CONFIG, "serverTLSBootstrap: true\n")
     yield node
-    metrics_server.send(node, WORKLOAD, "delete", "--ignore-not-found")
+    send(node, WORKLOAD, "delete", "--ignore-not-found")
 
 
 def stored(host):
-    found = json.loads(metrics_server.send(host, WORKLOAD, "get", "--ignore-not-found", "--output=json") or "{}")
-    return list(map(metrics_server.label, found.get("items", [])))
+    found = json.loads(send(host, WORKLOAD, "get", "--ignore-not-found", "--output=json") or "{}")
+    return list(map(label, found.get("items", [])))
 
 
 def apply_another_manifest(host, items):
@@ -43,7 +44,7 @@ def apply_another_manifest(host, items):
         {**item, "metadata": {key: value for key, value in item["metadata"].items() if key in ("name", "namespace")}}
         for item in items
     ]
-    metrics_server.send(host, others, "apply", "--validate=false")
+    send(host, others, "apply", "--validate=false")
 
 
 def test_disabling_removes_what_was_installed(host):

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._status.host.health import admission_error
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.node import admission_error
 from ansible_collections.quorum.kube.plugins.modules.internal import node_drain
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must

@@ -20,7 +20,8 @@ import urllib3
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
 from ansible_collections.quorum.kube.plugins.module_utils._kube_api.node_labels import NodeReconciler
 from ansible_collections.quorum.kube.plugins.module_utils._linux.host import Host
-from ansible_collections.quorum.kube.plugins.modules.node_labels import ARGUMENT_SPEC, work
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.host.labels import work
+from ansible_collections.quorum.kube.plugins.modules.node_labels import ARGUMENT_SPEC
 from ansible_collections.quorum.kube.tests.kubernetes.binaries import Binaries
 from ansible_collections.quorum.kube.tests.kubernetes.client import Client
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must

@@ -15,15 +15,12 @@ import subprocess
 import time
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.control_plane import kubectl
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.kubectl import kubectl
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import KUBELET_CONF
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host import service as policy_service
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.access import set_policy_access
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.informer import Mirror
-from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.service import (
-    BOOT_RULES,
-    KUBECONFIG,
-    RULES,
-)
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.service import BOOT_RULES, RULES
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE, Node
 from ansible_collections.quorum.kube.tests.kubernetes.control_plane import ControlPlane, must
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -70,7 +67,7 @@ def point_to(host, server, credentials, *, embedded=False):
         lines.append(
             f"{field}-data: {base64.b64encode(path.read_bytes()).decode()}" if embedded else f"{field}: {path}"
         )
-    host.write(KUBECONFIG, "".join(f"    {line}\n" for line in lines))
+    host.write(KUBELET_CONF, "".join(f"    {line}\n" for line in lines))
 
 
 def start_pod(plane, number, *, reported=True):

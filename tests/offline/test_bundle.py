@@ -16,8 +16,8 @@ from urllib.parse import quote
 
 import pytest
 import yaml
-from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.runtime import ARCHITECTURES
-from ansible_collections.quorum.kube.plugins.modules.internal import container_images
+from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.host.images import archive_images
+from ansible_collections.quorum.kube.plugins.module_utils._downloads.releases import ARCHITECTURES
 from ansible_collections.quorum.kube.tests.offline import servers
 from ansible_collections.quorum.kube.tests.offline.servers import ASSETS, PASSWORD, USERNAME, VERSIONS, run
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
@@ -123,9 +123,7 @@ def test_the_playbook_verifies_and_collects_everything_once(playbook, tmp_path):
     with tarfile.open(bundle / "packages.tar") as archive:
         assert ["dpkg", *PACKAGES, "Packages"] == [name.partition("_")[0] for name in archive.getnames()]
     host, archives = FakeHost(tmp_path), bundle.glob("images-v*/*")
-    images = {
-        name for path in archives for name in container_images.archive_images(host, f"/{path.relative_to(tmp_path)}")
-    }
+    images = {name for path in archives for name in archive_images(host, f"/{path.relative_to(tmp_path)}")}
     of_kubeadm = (name for name in servers.kubeadm_images() if "/etcd:" not in name)
     assert {"docker.io/library/web:1", servers.METRICS_SERVER, *of_kubeadm} == images
 

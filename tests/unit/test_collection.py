@@ -101,10 +101,24 @@ def test_every_field_report_is_a_test():
     assert [] == [report for report in re.findall(r"^\| ([A-Z]\d+) \|", page, re.MULTILINE) if report not in tested]
 
 
+def plugins(kind):
+    """Return the source of each plugin of a kind, by its name in the collection."""
+    top = ROOT / "plugins" / kind
+    paths = {".".join(path.relative_to(top).with_suffix("").parts): path for path in top.rglob("*.py")}
+    return {name: path.read_text(encoding="utf-8") for name, path in paths.items()}
+
+
+@pytest.mark.parametrize("kind", ["filter", "modules"])
+def test_exactly_the_internal_plugins_are_in_their_directory(kind):
+    described = {name for name, text in plugins(kind).items() if 'short_description: "Internal: ' in text}
+
+    assert described == {name for name in plugins(kind) if name.startswith("internal.")}
+
+
 def test_every_module_is_in_the_action_group():
     runtime = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))
 
-    assert sorted(path.stem for path in ROOT.glob("plugins/modules/*.py")) == runtime["action_groups"]["kube"]
+    assert sorted(plugins("modules")) == runtime["action_groups"]["kube"]
 
 
 def test_the_readme_and_the_execution_environment_name_the_same_python_packages():
@@ -125,8 +139,9 @@ def test_d2_users_get_the_limit_of_cryptography_with_which_the_tests_see_no_warn
 
 def test_every_module_gets_the_timeout_factor_and_the_proxy_from_an_action():
     routing = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]["modules"]
-    modules = {path.stem: path.read_text(encoding="utf-8") for path in ROOT.glob("plugins/modules/*.py")}
-    actions = {path.stem for path in ROOT.glob("plugins/action/*.py")}
+    modules, actions = plugins("modules"), plugins("action")
 
     assert [] == [name for name in modules if name not in actions and "action_plugin" not in routing.get(name, {})]
-    assert sorted(DOWNLOADING) == sorted(name for name, text in modules.items() if "DOWNLOADS_OPTION" in text)
+    assert sorted(DOWNLOADING) == sorted(
+        name.removeprefix("internal.") for name, text in modules.items() if "DOWNLOADS_OPTION" in text
+    )

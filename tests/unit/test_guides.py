@@ -42,13 +42,20 @@ def test_d4_the_memory_for_pods_is_what_the_reservations_leave():
 
 @pytest.mark.parametrize("name", ["architecture", "troubleshooting"])
 def test_d5_a_guide_names_only_units_that_exist(name):
-    source = code("plugins/module_utils/_host/*.py", "roles/*/vars/*.yml", "roles/*/tasks/*.yml")
+    source = code(
+        "plugins/module_utils/*/host/*.py",
+        "plugins/module_utils/_linux/*.py",
+        "roles/*/vars/*.yml",
+        "roles/*/tasks/**/*.yml",
+    )
 
     assert [] == [unit for unit in re.findall(r"quorum-kube-[a-z-]+", guide(name)) if unit not in source]
 
 
 def test_d3_status_has_the_messages_that_troubleshooting_quotes():
-    source = code("plugins/plugin_utils/status/**/*.py", "plugins/module_utils/_[cnh]*/*.py")
+    source = code(
+        "plugins/plugin_utils/status/**/*.py", "plugins/module_utils/*/*.py", "plugins/module_utils/*/host/*.py"
+    )
     cells = re.findall(r"(?m)^\|[^|]+\| (`[^|]+) \|[^|\n]+\|$", guide("troubleshooting"))
     parts = [part for cell in cells for message in re.findall(r"`(.+?)`", cell) for part in message.split(" … ")]
 

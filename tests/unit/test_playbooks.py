@@ -174,7 +174,7 @@ def test_f6_site_continues_without_an_unreachable_control_plane_node_but_not_wit
 
 
 ETCD_ROLE_STUB = {
-    "remove": [
+    "members": [
         {"raw": "{{ removal | default('true') }}", "run_once": True, "register": "etcd_removal"},
         {"set_fact": {"etcd_removal": {"results": [{"removed_peer_urls": ["https://10.77.0.1:2380"]}]}}},
     ],
@@ -185,10 +185,10 @@ ETCD_ROLE_STUB = {
 def run_etcd_remove(directory, down, *arguments):
     """Run the playbook with a role that changes nothing. Return its success and the decommissioned hosts."""
     collection = directory / "ansible_collections/quorum/kube"
-    (collection / "roles/etcd/tasks").mkdir(parents=True)
+    (collection / "roles/etcd/tasks/remove").mkdir(parents=True)
     (collection / "plugins").symlink_to(PLAYBOOKS.parent / "plugins")
     for name, tasks in ETCD_ROLE_STUB.items():
-        (collection / f"roles/etcd/tasks/{name}.yml").write_text(yaml.safe_dump(tasks))
+        (collection / f"roles/etcd/tasks/remove/{name}.yml").write_text(yaml.safe_dump(tasks))
     hosts = {
         f"m{number}": {"kube_node_ip": f"10.77.0.{number}", "ansible_host": f"127.0.0.{number}", "ansible_port": 1}
         for number in (1, 2, 3)
@@ -262,7 +262,6 @@ WITHOUT_CHANGES_ON_HOSTS = [
     "eviction",
     "gate",
     "node_labels",
-    "policy_test",
     "preflight",
     "snapshot",
     "status",

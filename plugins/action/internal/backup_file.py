@@ -80,7 +80,7 @@ class ActionModule(ActionBase):
     _supports_check_mode = True
 
     def run(self, tmp: str | None = None, task_vars: Values | None = None) -> Values:
-        result = super().run(tmp, task_vars)
+        result: dict[str, Any] = super().run(tmp, task_vars)
         options = plain(self.validate_argument_spec(ARGUMENT_SPEC)[1])
         writes = {"save": self._save, "upload": self._upload}
         reads = {"read": self._read, "read_etcd_ca": self._read_etcd_ca}
@@ -192,7 +192,7 @@ class ActionModule(ActionBase):
         return {}
 
     def _module(self, name: str, variables: Values, **options: Any) -> Any:
-        result = self._execute_module(f"quorum.kube.{name}", module_args=options, task_vars=variables)
+        result = self._execute_module(f"quorum.kube.internal.{name}", module_args=options, task_vars=variables)
         if result.get("failed"):
             raise OSError(f"{variables['inventory_hostname']}: {result.get('msg')}")
         return result

@@ -10,9 +10,9 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ...module_utils._status.health import as_data
+from ...module_utils._base.data import as_data
+from ...plugin_utils.certificates.plan import plan_renewal, problems, render
 from ...plugin_utils.plain import plain
-from ...plugin_utils.renewal_plan import plan_renewal, problems, render
 
 ARGUMENT_SPEC = {
     "states": {"type": "dict", "required": True},

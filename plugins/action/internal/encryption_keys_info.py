@@ -12,7 +12,8 @@ import yaml
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._backup.backup import encryption_config_path
-from ...module_utils._kubeadm.static_pods import API_SERVER, manifest_path
+from ...module_utils._kubeadm.paths import manifest_path
+from ...module_utils._kubeadm.static_pods import API_SERVER
 from ...module_utils._kubeadm.stopped import STOPPED_MANIFESTS
 from ...plugin_utils.backup.encryption import key_problems
 from ...plugin_utils.plain import plain

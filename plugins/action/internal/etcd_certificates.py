@@ -12,7 +12,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
 from ...module_utils._etcd.certificates import API_SERVER_CERTIFICATES, member_certificates, renewal_reasons
-from ...plugin_utils.ca import CertificateAuthority, has_newer_ca, now, serial
+from ...plugin_utils.certificates.ca import CertificateAuthority, has_newer_ca, now, serial
 from ...plugin_utils.plain import plain
 
 ARGUMENT_SPEC = {
@@ -27,7 +27,7 @@ ARGUMENT_SPEC = {
 }
 
 
-class ActionModule(ActionBase):  # type: ignore[misc]
+class ActionModule(ActionBase):
     """Only public keys and certificates leave the host, so it cannot request a name or a usage."""
 
     _supports_check_mode = True

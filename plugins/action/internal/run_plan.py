@@ -18,7 +18,7 @@ from ...plugin_utils.inventory.variables import parse_variable
 from ...plugin_utils.plain import plain
 from ...plugin_utils.preflight import downgrade_ignored
 from ...plugin_utils.runs.holder import lease_seconds, this_run
-from ...plugin_utils.runs.identity import as_line, cluster_ca, foreign_hosts, parse_identity, pending_rollbacks
+from ...plugin_utils.runs.identity import Expected, as_line, cluster_ca, parse_identity
 from ...plugin_utils.runs.reset import PARTS, Reset, selected_parts
 from ...plugin_utils.topology_fact import fact_problems
 

@@ -10,7 +10,11 @@ name: login_matrix
 short_description: "Internal: format the results of SSH logins as a table"
 description: Returns a row per source host and a column per target host, followed by the error of each failed login.
 options:
-  _input: {type: list, elements: dict, required: true, description: Results of M(quorum.kube.internal.ssh_trust_logins_info).}
+  _input:
+    type: list
+    elements: dict
+    required: true
+    description: Results of M(quorum.kube.internal.ssh_trust_logins_info).
 author: The quorum.kube authors (@quorum-kube)
 """
 

@@ -19,7 +19,7 @@ author: The quorum.kube authors (@quorum-kube)
 EXAMPLES = r"""
 - name: Save the admin kubeconfig
   ansible.builtin.copy:
-    content: "{{ admin_conf.content | b64decode | quorum.kube.internal.plain_kubeconfig('https://api.example.com:8443') }}"
+    content: "{{ admin.content | b64decode | quorum.kube.internal.plain_kubeconfig('https://api.example.com:8443') }}"
     dest: admin.conf
     mode: "0600"
 """

@@ -13,12 +13,12 @@ import zlib
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from .._kubeadm.paths import KUBERNETES_DIR, PKI
+
 Document = Mapping[str, Any]
 
 # Ansible holds the arguments and the result of a module in memory several times, so a snapshot travels in chunks.
 CHUNK_BYTES = 16 << 20
-RESTORE_DIR = "/var/lib/quorum.kube/restore"
-RESTORE_SNAPSHOT = f"{RESTORE_DIR}/etcd.db"
 COMPONENTS = ("apiServer", "controllerManager", "scheduler")
 ENCRYPTION_FLAG = "encryption-provider-config"
 
@@ -28,9 +28,9 @@ _HOST_FLAGS = re.compile(
 )
 # Files that differ between nodes, or belong to the operating system.
 _HOST_FILES = re.compile(
-    r"/etc/kubernetes/((super-)?admin|controller-manager|kubelet|scheduler)\.conf"
-    r"|/etc/kubernetes/pki/(apiserver(-kubelet-client|-etcd-client)?|front-proxy-client)\.(crt|key)"
-    r"|/etc/kubernetes/(pki/)?etcd/.*|.*/ca-(certificates|bundle)\.crt"
+    rf"{KUBERNETES_DIR}/((super-)?admin|controller-manager|kubelet|scheduler)\.conf"
+    rf"|{PKI}/(apiserver(-kubelet-client|-etcd-client)?|front-proxy-client)\.(crt|key)"
+    rf"|{KUBERNETES_DIR}/(pki/)?etcd/.*|.*/ca-(certificates|bundle)\.crt"
 )
 
 
@@ -167,7 +167,7 @@ def encryption_config_path(pod: Document) -> str:
 
 
 def _mounts(section: Document) -> dict[str, str]:
-    mounts = {path: path for path in ("/etc/kubernetes/pki", "/etc/ssl/certs", "/usr/local/share/ca-certificates")}
+    mounts = {path: path for path in (PKI, "/etc/ssl/certs", "/usr/local/share/ca-certificates")}
     return mounts | {entry["mountPath"].rstrip("/"): entry["hostPath"] for entry in section.get("extraVolumes", ())}
 
 

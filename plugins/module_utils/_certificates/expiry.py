@@ -10,29 +10,30 @@ from enum import Enum, auto
 from typing import NamedTuple, Optional
 
 from .._base.x509 import client_certificate, validity
-from .._status.health import DAY, YEAR, Certificate
+from .._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBERNETES_DIR, PKI
+from .certificate import DAY, YEAR, Certificate
 
 HORIZON_DAYS = 90
 """How many days ahead status reports what no playbook fixes, such as the expiry of a CA."""
 
-API_SERVER = "/etc/kubernetes/pki/apiserver.crt"
+API_SERVER = f"{PKI}/apiserver.crt"
 KUBELET_CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 KUBELET_SERVING = "/var/lib/kubelet/pki/kubelet.crt"
 KUBELET_SIGNED = "/var/lib/kubelet/pki/kubelet-server-current.pem"
 """With serverTLSBootstrap, the kubelet serves this instead of the self-signed KUBELET_SERVING."""
 KUBELET_PORT = 10250
 CONTROL_PLANE = (
-    "/etc/kubernetes/admin.conf",
-    "/etc/kubernetes/controller-manager.conf",
-    "/etc/kubernetes/pki/apiserver-etcd-client.crt",
-    "/etc/kubernetes/pki/apiserver-kubelet-client.crt",
+    ADMIN_CONF,
+    f"{KUBERNETES_DIR}/controller-manager.conf",
+    f"{PKI}/apiserver-etcd-client.crt",
+    f"{PKI}/apiserver-kubelet-client.crt",
     API_SERVER,
-    "/etc/kubernetes/pki/etcd/healthcheck-client.crt",
-    "/etc/kubernetes/pki/etcd/peer.crt",
-    "/etc/kubernetes/pki/etcd/server.crt",
-    "/etc/kubernetes/pki/front-proxy-client.crt",
-    "/etc/kubernetes/scheduler.conf",
-    "/etc/kubernetes/super-admin.conf",
+    f"{PKI}/etcd/healthcheck-client.crt",
+    f"{PKI}/etcd/peer.crt",
+    f"{PKI}/etcd/server.crt",
+    f"{PKI}/front-proxy-client.crt",
+    f"{KUBERNETES_DIR}/scheduler.conf",
+    f"{KUBERNETES_DIR}/super-admin.conf",
 )
 """What `kubeadm certs renew all` replaces (cmd/kubeadm/app/phases/certs/renewal, 1.37)."""
 
@@ -77,7 +78,7 @@ def parse_certificate(path: str, text: str, now: float) -> Optional[Certificate]
 def kind(path: str, managed: bool = True) -> Kind:
     """Return how a file on a host is renewed. `managed` is whether the collection has set up Kubernetes."""
     is_ca = path.endswith("ca.crt")
-    if path.startswith(("/etc/etcd/", "/etc/kubernetes/etcd/")):
+    if path.startswith(("/etc/etcd/", f"{ETCD_CLIENT_DIR}/")):
         return Kind.ETCD_CA if is_ca else Kind.ETCD
     if managed and path in (*CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING, KUBELET_SIGNED):
         return Kind.KUBERNETES

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from .._base.errors import InputError, Problem
-from .._status.health import YEAR, Certificate
+from .certificate import YEAR, Certificate
 from .expiry import KUBELET_CLIENT, is_due, renewal_window
 
 OPTIONS = {

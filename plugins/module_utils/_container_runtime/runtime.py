@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from .._base.errors import Problem
+from .._downloads.releases import ARCHITECTURES
 
-ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "riscv64": "riscv64", "s390x": "s390x"}
 MIN_VERSION = "2.1"  # for the setting bin_dirs
 # Older versions reject version 1.2 of the OCI runtime specification, which containerd 2 uses.
 _MIN_OCI_VERSIONS = {"crun": "1.14.3", "runc": "1.0.0"}

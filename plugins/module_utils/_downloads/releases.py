@@ -9,7 +9,8 @@ import re
 from typing import NamedTuple
 
 from .._base.errors import InputError, Problem
-from .._container_runtime.runtime import ARCHITECTURES
+
+ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "riscv64": "riscv64", "s390x": "s390x"}
 
 FILE_HOSTS = ("dl.k8s.io", "github.com")
 STATIC_BELOW_GLIBC = (2, 34)

@@ -13,3 +13,7 @@ INITIAL_ENV = "/etc/etcd/initial.env"
 PACKAGE_RECORD = "/var/lib/quorum.kube/etcd.installed"
 PKI_DIR = "/etc/etcd/pki"
 CA_CERT = f"{PKI_DIR}/ca.crt"
+
+# The playbook restore stages a backup here.
+RESTORE_DIR = "/var/lib/quorum.kube/restore"
+RESTORE_SNAPSHOT = f"{RESTORE_DIR}/etcd.db"

@@ -15,6 +15,7 @@ from typing import Any
 
 from .._base.urls import host_port
 from .node_defaults import kubelet_defaults, with_api_server_flags, with_controller_manager_flags
+from .paths import ETCD_CLIENT_DIR
 
 Config = Sequence[Mapping[str, Any]]
 
@@ -22,9 +23,9 @@ KUBEADM = "kubeadm.k8s.io/v1beta4"
 KUBE_PROXY = "kubeproxy.config.k8s.io/v1alpha1"
 
 ETCD_FILES = {
-    "caFile": "/etc/kubernetes/etcd/ca.crt",
-    "certFile": "/etc/kubernetes/etcd/client.crt",
-    "keyFile": "/etc/kubernetes/etcd/client.key",
+    "caFile": f"{ETCD_CLIENT_DIR}/ca.crt",
+    "certFile": f"{ETCD_CLIENT_DIR}/client.crt",
+    "keyFile": f"{ETCD_CLIENT_DIR}/client.key",
 }
 
 _NFTABLES_MIN_KERNEL = (5, 13)  # kubernetes/kubernetes pkg/proxy/nftables

@@ -6,14 +6,10 @@
 from __future__ import annotations
 
 import re
+from typing import NamedTuple
 
 API_SERVER = "kube-apiserver"
 COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")
-
-
-def manifest_path(component: str) -> str:
-    """Return the path of a static pod's manifest."""
-    return f"/etc/kubernetes/manifests/{component}.yaml"
 
 
 def image_tag(image: str) -> str:
@@ -42,3 +38,10 @@ def defined_component(manifest: str) -> str:
     names = "|".join((*COMPONENTS, "etcd"))
     match = re.search(rf"""^  name: ["']?({names})["']?$""", manifest, re.MULTILINE)
     return match[1] if match else ""
+
+
+class Component(NamedTuple):
+    """A static pod of the control plane. `error` is empty if it responds as healthy."""
+
+    name: str
+    error: str

@@ -5,5 +5,7 @@
 
 from __future__ import annotations
 
-STOPPED_MANIFESTS = "/etc/kubernetes/quorum.kube.stopped"
-STOPPED_FIX = "repeat the interrupted etcd_restore or etcd_rotate_ca, or move them to /etc/kubernetes/manifests"
+from .paths import KUBERNETES_DIR, MANIFESTS
+
+STOPPED_MANIFESTS = f"{KUBERNETES_DIR}/quorum.kube.stopped"
+STOPPED_FIX = f"repeat the interrupted etcd_restore or etcd_rotate_ca, or move them to {MANIFESTS}"

@@ -16,7 +16,6 @@ import threading
 from operator import attrgetter
 from typing import Any, Optional
 
-from .._kubeadm.stopped import STOPPED_MANIFESTS
 from .._net import netlink
 from .._net.listeners import Listener, listeners
 from .._net.vrrp import is_configured
@@ -45,11 +44,6 @@ def installed_roles(host: Host) -> list[str]:
         for name, files in _ROLE_UNIT_FILES.items()
         if host.glob(f"/etc/systemd/system/{files}") or (has_hosts_block and name == "external_lb")
     ]
-
-
-def control_plane_stopped(host: Host) -> bool:
-    """Return whether a playbook has moved static pod manifests aside and not restored them."""
-    return bool(host.glob(f"{STOPPED_MANIFESTS}/*.yaml"))
 
 
 def runs_router(host: Host, vrid: int, address: str) -> bool:

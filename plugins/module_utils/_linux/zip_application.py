@@ -14,7 +14,7 @@ from typing import Any
 from .host import Host
 
 _MAIN = """import sys
-from quorum_kube._host.{module} import main
+from quorum_kube.{module} import main
 sys.exit(main(print))
 """
 
@@ -37,7 +37,7 @@ def archive(main_module: str) -> bytes:
 
 
 def write_application(host: Host, path: str, main_module: str) -> bool:
-    """Write the program that calls `main` of a file in `_host`, except in check mode. Return whether it differs."""
+    """Write the program that calls `main` of `main_module`, except in check mode. Return whether it differs."""
     program, current = archive(main_module), Path(host.path(path))
     outdated = not current.exists() or current.read_bytes() != program
     if outdated and not host.check_mode:

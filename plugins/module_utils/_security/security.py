@@ -16,12 +16,13 @@ from typing import Any, NamedTuple, Optional
 
 from .._kube.validation.pod_security.default_level import EXEMPT_NAMESPACE
 from .._kubeadm.node_defaults import with_flags
+from .._kubeadm.paths import CA_CERT, PKI
 
 Document = Mapping[str, Any]
 Keys = Mapping[int, str]  # by version, in base64
 
 # kubeadm mounts the parent into the API server and empties it in a reset, and a backup follows flags into it.
-DIRECTORY = "/etc/kubernetes/pki/quorum-kube"
+DIRECTORY = f"{PKI}/quorum-kube"
 ENCRYPTION, AUDIT_LOG, POD_SECURITY = "encryption_at_rest", "audit_log", "pod_security"
 FILES = {
     ENCRYPTION: f"{DIRECTORY}/encryption.yaml",
@@ -58,7 +59,7 @@ _CIS_FLAGS = {
     "controllerManager": {"profiling": "false", "terminated-pod-gc-threshold": "1000"},
     "scheduler": {"profiling": "false"},
 }
-_VERIFY_KUBELETS = {"kubelet-certificate-authority": "/etc/kubernetes/pki/ca.crt"}
+_VERIFY_KUBELETS = {"kubelet-certificate-authority": CA_CERT}
 _CIS_KUBELET = {"podPidsLimit": 16384, "tlsCipherSuites": _CIPHERS}
 
 # The first rule that matches applies. No rule logs a body.

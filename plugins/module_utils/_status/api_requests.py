@@ -5,18 +5,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 Object = Mapping[str, Any]
-
-DRY_RUN_POD = {
-    "apiVersion": "v1",
-    "kind": "Pod",
-    "metadata": {"generateName": "quorum-kube-status-"},
-    "spec": {"containers": [{"name": "pause", "image": "registry.k8s.io/pause:3.10"}]},
-}
 _WATCHES = ({"resource": "services"}, {"group": "discovery.k8s.io", "resource": "endpointslices"})
 _RENEWAL = {"group": "certificates.k8s.io", "resource": "certificatesigningrequests", "subresource": "selfnodeclient"}
 
@@ -46,9 +38,3 @@ def denied(reviews: Object, allowed: Iterable[str]) -> Iterator[str]:
         name = "/".join(filter(None, (request["resource"], request.get("subresource"))))
         resources.setdefault(f"{spec.get('user') or spec['groups'][0]} may not {request['verb']}", []).append(name)
     return (f"{subject} {' or '.join(names)}" for subject, names in resources.items())
-
-
-def admission_failure(kubectl_error: str) -> str:
-    """Return the message of a server that could not decide about a pod, or "". A rejection by policy is no failure."""
-    match = re.search(r"^Error from server \((?:InternalError|Timeout)\): (.*)", kubectl_error, re.MULTILINE)
-    return match[1] if match else ""

@@ -5,12 +5,11 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
+from .._certificates.certificate import Certificate
 from .._identity.identity import Identity
-
-DAY = 86400
-YEAR = 365 * DAY
+from .._kubeadm.static_pods import Component
 
 
 class UnitHealth(NamedTuple):
@@ -25,13 +24,6 @@ class UnitHealth(NamedTuple):
     edited_files: tuple[str, ...] = ()
 
 
-class Component(NamedTuple):
-    """A static pod of the control plane. `error` is empty if it responds as healthy."""
-
-    name: str
-    error: str
-
-
 class FileSystem(NamedTuple):
     """The file system that contains `path`, with the percentages of df(1)."""
 
@@ -39,20 +31,6 @@ class FileSystem(NamedTuple):
     used_percent: int
     inodes_percent: int
     read_only: bool
-
-
-class Certificate(NamedTuple):
-    """A certificate file, or the client certificate of a kubeconfig. `seconds_left` is negative after it expires."""
-
-    path: str
-    seconds_left: float
-    lifetime_seconds: float
-    next_validity_seconds: float = YEAR  # of the certificate that replaces it
-
-    @property
-    def valid(self) -> bool:
-        """Whether its validity has begun and has not ended."""
-        return 0 < self.seconds_left <= self.lifetime_seconds
 
 
 class Node(NamedTuple):
@@ -136,10 +114,3 @@ class HostHealth(NamedTuple):
     missing_protections: tuple[str, ...] = ()
     identity: Identity = Identity()
     cluster: Optional[ClusterHealth] = None  # None on a host without an admin kubeconfig
-
-
-def as_data(value: Any) -> Any:
-    """Return nested named tuples as the dictionaries and lists that a module can return."""
-    if hasattr(value, "_asdict"):
-        return {name: as_data(field) for name, field in value._asdict().items()}
-    return [as_data(entry) for entry in value] if isinstance(value, tuple) else value

@@ -54,11 +54,8 @@ count: {type: int, returned: with O(step=secrets), description: Number of Secret
 
 from typing import Any
 
-from ...module_utils._kubeadm.host.cluster_state import host_lock
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._security.host import security
-from ...module_utils._security.security import Settings, new_key
+from ...module_utils._module import run
+from ...module_utils._security.host.api_server import work
 
 ARGUMENT_SPEC = {
     "step": {
@@ -79,32 +76,6 @@ CONSTRAINTS: dict[str, Any] = {
         ("step", "configuration", ("settings",)),
     ]
 }
-
-
-def work(host: Host, params: Params) -> Result:
-    # The step of an interrupted run may still be at work.
-    with host_lock(host):
-        if params["step"] == "inspect":
-            state = security.read_state(host, params["node_name"])
-            return {"state": state._asdict() if state else {}}
-        if params["step"] == "keys":
-            generated = {params["new_version"]: new_key()} if params["new_version"] else {}
-            keys = {**generated, **security.stored_keys(host)}
-            return {"encryption_keys": [f"{version}:{key}" for version, key in keys.items()]}
-        return {"changed": True, **({} if host.check_mode else change(host, params))}
-
-
-def change(host: Host, params: Params) -> Result:
-    if params["step"] == "secrets":
-        return {"count": security.rewrite_secrets(host)}
-    if params["step"] == "finish":
-        host.remove(security.REWRITE_MARKER)
-    elif params["step"] == "configuration":
-        security.update_configuration(host, Settings(**params["settings"]))
-    else:
-        keys = {int(version): key for version, key in (entry.split(":") for entry in params["encryption_keys"])}
-        security.update_server(host, Settings(**params["settings"]), keys, params["api_servers"])
-    return {}
 
 
 def main() -> None:

@@ -45,16 +45,10 @@ downloaded: {type: list, elements: str, returned: success, description: Files th
 removed: {type: list, elements: str, returned: success, description: Files of this version that are no longer needed.}
 """
 
-import os
 
-from ...module_utils._addons import metrics_server
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._bundle.bundle import INDEX, PACKAGES, Index, image_files, parse_index, system_name
-from ...module_utils._bundle.host.bundle import checksum, download_image, download_packages, skopeo
-from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._upgrade.host.release import config_flag
+from ...module_utils._bundle.host.download import work
+from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "directory": {"type": "path", "required": True},
@@ -65,55 +59,6 @@ ARGUMENT_SPEC = {
     "packages": {"type": "list", "elements": "str", "default": []},
     "downloads": DOWNLOADS_OPTION,
 }
-
-
-def kubeadm_images(host: Host, params: Params) -> list[str]:
-    kubeadm = f"{params['directory']}/kubernetes-v{params['version']}/kubeadm"
-    if host.check_mode and not host.exists(kubeadm):
-        return []
-    fixed = {"kind": "ClusterConfiguration", "kubernetesVersion": f"v{params['version']}"}
-    flag = config_flag(host, [{**params["cluster_configuration"], **fixed}])
-    return host.run([kubeadm, "config", "images", "list", flag], check=True).stdout.split()
-
-
-def machine_problems(host: Host, old: Index, new: Index) -> list[Problem]:
-    problems = []
-    if old.architecture != new.architecture:
-        problems.append(Problem(INDEX, f"a bundle for {old.architecture}", f"another directory for {new.architecture}"))
-    if not skopeo(host):
-        problems.append(Problem("skopeo", "not installed", "the package skopeo on the controller"))
-    if new.packages and not host.which("apt-get"):
-        problems.append(Problem("apt-get", "not installed", "Debian or Ubuntu, or offline_bundle_with_packages: false"))
-    return problems
-
-
-def work(host: Host, params: Params) -> Result:
-    directory, version, downloads = params["directory"], params["version"], Downloads.from_option(params["downloads"])
-    new = Index(os.uname().machine, system_name(host.read("/etc/os-release")), sorted(set(params["packages"])), {})
-    old = parse_index(host.read(f"{directory}/{INDEX}")) if host.exists(f"{directory}/{INDEX}") else new
-    if problems := machine_problems(host, old, new):
-        raise InputError(problems)
-    add_ons = [metrics_server.image(params["cluster_configuration"])] if params["metrics_server"] else []
-    images = image_files(kubeadm_images(host, params) + add_ons + params["images"], version)
-    wanted = [PACKAGES, *images] if new.packages else [*images]
-    outdated = [PACKAGES] if (old.system, old.packages) != (new.system, new.packages) else []
-    downloaded = [
-        name for name in wanted if name in outdated or checksum(host, f"{directory}/{name}") != old.checksums.get(name)
-    ]
-    removed = [name for name in old.checksums.keys() - wanted if name.startswith((PACKAGES, f"images-v{version}/"))]
-    if not host.check_mode and (downloaded or removed):
-        checksums = {name: digest for name, digest in old.checksums.items() if name not in removed}
-        for name in downloaded:
-            if name == PACKAGES:
-                download_packages(host, downloads, new.packages, f"{directory}/{name}")
-            else:
-                download_image(host, downloads, images[name], f"{directory}/{name}")
-            checksums[name] = checksum(host, f"{directory}/{name}")
-        for name in removed:
-            host.remove(f"{directory}/{name}")
-        # Last, so that hosts never accept the result of an interrupted run.
-        host.write(f"{directory}/{INDEX}", new._replace(checksums=checksums).as_text())
-    return {"changed": bool(downloaded or removed), "downloaded": downloaded, "removed": sorted(removed)}
 
 
 def main() -> None:

@@ -42,6 +42,7 @@ directory: {type: str, returned: if it has saved keys, description: Where the co
 
 import json
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._identity.host.identity import (
     IDENTITY,
     has_keys,
@@ -51,7 +52,7 @@ from ...module_utils._identity.host.identity import (
     save_keys,
 )
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "record": {"type": "dict"},

@@ -39,9 +39,10 @@ lease: {type: dict, returned: success, description: C(holder) and C(seconds_left
 conflict: {type: str, returned: if another run has the lock, description: The message that names this run.}
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
 from ...module_utils._lock.host.cluster_lock import LEASE_SECONDS, release, take
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "holder": {"type": "dict", "required": True},

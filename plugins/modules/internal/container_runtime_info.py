@@ -49,24 +49,9 @@ sandbox_image: {type: str, returned: always, description: The sandbox image of a
 is_node: {type: bool, returned: always, description: Whether the host has joined a cluster and runs the kubelet.}
 """
 
-import os
-import re
 
-from ...module_utils._base.errors import InputError
-from ...module_utils._container_runtime.host.runtime import (
-    BUILD_VERSION,
-    find_oci_runtime,
-    read_runtime_state,
-    read_version,
-)
-from ...module_utils._container_runtime.runtime import runtime_problems
-from ...module_utils._linux.distribution import runtime_packages
-from ...module_utils._linux.host import Host
-from ...module_utils._linux.services import Service
-from ...module_utils._module import Params, Result, run
-from ...module_utils._packages.host.packages import package_of
-
-BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
+from ...module_utils._container_runtime.host.info import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
@@ -78,41 +63,6 @@ ARGUMENT_SPEC = {
     "version": {"type": "str"},
     "source": {"type": "str", "default": "urls"},
 }
-
-
-def binary_version(host: Host, name: str, params: Params) -> str:
-    """Return 2.1.9 for 2.1.9+unknown (SemVer 2.0.0, item 10), unless the option `version` also has a suffix."""
-    version = read_version(host, f"{params['bin_dir']}/{name}", "-v")
-    return version if "+" in (params["version"] or "") else version.partition("+")[0]
-
-
-def plugin_version(host: Host, name: str, params: Params) -> str:
-    version = read_version(host, f"{params['cni_bin_dir']}/{name}", pattern=BUILD_VERSION)
-    if version == "unknown" and params["cni_record"]:
-        return host.read(params["cni_record"]).strip() or version
-    return version
-
-
-def work(host: Host, params: Params) -> Result:
-    state = read_runtime_state(host, params["oci_runtime"], params["source"])
-    if params["version"] is not None and (
-        problems := list(runtime_problems(state, params["version"], params["source"]))
-    ):
-        raise InputError(problems)
-    sandbox = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
-    return {
-        "binaries": {name: binary_version(host, name, params) for name in BINARIES},
-        "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
-        "oci_name": state.oci_runtime,
-        "oci_runtime": find_oci_runtime(host, state.oci_runtime),
-        "oci_runtime_version": state.oci_version,
-        "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
-        "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
-        "system_packages": runtime_packages(host),
-        "sandbox_image": sandbox[1] if sandbox and host.exists("/etc/kubernetes/kubelet.conf") else "",
-        # A kubelet that keeps crashing counts, because a broken containerd causes that.
-        "is_node": host.exists("/etc/kubernetes/kubelet.conf") and Service(host, "kubelet").show().active != "inactive",
-    }
 
 
 def main() -> None:

@@ -35,68 +35,15 @@ RETURN = r"""
 manifests: {type: list, elements: str, returned: success, description: Names of the files that were moved.}
 """
 
-import os
-import re
 import signal
-from contextlib import suppress
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._base.host.timeouts import duration
-from ...module_utils._kubeadm.stopped import STOPPED_MANIFESTS
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._net.listeners import listeners
+from ...module_utils._kubeadm.host.control_plane_pods import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "state": {"type": "str", "choices": ["restarted", "started", "stopped"], "required": True},
     "timeout": {"type": "int", "default": 300},
 }
-MANIFESTS = "/etc/kubernetes/manifests"
-API_SERVER = "kube-apiserver.yaml"
-NAMES = (API_SERVER, "kube-controller-manager.yaml", "kube-scheduler.yaml")
-
-
-def move(host: Host, source: str, target: str) -> list[str]:
-    """Move the manifests and return their names. The kubelet stops a static pod when its manifest disappears."""
-    names = [name for name in NAMES if host.exists(f"{source}/{name}")]
-    if not host.check_mode:
-        for name in names:
-            os.makedirs(host.path(target), mode=0o700, exist_ok=True)
-            os.replace(host.path(f"{source}/{name}"), host.path(f"{target}/{name}"))
-        with suppress(OSError):  # missing, or in use
-            os.rmdir(host.path(STOPPED_MANIFESTS))
-    return names
-
-
-def wait_for_port(host: Host, directory: str, desired: str, timeout: int) -> None:
-    """Wait until the port of the API server in `directory` is "open" or "closed". Raise InputError at the timeout."""
-    manifest = host.read(f"{directory}/{API_SERVER}")
-    if host.check_mode or not manifest:
-        return
-    flags = re.findall(r"--secure-port=(\d+)", manifest)
-    port = int(flags[-1]) if flags else 6443
-
-    def read_state() -> str:
-        ports = {entry.port for table in ("tcp", "tcp6") for entry in listeners("tcp", host.read(f"/proc/net/{table}"))}
-        return "open" if port in ports else "closed"
-
-    if (state := host.poll(read_state, lambda state: state == desired, timeout, interval=0.5)) != desired:
-        found = f"port {port} is {state} after {duration(timeout)}"
-        raise InputError([Problem("kube-apiserver", found, f"{desired}; see journalctl -u kubelet")])
-
-
-def work(host: Host, params: Params) -> Result:
-    state, timeout = params["state"], params["timeout"]
-    moved = []
-    try:
-        if state != "started":
-            moved += move(host, MANIFESTS, STOPPED_MANIFESTS)
-            wait_for_port(host, STOPPED_MANIFESTS, "closed", timeout)
-    finally:
-        if state != "stopped":
-            moved += move(host, STOPPED_MANIFESTS, MANIFESTS)
-    wait_for_port(host, MANIFESTS, "open", timeout)
-    return {"changed": bool(moved), "manifests": sorted(set(moved))}
 
 
 def main() -> None:

@@ -38,12 +38,9 @@ steps: {type: list, elements: str, returned: always, description: Required steps
 sizes: {type: dict, returned: success, description: Database size of each member in bytes C(before) and C(after).}
 """
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._etcd.defrag import Step, blocking_errors, list_databases, plan_defrag
-from ...module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient, EtcdError, RejectedError
-from ...module_utils._etcd.members import decimal_id, parse_status
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._etcd.host.client import CLIENT_OPTIONS
+from ...module_utils._etcd.host.defrag import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,
@@ -51,46 +48,6 @@ ARGUMENT_SPEC = {
     "min_reclaimed_bytes": {"type": "int", "default": 16 << 20},
     "timeout": {"type": "int", "default": 300},
 }
-
-
-def run_step(host: Host, client: EtcdClient, step: Step, timeout: int) -> None:
-    """Run a step and wait until all members have recovered. Raise EtcdError."""
-    url = step.member.client_urls[0]
-    if step.verb == "compact":
-        revision = parse_status(client.call(url, "/v3/maintenance/status", timeout=timeout)).revision
-        try:
-            client.call(url, "/v3/kv/compaction", {"revision": str(revision), "physical": True}, timeout)
-        except RejectedError as error:
-            if "has been compacted" not in str(error):
-                raise
-    elif step.verb == "defragment":
-        client.call(url, "/v3/maintenance/defragment", timeout=timeout)
-    else:
-        request = {"action": "DEACTIVATE", "memberID": decimal_id(step.member.id), "alarm": "NOSPACE"}
-        client.call(url, "/v3/maintenance/alarm", request, timeout)
-    errors = host.poll(lambda: blocking_errors(client.read_cluster()), lambda errors: not errors, timeout, interval=0.3)
-    if errors:
-        raise EtcdError(f"{'; '.join(errors)} (expected all members healthy before the next step)")
-
-
-def work(host: Host, params: Params) -> Result:
-    client = EtcdClient.from_options(params)
-    cluster = client.read_cluster()
-    if errors := blocking_errors(cluster):
-        raise InputError([Problem("members", "; ".join(errors), "all members healthy")])
-    before = list_databases(cluster)
-    steps = plan_defrag(before, params["min_unused_percent"], params["min_reclaimed_bytes"])
-    result = {"changed": bool(steps), "steps": list(map(str, steps))}
-    done: list[str] = []
-    for step in [] if host.check_mode else steps:
-        try:
-            run_step(host, client, step, params["timeout"])
-        except EtcdError as error:
-            return {**result, "failed": True, "msg": f"{step}: {error}; completed: {', '.join(done) or 'nothing'}"}
-        done.append(str(step))
-    after = {db.member.id: db.size for db in (list_databases(client.read_cluster()) if done else before)}
-    sizes = {str(db.member): {"before": db.size, "after": after.get(db.member.id, 0)} for db in before}
-    return {**result, "sizes": sizes}
 
 
 def main() -> None:

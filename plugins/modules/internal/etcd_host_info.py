@@ -52,21 +52,10 @@ restoring: {type: bool, returned: with O(version), description: Whether a restor
 data_owner: {type: str, returned: with O(version), description: Member and cluster that wrote the data.}
 """
 
-import os
-import re
-import stat
-from pathlib import Path
 
-from ...module_utils._backup.backup import RESTORE_SNAPSHOT
-from ...module_utils._etcd.declared import member_problems, version_problems
-from ...module_utils._etcd.flags import build_flags
-from ...module_utils._etcd.host.state import PACKAGED, read_state, read_version
-from ...module_utils._etcd.host_problems import DesiredMember, host_problems
-from ...module_utils._etcd.install import BINARIES, Source, package_names, source_problems
-from ...module_utils._etcd.paths import BACKUP_SCRIPTS, INITIAL_ENV, PACKAGE_RECORD, PKI_DIR, UNIT
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._packages.host.holds import read_holds
+from ...module_utils._etcd.host.info import work
+from ...module_utils._kubeadm.paths import ETCD_CLIENT_DIR
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "version": {"type": "str"},
@@ -80,55 +69,8 @@ ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "data_dir": {"type": "path", "default": "/var/lib/etcd"},
     "wal_dir": {"type": "str", "default": ""},
-    "client_dir": {"type": "path", "default": "/etc/kubernetes/etcd"},
+    "client_dir": {"type": "path", "default": ETCD_CLIENT_DIR},
 }
-
-
-def is_private(host: Host, directory: str) -> bool:
-    path = Path(host.path(directory))
-    try:
-        return (path.owner(), path.group(), path.stat().st_mode) == ("etcd", "etcd", stat.S_IFDIR | 0o700)
-    except (OSError, KeyError):  # KeyError: the ID has no name
-        return False
-
-
-def work(host: Host, params: Params) -> Result:
-    present = {
-        "member": any(map(host.exists, (PKI_DIR, PACKAGE_RECORD, UNIT, INITIAL_ENV))),
-        "unit": host.exists(UNIT),
-        "backup": bool(host.glob(BACKUP_SCRIPTS)),
-        "client": host.exists(f"{params['client_dir']}/client.crt"),
-    }
-    version, name, source = params["version"], params["member_name"], Source(**params["source"])
-    packages = package_names(source.packages, host.exists("/usr/bin/apt-get")) if source.kind == "packages" else []
-    installation = {"present": present, **read_holds(host, packages)}
-    if version is None:
-        return installation
-
-    desired = DesiredMember(version, params["data_dir"], params["wal_dir"], params["upgrade_allowed"])
-    settings = {**params["settings"], "data_dir": desired.data_dir, "wal_dir": desired.wal_dir}
-    problems = member_problems(params["members"], name, params["allow_even_members"])
-    problems += version_problems(version, settings.get("extra_flags", {})) + source_problems(source, version)
-    members = {str(member["name"]): member for member in params["members"]}
-
-    paths = {binary: os.path.join(params["bin_dir"], binary) for binary in BINARIES}
-    binaries = {binary: read_version(host, path) for binary, path in paths.items() if host.which(path)}
-    state = read_state(host, desired, binaries.get("etcd", ""), paths["etcd"] == PACKAGED, params["ca_cert"])
-    directories = filter(None, (desired.data_dir, os.path.dirname(desired.wal_dir)))
-    return {
-        **installation,
-        "problems": [*map(str, problems), *(f"{name}: {problem}" for problem in host_problems(state, desired))],
-        "binaries": binaries,
-        "installed": binaries == dict.fromkeys(BINARIES, version),
-        "packages": [f"{package}={version}" for package in packages],
-        "flags": [] if problems else build_flags(members[name], settings, version),
-        "managed": state.managed,
-        "has_user": bool(re.search("^etcd:", host.read("/etc/passwd"), re.MULTILINE)),
-        "has_directories": all(is_private(host, path) for path in directories),
-        "has_data": "member" in state.data,
-        "restoring": host.exists(RESTORE_SNAPSHOT),
-        "data_owner": state.data_owner,
-    }
 
 
 def main() -> None:

@@ -41,12 +41,9 @@ key_count: {type: int, returned: unless in check mode, description: Number of re
 secret_samples: {type: dict, returned: unless in check mode, description: The start of one Secret per encryption key.}
 """
 
-import json
-from typing import Any
 
-from ...module_utils._etcd.declared import restore_problems
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._etcd.host.restore import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "path": {"type": "path", "required": True},
@@ -56,31 +53,6 @@ ARGUMENT_SPEC = {
     "cluster_name": {"type": "str", "required": True},
     "other_cluster": {"type": "bool", "default": False},
 }
-
-
-def run_script(host: Host, *argv: str) -> Any:
-    """Return the report of the backup script. It contains `error` after any failure, including a crash."""
-    if host.check_mode:
-        return {}
-    result = host.run(["/usr/bin/python3", *argv])
-    return {"error": result.error} if result.rc else json.loads(result.stdout)
-
-
-def work(host: Host, params: Params) -> Result:
-    problems = [
-        f"{directory} is a mount point, which cannot be moved aside (expected a directory below it)"
-        for directory in params["directories"]
-        if host.run(["mountpoint", "-q", host.path(directory)]).rc == 0
-    ]
-    if error := run_script(host, params["script"], "tools").get("error"):
-        problems.append(error)
-    snapshot = run_script(host, params["script"], "drill", params["path"])
-    problems += restore_problems(snapshot, params["members"], params["cluster_name"], params["other_cluster"])
-    if problems:
-        return {"failed": True, "msg": "\n".join(dict.fromkeys(problems))}
-    if not snapshot:
-        return {}
-    return {"key_count": snapshot["drill"]["keys"], **{key: snapshot[key] for key in ("revision", "secret_samples")}}
 
 
 def main() -> None:

@@ -51,12 +51,9 @@ waiting_for: {type: list, elements: str, returned: always, description: Members 
 log: {type: list, elements: str, returned: failure to start, description: Last lines of the unit's journal.}
 """
 
-from ...module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient
-from ...module_utils._etcd.host.restart import LocalMember, RestartError, check_restart, transfer_leadership
-from ...module_utils._etcd.paths import UNIT
-from ...module_utils._linux.host import Host
-from ...module_utils._linux.unit_state import Unit, required_verbs
-from ...module_utils._module import Params, Result, run
+from ...module_utils._etcd.host.client import CLIENT_OPTIONS
+from ...module_utils._etcd.host.service import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,
@@ -65,57 +62,6 @@ ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
     "timeout": {"type": "int", "default": 120},
 }
-START_VERBS = ("start", "restart")
-
-
-def plan_verbs(local: LocalMember, unit: Unit, unit_changes: bool) -> list[str]:
-    """Return the verbs that are required once the staged unit is installed. Only the last one can start etcd."""
-    on_disk = "staged" if unit_changes else local.fingerprint()
-    unit = unit._replace(need_daemon_reload=unit.need_daemon_reload or unit_changes)
-    verbs = required_verbs(unit, on_disk, local.service.loaded_fingerprint(), "restart", [UNIT])
-    return [verb for verb in verbs if not (verb == "start" and "restart" in verbs)]
-
-
-def apply_verbs(local: LocalMember, verbs: list[str]) -> list[str]:
-    """Run the verbs and wait until the member is healthy. Return the peers that it lacks for a quorum."""
-    local.systemctl(verb for verb in verbs if verb not in START_VERBS)
-    if verbs[-1] not in START_VERBS:
-        return []
-    local.service.save_fingerprint("")  # if this run is interrupted, the next one restarts again
-    missing = local.start(verbs[-1])
-    if "restart" in verbs and not missing:
-        local.wait_until_in_sync()
-    local.service.save_fingerprint(local.fingerprint())
-    return missing
-
-
-def work(host: Host, params: Params) -> Result:
-    client = EtcdClient.from_options(params)
-    local = LocalMember(host, client, params["bin_dir"], params["timeout"])
-    unit, staged = local.service.show(), host.read(params["staged_unit"])
-    unit_changes = staged not in ("", host.read(UNIT))
-    verbs = plan_verbs(local, unit, unit_changes)
-    result = {"changed": bool(verbs), "steps": verbs, "new_leader": "", "waiting_for": []}
-    if host.check_mode or not verbs:
-        return result
-    place = f"{client.member_name}: etcd {verbs[-1]}"
-    if "restart" in verbs and unit.active == "active":
-        cluster = client.read_cluster()
-        try:
-            member = check_restart(cluster, client.peer_url, len(client.addresses))
-            result["new_leader"] = transfer_leadership(host, client, cluster, member)
-        except RestartError as error:
-            result.update(changed=False, steps=[])
-            if params["postpone"] and local.fingerprint() == local.service.loaded_fingerprint():
-                host.warn(f"{place}: postponed until the next run: {error}")
-                return result
-            return {**result, "failed": True, "msg": f"{place}: not attempted: {error}"}
-    if unit_changes:
-        host.write(UNIT, staged, 0o600)
-    try:
-        return {**result, "waiting_for": apply_verbs(local, verbs)}
-    except RestartError as error:
-        return {**result, **local.failure(f"{place}: {error}")}
 
 
 def main() -> None:

@@ -36,10 +36,11 @@ snapshot_wal: {type: bool, returned: success, description: Whether their WAL mus
 downgrade_requests: {type: list, elements: dict, returned: success, description: Requests for etcd's downgrade API.}
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._etcd.host.client import CLIENT_OPTIONS, EtcdClient
 from ...module_utils._etcd.upgrade import plan_cluster_upgrade
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     **CLIENT_OPTIONS,

@@ -32,9 +32,10 @@ v2_entries: {type: list, elements: int, returned: always, description: Indexes o
 
 from pathlib import Path
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._etcd.wal import newest_snapshot, v2_entries
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {"data_dir": {"type": "path", "default": "/var/lib/etcd"}, "wal_dir": {"type": "str", "default": ""}}
 

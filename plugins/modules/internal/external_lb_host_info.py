@@ -35,16 +35,8 @@ firewalls: {type: list, elements: str, returned: success, description: Firewalls
 name_address: {type: str, returned: with O(settings), description: Address of the endpoint's name in /etc/hosts.}
 """
 
-from ...module_utils._linux.host import Host
-from ...module_utils._load_balancer.external_lb import (
-    COMPONENTS,
-    HostState,
-    drop_chains,
-    firewalld_rule,
-    plan,
-    required_changes,
-)
-from ...module_utils._module import Params, Result, run
+from ...module_utils._load_balancer.host.external_lb import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "nft": {"type": "path", "required": True},
@@ -53,35 +45,6 @@ ARGUMENT_SPEC = {
     "settings": {"type": "dict"},
     "ready": {"type": "list", "elements": "str"},
 }
-PACKAGE_RECORD = "/var/lib/quorum.kube/nftables.installed"
-NFT_USERS = ("nftables.service", "quorum-kube-routes.service")
-
-
-def read_host_state(host: Host, nft: str) -> HostState:
-    chains = host.run([nft, "--json", "list", "chains"])
-    return HostState(
-        components=[name for name in COMPONENTS if host.exists(f"/etc/systemd/system/quorum-kube-lb-{name}.service")],
-        hosts_block="# BEGIN quorum.kube external_lb" in host.read("/etc/hosts"),
-        has_nft=host.exists(nft),
-        owns_nft=host.exists(PACKAGE_RECORD),
-        nft_in_use=any(host.run(["systemctl", "is-enabled", unit]).rc == 0 for unit in NFT_USERS),
-        firewalld=host.run(["systemctl", "is-active", "firewalld.service"]).rc == 0,
-        drop_chains=[] if chains.rc else drop_chains(chains.stdout),
-    )
-
-
-def work(host: Host, params: Params) -> Result:
-    settings, ranges = params["settings"], params["health_check_ranges"]
-    desired = plan(settings, settings["hostname"], params["ready"]) if settings else {}
-    health_checked = bool(desired.get("local") and ranges)
-    open_firewall = health_checked and settings["firewall_managed"]
-    return {
-        **desired,
-        **required_changes(read_host_state(host, params["nft"]), desired.get("components", []), open_firewall),
-        "health_checked": health_checked,
-        "firewalld_rules": [firewalld_rule(source, params["health_check_port"]) for source in ranges],
-        "package_record": PACKAGE_RECORD,
-    }
 
 
 def main() -> None:

@@ -9,7 +9,8 @@ DOCUMENTATION = r"""
 module: health_info
 short_description: "Internal: get the health of a host"
 description:
-  - Reads the services, control plane components, disks, memory and certificates of a host for M(quorum.kube.internal.status).
+  - Reads the services, control plane components, disks, memory and certificates of a host for
+    M(quorum.kube.internal.status).
   - Tries the connections of its components and pods to other hosts.
   - On a control plane node, it also reads the nodes and the pods of C(kube-system).
 options:
@@ -37,15 +38,8 @@ clock: {type: dict, returned: success, description: When the module C(started) a
 controller_clock: {type: dict, returned: always, description: The same on the clock of the Ansible controller.}
 """
 
-from ...module_utils._endpoint_change.host.usage import read_change_record
-from ...module_utils._identity.host.identity import read_identity
-from ...module_utils._linux import info, swap
-from ...module_utils._linux.host import Host
-from ...module_utils._linux.services import keepalived_stands_by, keepalived_state
-from ...module_utils._module import Params, Result, run
-from ...module_utils._net.host.endpoint import is_local
-from ...module_utils._status.health import HostHealth, as_data
-from ...module_utils._status.host import connections, health, next_start, resilience
+from ...module_utils._module import run
+from ...module_utils._status.host.info import work
 
 ARGUMENT_SPEC = {
     "address": {"type": "str", "required": True},
@@ -53,48 +47,6 @@ ARGUMENT_SPEC = {
     "etcd_members": {"type": "list", "elements": "str", "default": []},
     "directories": {"type": "list", "elements": "path", "default": []},
 }
-
-
-def work(host: Host, params: Params) -> Result:
-    rejects_swap = health.kubelet_setting(host, "failSwapOn") != "false"
-    started = host.clock.time()
-    managed, services = bool(params["service_subnet"]), next_start.running_services(host)
-    cluster = health.cluster(host, managed)
-    peers = params["etcd_members"] if any(map(is_local, params["etcd_members"])) else []
-    probes = list(connections.standby_probes(host, [address for address in peers if not is_local(address)]))
-    probes += connections.api_server_probes(host, cluster.nodes) if managed and cluster else ()
-    state = HostHealth(
-        holds_vip=is_local(params["address"]),
-        keepalived_stands_by=keepalived_stands_by(host),
-        keepalived_fault=keepalived_state(host) == "FAULT",
-        endpoint_changing=not read_change_record(host).done,
-        units=tuple(health.units(host)),
-        components=tuple(health.components(host)),
-        control_plane_stopped=info.control_plane_stopped(host),
-        missing_files=tuple(next_start.missing_files(host, services, managed)),
-        missing_binaries=tuple(next_start.missing_binaries(host, services, managed)),
-        damaged_keys=tuple(next_start.damaged_keys(host)),
-        inaccessible_files=tuple(next_start.inaccessible_files(host, services)),
-        shared_files=next_start.shared_files(host),
-        unloaded_files=tuple(next_start.unloaded_files(host, services)),
-        etcd_unit_differs=next_start.etcd_unit_differs(host),
-        etcd_quota_percent=next_start.etcd_quota_percent(host, services),
-        failed_connections=connections.failed_connections(host, probes),
-        failed_pod_connections=connections.failed_connections(host, connections.pod_probes(host) if managed else ()),
-        kube_proxy_error=connections.kube_proxy_error(),
-        corefile_error=resilience.corefile_error(host),
-        file_systems=tuple(health.file_systems(host, params["directories"])),
-        memory_used_percent=health.memory_used_percent(host),
-        swap=rejects_swap and swap.is_on(host),
-        swap_at_boot=tuple(swap.at_boot(host) if rejects_swap else ()),
-        certificates=tuple(health.certificates(host)),
-        kernel_losses=tuple(resilience.kernel_losses(host)),
-        service_error=resilience.service_error(host, params["service_subnet"]),
-        missing_protections=tuple(resilience.missing_protections(host, managed)),
-        identity=read_identity(host),
-        cluster=cluster,
-    )
-    return {"health": as_data(state), "clock": {"started": started, "ended": host.clock.time()}}
 
 
 def main() -> None:

@@ -40,14 +40,8 @@ checksums: {type: list, elements: str, returned: with O(settings), description: 
 files: {type: list, elements: str, returned: without O(settings), description: "Files to remove, in this order."}
 """
 
-from ...module_utils._linux.config_files import checksums
-from ...module_utils._linux.host import Host
-from ...module_utils._linux.info import interfaces
-from ...module_utils._linux.installation import Installation
-from ...module_utils._load_balancer.keepalived import configured_instances, vrrp_instance
-from ...module_utils._module import Params, Result, run
-from ...module_utils._net.interfaces import interface_for, routed_peers
-from ...module_utils._packages.host.packages import removable_packages
+from ...module_utils._load_balancer.host.keepalived import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "binary": {"type": "path", "required": True},
@@ -57,34 +51,6 @@ ARGUMENT_SPEC = {
     "interface": {"type": "str"},
     "settings": {"type": "dict"},
 }
-USER_COMMENT = "Runs keepalived's checks for quorum.kube"  # identifies a user that the role created
-NO_SUCH_USER = 2  # exit code of getent(1)
-
-
-def work(host: Host, params: Params) -> Result:
-    settings, script = params["settings"], f"{params['script_dir']}/check_balancer"
-    keepalived = Installation(host.exists, "keepalived", params["binary"], params["config"], marker=script)
-    user = host.run(["getent", "passwd", params["script_user"]])
-    if user.rc not in (0, NO_SUCH_USER):
-        return {"failed": True, "msg": f"cannot look up the user {params['script_user']}: {user.error}"}
-    if settings is None:
-        packages = removable_packages(host, keepalived.package_record)
-        plan = keepalived.uninstall_plan(packages, [f"{params['script_dir']}/allow_vrrp"])
-        return {**plan, "remove_user": USER_COMMENT in user.stdout.split(":")}
-    vrrp = vrrp_instance(**settings)
-    if routed := routed_peers(vrrp["source"], vrrp["peers"], interfaces()):
-        host.warn(f"pods can forge the VRRP packets of peers outside this host's subnet: {', '.join(routed)}")
-    return {
-        **keepalived.install_plan(host.check_mode),
-        **vrrp,
-        "routed_peers": routed,
-        "had_config": keepalived.has_backup or keepalived.needs_backup,
-        "interface": params["interface"] or interface_for(settings["vip"], interfaces()),
-        "instances": [instance._asdict() for instance in configured_instances(host.read(keepalived.config))],
-        "checksums": checksums(host, [script, keepalived.config, keepalived.drop_in]),
-        "create_user": user.rc == NO_SUCH_USER and not host.exists(script),
-        "user_comment": USER_COMMENT,
-    }
 
 
 def main() -> None:

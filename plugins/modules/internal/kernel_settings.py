@@ -40,12 +40,9 @@ steps: {type: list, elements: str, returned: success, description: The changes.,
 unavailable: {type: list, elements: str, returned: success, description: Each failed module or sysctl with its error.}
 """
 
-import os
-import re
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._linux.kernel_settings import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},
@@ -53,78 +50,6 @@ ARGUMENT_SPEC = {
     "sysctls": {"type": "dict", "default": {}},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
-HEADER = "# Written by quorum.kube.internal.kernel_settings\n"
-
-
-def is_loaded(host: Host, module: str) -> bool:
-    """Return whether the kernel module is loaded or built in."""
-    name = module.replace("-", "_")
-    return (
-        host.exists(f"/sys/module/{name}")
-        or module in host.read("/proc/filesystems").split()
-        # A built-in br_netfilter has no parameters and thus no entry in /sys/module.
-        or (name == "br_netfilter" and host.exists("/proc/sys/net/bridge"))
-        or f"/{name}.ko" in host.read(f"/lib/modules/{os.uname().release}/modules.builtin").replace("-", "_")
-    )
-
-
-def write_sysctl(host: Host, path: str, value: str) -> str:
-    """Return the error message, or "" on success."""
-    if not host.exists(path):
-        return "the kernel has no such sysctl"
-    try:
-        with open(host.path(path), "w", encoding="ascii") as file:
-            file.write(value)
-    except OSError as error:
-        return str(error.strerror)
-    return ""
-
-
-def update_kernel(host: Host, modules: list[str], sysctls: Params) -> tuple[list[str], list[str]]:
-    """Return the changes and the errors. Modules come first, because they add sysctls."""
-    steps, errors = [], []
-    for name in modules:
-        if is_loaded(host, name):
-            continue
-        if not host.check_mode and (error := host.run(["modprobe", name]).error):
-            errors.append(f"kernel module {name}: {error}")
-        else:
-            steps.append(f"load {name}")
-    for name, value in sysctls.items():
-        path = "/proc/sys/" + name.replace(".", "/")
-        current = host.read(path).strip()
-        if current == str(value):
-            continue
-        if not host.check_mode and (error := write_sysctl(host, path, str(value))):
-            errors.append(f"{name}: {error}")
-        else:
-            steps.append(f"{name} {current or '(unset)'} -> {value}")
-    return steps, errors
-
-
-def update_file(host: Host, path: str, lines: list[str]) -> list[str]:
-    """Write the lines, or remove the file if there are none. Return the changes."""
-    text = HEADER + "\n".join(lines) + "\n" if lines else ""
-    if host.read(path) == text:
-        return []
-    if not host.check_mode:
-        if text:
-            host.write(path, text)
-        else:
-            host.remove(path)
-    return [f"{'write' if text else 'remove'} {path}"]
-
-
-def work(host: Host, params: Params) -> Result:
-    name = params["name"]
-    if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]*", name):
-        raise InputError([Problem("name", repr(name), "the name of a file, such as 90-bridges")])
-    modules, sysctls = (params["modules"], params["sysctls"]) if params["state"] == "present" else ([], {})
-    steps, unavailable = update_kernel(host, modules, sysctls)
-    steps += update_file(host, f"/etc/modules-load.d/{name}.conf", modules)
-    # The leading dash ignores a failure at boot (sysctl.d(5)).
-    steps += update_file(host, f"/etc/sysctl.d/{name}.conf", [f"-{key} = {sysctls[key]}" for key in sorted(sysctls)])
-    return {"changed": bool(steps), "steps": steps, "unavailable": unavailable}
 
 
 def main() -> None:

@@ -91,32 +91,10 @@ log_name: {type: str, returned: failure, description: Component that wrote RV(lo
 log: {type: list, elements: str, returned: failure, description: Last log lines that show the cause.}
 """
 
-import json
-import os
-import secrets
 from typing import Any
 
-from ...module_utils._addons.host import kube_proxy
-from ...module_utils._backup.backup import restore_config
-from ...module_utils._backup.host import restore
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._base.urls import url
-from ...module_utils._kubeadm.config import external_etcd, kubeconfig, with_discovery_file, with_secrets
-from ...module_utils._kubeadm.host.cluster_state import (
-    RECORD,
-    host_lock,
-    listening_addresses,
-    read_record,
-    record_start,
-    record_success,
-)
-from ...module_utils._kubeadm.host.kubeadm import Kubeadm, reset_host
-from ...module_utils._kubeadm.next_step import second_cluster_problems
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._security.host.security import secure_new_cluster
-
-KUBEADM_ARGS = {"init": ["init", "--skip-token-print"], "join": ["join"]}
+from ...module_utils._bootstrap.host.init_join_reset import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "command": {"type": "str", "choices": ["init", "join", "reset"], "required": True},
@@ -174,83 +152,6 @@ CONSTRAINTS: dict[str, Any] = {
         ("command", "join", ("token", "kubelet_credentials"), True),
     ]
 }
-
-
-def work(host: Host, params: Params) -> Result:
-    command, binary = params["command"], os.path.join(params["bin_dir"], "kubeadm")
-
-    def reset() -> None:
-        if error := reset_host(host, binary, params["pod_network"], params["cri_socket"]):
-            raise InputError([Problem("kubeadm reset", error, "a clean host; fix the error and repeat the run")])
-
-    with host_lock(host):
-        record = read_record(host)
-        done = record is None if command == "reset" else record is not None and record.get("done")
-        if done or host.check_mode:
-            return {"changed": not done, "repaired": False}
-        if command == "reset":
-            # If the reset is interrupted, the host must no longer count as joined.
-            record_start(host, params["cluster_name"], command)
-            reset()
-            host.remove(RECORD)
-            return {"changed": True, "repaired": False}
-        if command == "join" and record is not None:
-            reset()
-        return init_or_join(host, binary, params, resume=record is not None)
-
-
-def check_no_cluster(existing: Params) -> None:
-    """Raise InputError if `kubeadm init` would create a second cluster."""
-    listening = listening_addresses(existing["addresses"], existing["port"])
-    if problems := second_cluster_problems(existing["states"], listening, existing["kubeconfig"]):
-        raise InputError(problems)
-
-
-def with_credentials(host: Host, config: list[dict[str, Any]], params: Params) -> list[dict[str, Any]]:
-    """Return the configuration with the token, or with a kubeconfig that exists until the module ends."""
-    if credentials := params["kubelet_credentials"]:
-        path, server = f"{host.tmpdir()}/discovery.conf", url("https", params["endpoint"], params["endpoint_port"])
-        pems = (credentials["ca_cert"], credentials["pem"], credentials["pem"])  # Go skips the blocks of other types
-        host.write(path, json.dumps(kubeconfig(params["cluster_name"], server, "kubelet", *pems)), 0o600)
-        return with_discovery_file(config, host.path(path))
-    # Without a token, init would create one that is valid for a day.
-    token = params["token"] or f"{secrets.token_hex(3)}.{secrets.token_hex(8)}"
-    return with_secrets(config, token, params["ca_cert_hash"])
-
-
-def init_or_join(host: Host, binary: str, params: Params, *, resume: bool) -> Result:
-    command, config, ignored_checks = params["command"], params["config"], list(params["ignore_preflight_errors"])
-    kubeadm = Kubeadm(host, binary, params["endpoint"], params["endpoint_port"])
-    staged = restore.read_staged(host)
-    if command == "init" and staged:
-        config = restore_config(config, staged.backup)
-        if not external_etcd(config):
-            restore.restore_stacked_member(kubeadm, config, params["timeout"])
-        resume = True  # As after an interrupted init, keys and data exist, and kubeadm creates the rest.
-    if command == "init":
-        if not resume and (existing := params["existing_cluster"]):
-            check_no_cluster(existing)
-        kubeadm.check_init(config, endpoint_required=params["endpoint_required"], resume=resume)
-        if resume:
-            ignored_checks += kubeadm.leftover_checks(config, ignored_checks)
-    record = record_start(host, params["cluster_name"], command)
-    if staged:
-        restore.install_files(host, staged)
-    elif params["security"] is not None:
-        config = secure_new_cluster(host, config, params["security"])
-    for file in params["shared_certs"]:
-        host.write(file["path"], file["content"], int(file["mode"], 8))
-    config = with_credentials(host, config, params)
-    if failure := kubeadm.run(KUBEADM_ARGS[command], config, ignored_checks, params["timeout"]).failure:
-        log = "\n".join(f"  {line}" for line in failure.log)
-        msg = f"kubeadm {command}: {failure.cause}\n{failure.log_name}:\n{log}"
-        return {"failed": True, "changed": True, "msg": msg, **failure._asdict()}
-    if command == "init" and staged:
-        restore.update_objects(kubeadm, staged, config[0]["nodeRegistration"]["name"])
-    elif command == "init":
-        kube_proxy.set_timeouts(host)  # With only one node, this needs no rollout.
-    record_success(host, record)
-    return {"changed": True, "repaired": resume}
 
 
 def main() -> None:

@@ -57,12 +57,8 @@ managed: {type: bool, returned: with O(step=verify), description: Whether the co
 
 from typing import Any
 
-from ...module_utils._endpoint_change.endpoint import Endpoint, differences
-from ...module_utils._endpoint_change.host import steps as endpoint_change
-from ...module_utils._endpoint_change.host.usage import is_managed, read_usage
-from ...module_utils._kubeadm.host.cluster_state import host_lock
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._endpoint_change.host.change import work
+from ...module_utils._module import run
 
 STEPS = ["verify", "check", "certificate", "probe", "node", "cluster", "finish"]
 ARGUMENT_SPEC = {
@@ -79,45 +75,6 @@ CONSTRAINTS: dict[str, Any] = {
         ("step", "cluster", ("nodes",)),
     ]
 }
-
-
-def verify(host: Host, endpoint: Endpoint) -> Result:
-    """Fail unless the host is unmanaged or uses the endpoint."""
-    managed = is_managed(host)
-    if managed and (found := differences(read_usage(host), endpoint)):
-        msg = (
-            f"The API endpoint of the running cluster changes: {'; '.join(found)}. A partial run would disconnect"
-            " nodes. Run quorum.kube.site without --limit and tags, or restore the previous kube_ha_* settings."
-        )
-        return {"failed": True, "managed": True, "msg": msg}
-    return {"managed": managed}
-
-
-def work(host: Host, params: Params) -> Result:
-    step, endpoint = params["step"], Endpoint(**params["endpoint"])
-    if step == "verify":
-        return verify(host, endpoint)
-    if step == "check":
-        endpoint_change.check_nodes(host, params["nodes"])
-        return {}
-    if step == "probe":
-        endpoint_change.probe(host, endpoint)
-        return {}
-    return {"changed": True} if host.check_mode else change(host, step, endpoint, params)
-
-
-def change(host: Host, step: str, endpoint: Endpoint, params: Params) -> Result:
-    """Run a step that changes the host or the cluster."""
-    with host_lock(host):  # the step of an interrupted run may still be running
-        if step == "certificate":
-            return {"changed": endpoint_change.extend_certificate(host, endpoint, params["node_name"])}
-        if step == "node":
-            return {"changed": endpoint_change.move_node(host, endpoint, params["node_name"])}
-        if step == "cluster":
-            endpoint_change.move_cluster(host, endpoint, params["nodes"])
-        else:
-            endpoint_change.finish(host, endpoint)
-    return {"changed": True}
 
 
 def main() -> None:

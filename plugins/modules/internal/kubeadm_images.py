@@ -35,8 +35,9 @@ RETURN = r"""
 missing: {type: list, elements: str, returned: without O(pull), description: Images that the node needs and lacks.}
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._upgrade.host.release import Release
 
 ARGUMENT_SPEC = {

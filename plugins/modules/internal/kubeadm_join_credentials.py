@@ -30,7 +30,7 @@ options:
     type: list
     elements: dict
   ttl_minutes: {type: int, default: 30, description: Minutes until the token expires.}
-  bin_dir: {type: path, default: /usr/local/bin, description: Directory of kubeadm and kubectl.}
+  bin_dir: {type: path, default: /usr/local/bin, description: Directory of kubeadm.}
 attributes:
   diff_mode:
     support: none
@@ -56,7 +56,10 @@ EXAMPLES = r"""
 
 RETURN = r"""
 token: {type: str, returned: for a control plane node, description: Bootstrap token.}
-kubelet_credentials: {type: dict, returned: for a worker node, description: That option of M(quorum.kube.internal.kubeadm).}
+kubelet_credentials:
+  type: dict
+  returned: for a worker node
+  description: That option of M(quorum.kube.internal.kubeadm).
 ca_cert_hash: {type: str, returned: with O(state=present), description: Hash of the cluster CA's public key.}
 shared_certs:
   description: Certificates and keys for M(quorum.kube.internal.kubeadm). Empty for a worker node.
@@ -65,22 +68,10 @@ shared_certs:
   elements: dict
 """
 
-import json
-import os
 from typing import Any
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._certificates.host.files import sign_kubelet_client
-from ...module_utils._certificates.renewal import Settings
-from ...module_utils._kubeadm.host.cluster_state import PKI, SHARED_CERTS, ca_cert_hash
-from ...module_utils._kubeadm.host.kubeadm import STACKED_ETCD_MANIFEST
-from ...module_utils._linux.files import read_exact
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._nodes.host.membership import remove_predecessors, update_cert_sans
-from ...module_utils._security.security import FILES
-
-AUTOMATIC_TAINTS = ("node.kubernetes.io/", "node.cloudprovider.kubernetes.io/")
+from ...module_utils._bootstrap.host.join_credentials import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},
@@ -94,64 +85,6 @@ ARGUMENT_SPEC = {
     "bin_dir": {"type": "path", "default": "/usr/local/bin"},
 }
 CONSTRAINTS: dict[str, Any] = {"required_if": [("state", "present", ("address",))]}
-
-
-def work(host: Host, params: Params) -> Result:
-    bin_dir, description = params["bin_dir"], f"quorum.kube: {params['name']}"
-    if host.check_mode:
-        return {"changed": True, "token": "", "ca_cert_hash": ca_cert_hash(host), "shared_certs": []}
-    if params["state"] == "absent":
-        return {"changed": revoke_tokens(host, bin_dir, description)}
-    if params["delete_node"] and (params["control_plane"] or not is_tainted(host, bin_dir, params["name"])):
-        run_as_admin(host, bin_dir, ["kubectl", "delete", "node", params["name"], "--ignore-not-found", "--wait=false"])
-    result = {"changed": True, "ca_cert_hash": ca_cert_hash(host)}
-    if not params["control_plane"]:
-        pem = sign_kubelet_client(host, Settings(params["name"], params["address"], before_days=0))
-        credentials = {"ca_cert": host.read(f"{PKI}/ca.crt"), "pem": pem}
-        return {**result, "kubelet_credentials": credentials, "shared_certs": []}
-    if params["cert_sans"]:
-        update_cert_sans(host, added=params["cert_sans"])
-    if host.exists(STACKED_ETCD_MANIFEST):
-        remove_predecessors(host, params["name"], params["address"], params["api_servers"])
-    create = ["kubeadm", "token", "create", f"--ttl={params['ttl_minutes']}m", "--description", description]
-    return {**result, "token": run_as_admin(host, bin_dir, create).splitlines()[-1], "shared_certs": shared_certs(host)}
-
-
-def is_tainted(host: Host, bin_dir: str, name: str) -> bool:
-    """Return whether a person has tainted the Node. A worker must not shed that by claiming an incomplete join."""
-    get = ["kubectl", "get", "node", name, "--ignore-not-found", "--output=jsonpath={.spec.taints[*].key}"]
-    return any(not key.startswith(AUTOMATIC_TAINTS) for key in run_as_admin(host, bin_dir, get).split())
-
-
-def revoke_tokens(host: Host, bin_dir: str, description: str) -> bool:
-    """Delete the tokens with this description, and return whether there were any."""
-    output = run_as_admin(host, bin_dir, ["kubeadm", "token", "list", "-o", "json"])
-    token_ids = []
-    while output:  # kubeadm prints a stream of objects, not a list
-        entry, end = json.JSONDecoder().raw_decode(output)
-        output = output[end:].lstrip()
-        if entry.get("description") == description:
-            token_ids.append(entry["token"].split(".")[0])
-    if token_ids:
-        run_as_admin(host, bin_dir, ["kubeadm", "token", "delete", *token_ids])
-    return bool(token_ids)
-
-
-def shared_certs(host: Host) -> list[dict[str, str]]:
-    """Return the files that `kubeadm init --upload-certs` would store in the cluster, and the API server's own."""
-    return [
-        {"path": path, "content": content, "mode": "0644" if path.endswith((".crt", ".pub")) else "0600"}
-        for path in (*(f"{PKI}/{name}" for name in SHARED_CERTS), *FILES.values())
-        if (content := read_exact(host, path)) is not None
-    ]
-
-
-def run_as_admin(host: Host, bin_dir: str, argv: list[str]) -> str:
-    """Return the output of kubeadm or kubectl with the admin kubeconfig. Raise InputError if it fails."""
-    result = host.run([os.path.join(bin_dir, argv[0]), *argv[1:], "--kubeconfig", "/etc/kubernetes/admin.conf"])
-    if result.rc:
-        raise InputError([Problem(" ".join(argv[:3]), result.error, "a reachable API server that accepts admin.conf")])
-    return result.stdout.strip()
 
 
 def main() -> None:

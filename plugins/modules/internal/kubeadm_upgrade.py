@@ -49,10 +49,11 @@ RETURN = r"""
 
 import signal
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
 from ...module_utils._kubeadm.host.cluster_state import host_lock
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._upgrade.host.release import Release
 from ...module_utils._upgrade.host.rollback import RolledBackError
 from ...module_utils._upgrade.host.steps import NodeUpgrade

@@ -40,60 +40,15 @@ RETURN = r"""
 approved: {type: list, elements: str, returned: success, description: The approved requests., sample: [csr-x7k2p]}
 """
 
-import ssl
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._base.host.timeouts import duration
-from ...module_utils._certificates.expiry import KUBELET_PORT, KUBELET_SIGNED, parse_certificate
-from ...module_utils._certificates.host import kubelet_csrs
-from ...module_utils._certificates.kubelet_csrs import allowed_names
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._net.host.https import HttpClient, tls_context
+from ...module_utils._certificates.host.kubelet_serving import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "required": True},
     "expected_nodes": {"type": "list", "elements": "str", "default": []},
     "timeout": {"type": "int", "default": 60},
 }
-
-
-def lacks_certificate(host: Host, address: str) -> bool:
-    """Return whether a kubelet responds, but has no certificate or an expired one."""
-    try:
-        pem = ssl.DER_cert_to_PEM_cert(HttpClient(address, KUBELET_PORT, tls_context()).certificate(timeout=3))
-    except OSError as error:
-        return isinstance(error, ssl.SSLError)
-    certificate = parse_certificate(KUBELET_SIGNED, pem, host.clock.time())
-    return certificate is not None and certificate.seconds_left <= 0
-
-
-def work(host: Host, params: Params) -> Result:
-    if not params["nodes"]:
-        raise InputError(
-            [Problem("nodes", "an empty list", "all nodes; the role takes them from kubeadm_inventory_nodes")]
-        )
-    recorded = kubelet_csrs.record_names(host, allowed_names(params["nodes"]))
-    expected = [] if host.check_mode else params["expected_nodes"]
-    waiting = {node["node_name"]: node["address"] for node in params["nodes"] if node["node_name"] in expected}
-    approved: list[str] = []
-
-    def attempt() -> list[str]:
-        approval = kubelet_csrs.approve(host)
-        approved.extend(approval.approved)
-        for name in [name for name, address in waiting.items() if not lacks_certificate(host, address)]:
-            del waiting[name]
-        return approval.rejections
-
-    for reason in host.poll(attempt, lambda _rejections: not waiting, params["timeout"], interval=1):
-        host.warn(f"a request for a kubelet's certificate is not approved: {reason}; see kubectl get csr")
-    if waiting:
-        host.warn(
-            f"the kubelets of {', '.join(waiting)} have no valid serving certificate after "
-            f"{duration(params['timeout'])}, so kubectl logs and exec fail there; "
-            "see kubectl get csr, and repeat the run"
-        )
-    return {"changed": recorded or bool(approved), "approved": approved}
 
 
 def main() -> None:

@@ -37,15 +37,16 @@ cluster: {type: dict, returned: with an API, description: C(Membership) of C(mod
 etcd_tls: {type: list, elements: str, returned: with an API, description: "Paths of CA, certificate and key."}
 """
 
+from ...module_utils._base.data import Params, Result, as_data
 from ...module_utils._base.errors import InputError
-from ...module_utils._kubeadm.host.control_plane import api_error, local_api_server, wait_for
+from ...module_utils._kubeadm.host.control_plane import api_error, wait_for
+from ...module_utils._kubeadm.host.kubectl import local_api_server
 from ...module_utils._linux.host import Host
 from ...module_utils._linux.services import Service
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._nodes.host.membership import etcd_client, read_nodes
+from ...module_utils._nodes.host.node import admission_error
 from ...module_utils._nodes.membership import Membership, member_states
-from ...module_utils._status.health import as_data
-from ...module_utils._status.host.health import admission_error
 
 ARGUMENT_SPEC = {
     "api_servers": {"type": "list", "elements": "dict", "required": True},

@@ -34,19 +34,11 @@ RETURN = r"""
 written: {type: list, elements: str, returned: with O(enabled=true), description: Configuration files that changed.}
 """
 
-import os
-from contextlib import suppress
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._kube.validation.formats import parse_cidr
-from ...module_utils._linux.config_files import write_config_files
-from ...module_utils._linux.host import Host
-from ...module_utils._linux.services import Service, fingerprint_files
-from ...module_utils._linux.unit_state import required_verbs
-from ...module_utils._linux.zip_application import python, write_application
-from ...module_utils._module import Params, Result, run
-from ...module_utils._network_policy.host.service import BOOT_RULES, ENFORCING, RUNTIME_DIR, SERVICE, load
-from ...module_utils._network_policy.table import NO_TABLE
+from typing import Any
+
+from ...module_utils._module import run
+from ...module_utils._network_policy.host.unit import work
 
 ARGUMENT_SPEC = {
     "enabled": {"type": "bool", "default": True},
@@ -54,71 +46,7 @@ ARGUMENT_SPEC = {
     "subnet": {"type": "str"},
     "timeout": {"type": "int", "default": 60},
 }
-CONSTRAINTS = {"required_if": [("enabled", True, ("node_name", "subnet"))]}
-
-PROGRAM = "/usr/local/lib/quorum.kube/network_policy.pyz"
-UNIT = f"/etc/systemd/system/{SERVICE}.service"
-UNIT_TEXT = """# Ansible managed
-[Unit]
-Description=Enforce NetworkPolicy for the pods of this node
-After=nftables.service
-Before=kubelet.service
-StartLimitIntervalSec=0
-
-[Service]
-Type=notify
-ExecStart={python} -I -u {program} {node_name} {subnet}
-Restart=always
-RestartSec=2
-CapabilityBoundingSet=CAP_NET_ADMIN
-NoNewPrivileges=yes
-MemoryMax=1G
-ProtectHome=read-only
-ProtectSystem=full
-
-[Install]
-WantedBy=multi-user.target
-"""
-
-
-def install(host: Host, params: Params) -> Result:
-    if not (subnet := parse_cidr(params["subnet"])):
-        expected = "a Node with a part of kube_pod_subnet; see kubectl describe node, and the kubelet's journal"
-        raise InputError([Problem(params["node_name"], f"the pod subnet {params['subnet']!r}", expected)])
-    outdated = write_application(host, PROGRAM, "policy_service")
-    text = UNIT_TEXT.format(python=python(host), program=PROGRAM, node_name=params["node_name"], subnet=subnet)
-    result = write_config_files(host, [{"path": UNIT, "content": text, "mode": "0644", "validate": ""}])
-    service, on_disk = Service(host, SERVICE), fingerprint_files(host, [PROGRAM, UNIT])
-    verbs = required_verbs(service.show(), on_disk, service.loaded_fingerprint(), "restart")
-    if verbs and not host.check_mode:
-        service.save_fingerprint("")  # if this run fails or is interrupted, the next one waits again
-        if error := service.systemctl(verbs):
-            return {"failed": True, "msg": error, "log": service.journal(15)}
-        unit = host.poll(service.show, lambda unit: unit.status.startswith(ENFORCING), params["timeout"], interval=0.1)
-        if not unit.status.startswith(ENFORCING):
-            raise InputError([Problem(SERVICE, str(unit), f"current rules; see journalctl --unit={SERVICE}")])
-        service.save_fingerprint(on_disk, [UNIT])
-    return {**result, "changed": outdated or result["changed"] or bool(verbs)}
-
-
-def remove(host: Host) -> Result:
-    paths = list(filter(host.exists, [BOOT_RULES, PROGRAM, UNIT]))
-    if paths and not host.check_mode:
-        service = Service(host, SERVICE)
-        service.systemctl(["disable", "stop", "reset-failed"])
-        service.save_fingerprint("")
-        if host.which("nft"):
-            load(host, NO_TABLE)
-        with suppress(OSError):
-            os.rmdir(host.path(RUNTIME_DIR))
-        for path in paths:
-            host.remove(path)
-        host.run(["systemctl", "daemon-reload"], check=True)
-    return {"changed": bool(paths)}
-
-
-def work(host: Host, params: Params) -> Result:
-    return install(host, params) if params["enabled"] else remove(host)
+CONSTRAINTS: dict[str, Any] = {"required_if": [("enabled", True, ("node_name", "subnet"))]}
 
 
 def main() -> None:

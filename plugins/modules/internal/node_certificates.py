@@ -54,18 +54,9 @@ kubelet_pem: {type: str, returned: for V(sign), description: Certificate and pri
 
 import signal
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._certificates.expiry import Kind, kind
-from ...module_utils._certificates.host import renewal as certificate_renewal
-from ...module_utils._certificates.host.files import sign_kubelet_client
-from ...module_utils._certificates.host.timer import SERVICE
-from ...module_utils._certificates.renewal import OPTIONS, Settings, parse_settings
-from ...module_utils._kubeadm.host.cluster_state import PKI, ca_cert_hash, host_lock
-from ...module_utils._linux.host import Host
-from ...module_utils._linux.services import Service
-from ...module_utils._module import Params, Result, run
-from ...module_utils._status.health import as_data
-from ...module_utils._status.host.health import certificates, components
+from ...module_utils._certificates.host.steps import work
+from ...module_utils._certificates.renewal import OPTIONS
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     **OPTIONS,
@@ -74,35 +65,6 @@ ARGUMENT_SPEC = {
     "ca_cert_hash": {"type": "str", "default": ""},
     "kubelet_pem": {"type": "str", "default": "", "no_log": True},
 }
-
-
-def inspect(host: Host, settings: Settings) -> Result:
-    started, found = host.clock.time(), tuple(certificates(host, settings.validity_seconds))
-    return {
-        "certificates": as_data(found),
-        "renewal": as_data(certificate_renewal.inspect(host, settings)),
-        "etcd_due": [entry.path for entry in found if kind(entry.path) is Kind.ETCD and settings.selects(entry)],
-        "unhealthy": [component.name for component in components(host) if component.error],
-        "ca_cert_hash": ca_cert_hash(host),
-        "clock": {"started": started, "ended": host.clock.time()},
-    }
-
-
-def work(host: Host, params: Params) -> Result:
-    settings, step = parse_settings(params)._replace(renew_all=params["renew_all"]), params["step"]
-    if step == "inspect" or host.check_mode:
-        return inspect(host, settings)
-    if step == "sign":
-        if ca_cert_hash(host) != params["ca_cert_hash"]:
-            raise InputError([Problem(f"{PKI}/ca.crt", f"not the CA of {settings.node_name}", "the same cluster")])
-        return {"kubelet_pem": sign_kubelet_client(host, settings)}
-    with host_lock(host):
-        renewal = certificate_renewal.inspect(host, settings)
-        certificate_renewal.issue(host, settings, renewal, params["kubelet_pem"])
-        if step == "renew":
-            certificate_renewal.activate(host, settings, renewal)
-            Service(host, SERVICE).systemctl(["reset-failed"])
-    return {"changed": bool(renewal.due or renewal.restart), "renewal": as_data(renewal)}
 
 
 def main() -> None:

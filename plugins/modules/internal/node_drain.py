@@ -54,8 +54,9 @@ RETURN = r"""
 pods: {type: list, elements: str, returned: with O(state=drained), description: The evicted pods as C(namespace/name).}
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._nodes.host.node import Node
 
 ARGUMENT_SPEC = {

@@ -47,16 +47,9 @@ nodes:
 has_label_records: {type: bool, returned: success, description: Whether the role node_labels has changed a node.}
 """
 
-import json
-from typing import Any
 
-from ...module_utils._base.errors import InputError, Problem
-from ...module_utils._base.host.timeouts import duration
-from ...module_utils._kubeadm.host.control_plane import kubectl
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
-from ...module_utils._pod_network.host.pod_network import current_network
-from ...module_utils._pod_network.pod_network import Node, parse_nodes
+from ...module_utils._module import run
+from ...module_utils._nodes.host.info import work
 
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "required": True},
@@ -67,64 +60,6 @@ ARGUMENT_SPEC = {
     "default_network": {"type": "str"},
     "warn": {"type": "bool", "default": False},
 }
-DNS_PODS = "/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3Dkube-dns"
-LABEL_RECORD = "node-labels.quorum.kube/"
-
-
-def get(host: Host, path: str, attempts: int = 5) -> list[Any]:
-    """Return the items of a list. An API server that has just started can fail a request."""
-    try:
-        return list(json.loads(kubectl(host, "get", f"--raw={path}"))["items"])
-    except OSError:
-        if attempts == 1:
-            raise
-    host.clock.sleep(2)
-    return get(host, path, attempts - 1)
-
-
-def obstacles(nodes: list[Node], expected: list[str], until: str) -> dict[str, str]:
-    """Return what each expected node lacks."""
-    reasons = dict.fromkeys(expected, "it has no Node object")
-    for node in nodes:
-        reasons[node.name] = node.not_ready_reason if until == "ready" else "" if node.pod_cidr else "no pod subnet"
-    return {name: reasons[name] for name in expected if reasons[name]}
-
-
-def late_dns_pods(host: Host, nodes: list[str]) -> list[str]:
-    """Return the state of the CoreDNS pods on these nodes that are not ready."""
-    late = []
-    for pod in get(host, DNS_PODS):
-        status = (pod["status"].get("containerStatuses") or [{}])[0]
-        if pod["spec"].get("nodeName") in nodes and not status.get("ready"):
-            reason = status.get("state", {}).get("waiting", {}).get("reason", "starting")
-            late.append(f"{pod['spec']['nodeName']} ({reason})")
-    return late
-
-
-def work(host: Host, params: Params) -> Result:
-    if params["default_network"] and (current := current_network(host)) not in ("", params["default_network"]):
-        raise InputError([Problem("kube_network", "not set", f"{current}, as in the running cluster")])
-    addresses = {node["node_name"]: node["address"] for node in params["nodes"]}
-    expected, until, timeout = [] if host.check_mode else params["expected"], params["until"], params["timeout"]
-
-    def parse(items: list[Any]) -> tuple[list[Node], list[str]]:
-        return parse_nodes(items, addresses, params["pod_subnet"])
-
-    items = host.poll(
-        lambda: get(host, "/api/v1/nodes"), lambda last: not obstacles(parse(last)[0], expected, until), timeout, 1
-    )
-    nodes, warnings = parse(items)
-    for warning in warnings if params["warn"] else ():
-        host.warn(warning)
-    if until == "ready" and expected:
-        if found := obstacles(nodes, expected, until):
-            wanted = f"a Ready node within {duration(timeout)}; on a slow host or link, raise kube_timeout_factor"
-            raise InputError([Problem(name, reason, wanted) for name, reason in found.items()])
-        if late := host.poll(lambda: late_dns_pods(host, expected), lambda pods: not pods, timeout, interval=1):
-            host.warn(f"CoreDNS is not ready after {duration(timeout)} on {', '.join(late)}")
-    annotations = (key for item in items for key in item["metadata"].get("annotations", ()))
-    has_records = any(key.startswith(LABEL_RECORD) for key in annotations)
-    return {"nodes": [node._asdict() for node in nodes], "has_label_records": has_records}
 
 
 def main() -> None:

@@ -34,8 +34,9 @@ RETURN = r"""
 packages: {type: list, elements: str, returned: success, description: The packages whose hold has changed.}
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._packages.host.holds import read_holds, set_holds
 
 ARGUMENT_SPEC = {

@@ -44,9 +44,10 @@ packages: {type: list, elements: str, returned: success, description: The packag
 
 import signal
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._downloads.mirrors import DOWNLOADS_OPTION, Downloads
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._packages.host.packages import PackageManager, hand_over_dependencies, removable_packages
 
 ARGUMENT_SPEC = {

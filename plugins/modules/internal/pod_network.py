@@ -40,10 +40,11 @@ mtu: {type: int, returned: success, description: MTU of new pods., sample: 1450}
 log: {type: list, elements: str, returned: failure, description: Last lines of the service's journal.}
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.config_files import write_config_files
 from ...module_utils._linux.host import Host
 from ...module_utils._linux.services import converge
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._pod_network.host.pod_network import link_mtu
 from ...module_utils._pod_network.pod_network import BRIDGE, BRIDGE_FILE, RULES_FILE, SERVICE, Node, PodNetwork
 

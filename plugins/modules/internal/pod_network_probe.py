@@ -44,8 +44,9 @@ heard: {type: dict, returned: with V(collect), description: "Senders by source a
 
 import ipaddress
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 from ...module_utils._pod_network.host.pod_network import send_probes, start_listener, stop_listener
 
 NODE_OPTIONS = {

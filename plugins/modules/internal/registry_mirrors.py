@@ -39,56 +39,18 @@ written: {type: list, elements: str, returned: success, description: Files whose
 removed: {type: list, elements: str, returned: success, description: Files of mirrors that are no longer listed.}
 """
 
-import os
-from contextlib import suppress
 
-from ...module_utils._base.errors import InputError, Problem
+from ...module_utils._container_runtime.host.registry_mirrors import work
 from ...module_utils._downloads.mirrors import (
-    CA_PREFIX,
     DOWNLOADS_OPTION,
-    HEADER,
-    HOSTS_DIR,
-    Downloads,
-    containerd_files,
 )
-from ...module_utils._linux.files import file_diff, set_permissions
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "marker": {"type": "path", "required": True},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
     "downloads": DOWNLOADS_OPTION,
 }
-
-
-def work(host: Host, params: Params) -> Result:
-    files = containerd_files(Downloads.from_option(params["downloads"])) if params["state"] == "present" else {}
-    existing = host.glob(f"{HOSTS_DIR}/*/hosts.toml")
-    managed = [path for path in existing if host.read(path).startswith(HEADER)]
-    if conflicts := [path for path in existing if path in files and path not in managed]:
-        expected = "no such file; move its mirrors to kube_mirrors, and delete it"
-        raise InputError([Problem(path, "an unmanaged file", expected) for path in conflicts])
-    written = [
-        path
-        for path, file in files.items()
-        if host.read(path) != file.content or set_permissions(host, path, file.mode, os.geteuid())
-    ]
-    removed = [path for path in managed + host.glob(f"{HOSTS_DIR}/*/{CA_PREFIX}*.pem") if path not in files]
-    if not host.check_mode:
-        if files and not host.exists(params["marker"]):
-            host.write(params["marker"], "")
-        for path in written:
-            host.write(path, *files[path])
-        for path in removed:
-            host.remove(path)
-            with suppress(OSError):  # not empty
-                os.rmdir(host.path(os.path.dirname(path)))
-        if not files:
-            host.remove(params["marker"])
-    diff = [file_diff(path, "", "(written)\n") for path in written]
-    diff += [file_diff(path, "(removed)\n", "") for path in removed]
-    return {"changed": bool(diff), "written": written, "removed": removed, "diff": diff}
 
 
 def main() -> None:

@@ -30,54 +30,14 @@ RETURN = r"""
 removed: {type: list, elements: str, returned: success, description: Removed paths.}
 """
 
-import os
-import shutil
 
-from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._linux.remove_files import work
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "files": {"type": "list", "elements": "path", "default": []},
     "directories": {"type": "list", "elements": "path", "default": []},
 }
-
-
-def normalize(paths: list[str]) -> list[str]:
-    """Return each path once. Skip empty ones, which would mean the working directory."""
-    return list(dict.fromkeys(os.path.normpath(path) for path in paths if path))
-
-
-def is_directory(path: str) -> bool:
-    return os.path.isdir(path) and not os.path.islink(path)
-
-
-def remove_if_empty(host: Host, directory: str, removed: list[str]) -> bool:
-    """Return whether the directory was removed, or would be in check mode."""
-    path = host.path(directory)
-    if directory in removed or not is_directory(path) or os.path.ismount(path):
-        return False
-    if host.check_mode:
-        return all(f"{directory}/{name}" in removed for name in os.listdir(path))
-    try:
-        os.rmdir(path)
-    except OSError:  # not empty, or a bind mount
-        return False
-    return True
-
-
-def work(host: Host, params: Params) -> Result:
-    removed = [path for path in normalize(params["files"]) if os.path.lexists(host.path(path))]
-    if not host.check_mode:
-        for path in removed:
-            if is_directory(host.path(path)):
-                shutil.rmtree(host.path(path))
-            else:
-                host.remove(path)
-    for directory in normalize(params["directories"]):
-        if remove_if_empty(host, directory, removed):
-            removed.append(directory)
-    lines = "".join(f"{path}\n" for path in removed)
-    return {"changed": bool(removed), "removed": removed, "diff": {"before": lines, "after": ""}}
 
 
 def main() -> None:

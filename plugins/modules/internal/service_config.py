@@ -16,7 +16,8 @@ options:
   name: {type: str, required: true, description: Name of the unit.}
   files: {type: list, elements: path, default: [], description: Files that the service reads. They need not exist.}
   config:
-    description: Files to write first, as in M(quorum.kube.internal.config_files). Only those in O(files) cause a reload.
+    description: Files to write first, as in M(quorum.kube.internal.config_files). Only those in O(files) cause a
+      reload.
     type: list
     elements: dict
     default: []
@@ -60,10 +61,11 @@ pid: {type: int, returned: always, description: ID of the main process.}
 log: {type: list, elements: str, returned: failure, description: Last lines of the unit's journal.}
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux.config_files import FILE_OPTIONS, write_config_files
 from ...module_utils._linux.host import Host
 from ...module_utils._linux.services import converge
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {
     "name": {"type": "str", "required": True},

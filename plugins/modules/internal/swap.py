@@ -30,9 +30,10 @@ EXAMPLES = r"""
 RETURN = r"""
 """
 
+from ...module_utils._base.data import Params, Result
 from ...module_utils._linux import swap
 from ...module_utils._linux.host import Host
-from ...module_utils._module import Params, Result, run
+from ...module_utils._module import run
 
 ARGUMENT_SPEC = {"state": {"type": "str", "choices": ["disabled", "restored"], "required": True}}
 

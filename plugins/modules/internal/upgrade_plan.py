@@ -12,7 +12,10 @@ description:
   - Runs on the controller. Fails if the upgrade must not start.
   - In check mode, reports a change if a node needs the upgrade.
 options:
-  info: {type: str, required: true, description: Variable with each host's result of M(quorum.kube.internal.upgrade_info).}
+  info:
+    type: str
+    required: true
+    description: Variable with each host's result of M(quorum.kube.internal.upgrade_info).
   etcd: {type: str, required: true, description: Variable with a result of M(quorum.kube.etcd_cluster_info).}
 extends_documentation_fragment:
   - quorum.kube.attributes

@@ -14,7 +14,7 @@ from ansible.errors import AnsibleActionFail
 from ...module_utils._backup.backup import ENCRYPTION_FLAG, required_files
 from ...module_utils._base.errors import InputError, Problem
 from ...module_utils._etcd.certificates import trusts_other_ca
-from ..ca import CertificateAuthority
+from ..certificates.ca import CertificateAuthority
 from . import archive, encryption
 
 # Ansible Vault derives its key with only 10,000 rounds of PBKDF2, so guessing is cheap.

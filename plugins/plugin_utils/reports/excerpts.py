@@ -36,7 +36,7 @@ _PUBLIC_METADATA = ("annotations", "finalizers", "generateName", "labels", "name
 _Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
-class _Composer(_Loader):  # type: ignore[misc]
+class _Composer(_Loader):
     """Skips tag resolution, which is slow and not needed for positions."""
 
     def resolve(self, *_arguments: Any) -> str:

@@ -19,7 +19,7 @@ from ..plain import plain
 from ..preflight import downgrade_ignored
 from .identity import Expected, as_line, parse_identity
 
-_IDENTITY = "quorum.kube.cluster_identity"
+_IDENTITY = "quorum.kube.internal.cluster_identity"
 
 
 @functools.cache

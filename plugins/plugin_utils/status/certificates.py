@@ -8,8 +8,8 @@ from __future__ import annotations
 from datetime import datetime, timezone
 from pathlib import Path
 
+from ...module_utils._certificates.certificate import Certificate
 from ...module_utils._certificates.expiry import parse_certificate
-from ...module_utils._status.health import Certificate
 
 
 def read_admin_certificate(kubeconfig: str, now: float) -> Certificate | None:

@@ -10,7 +10,8 @@ from functools import cache
 from typing import Any, NamedTuple, Union, get_args, get_origin, get_type_hints
 
 from ...module_utils._base import clocks
-from ...module_utils._status.health import Certificate, ClusterHealth, HostHealth, UnitHealth
+from ...module_utils._certificates.certificate import Certificate
+from ...module_utils._status.health import ClusterHealth, HostHealth, UnitHealth
 
 API_BACKEND = "kube_api"
 EXCLUDED = "excluded from this run"

@@ -10,7 +10,8 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from ...module_utils._kubeadm.static_pods import COMPONENTS, manifest_path, manifest_tag
+from ...module_utils._kubeadm.paths import manifest_path
+from ...module_utils._kubeadm.static_pods import COMPONENTS, manifest_tag
 from ...module_utils._kubeadm.versions import Version, parse_version
 from ...module_utils._upgrade.state import NodeState
 from ..inventory.findings import PreflightFinding

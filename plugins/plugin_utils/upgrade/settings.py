@@ -14,7 +14,8 @@ from ...module_utils._kube.api.feature_gates import GATES
 from ...module_utils._kube.api.versions import parse_feature_gates
 from ...module_utils._kube.validation.objects.removed_apis import REMOVED_APIS
 from ...module_utils._kube.validation.objects.served_apis import has_api_version
-from ...module_utils._kubeadm.static_pods import COMPONENTS, manifest_path
+from ...module_utils._kubeadm.paths import manifest_path
+from ...module_utils._kubeadm.static_pods import COMPONENTS
 from ..inventory.findings import WARNING, PreflightFinding
 from .context import CLUSTER, Findings, UpgradeContext, load_mapping
 

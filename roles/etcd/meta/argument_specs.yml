@@ -276,13 +276,9 @@ argument_specs:
     short_description: Renew the certificates of a member
     description: Restarts nothing, and works without a quorum.
     options: *options
-  restart_api_servers:
-    short_description: Restart the control plane
-    description: Stops and starts its static pods. They start again even if the run is interrupted.
-    options: *options
   restore/members:
     short_description: Restore all members from a snapshot
-    description: Moves the old data aside, and starts the members with the data that C(restore_check) has staged.
+    description: Moves the old data aside, and starts the members with the data that C(restore/check) has staged.
     options: *options
   restore/check:
     short_description: Check and stage a restore
@@ -292,17 +288,9 @@ argument_specs:
     short_description: Decommission a removed member
     description: Stops etcd and its backups, deletes its keys, and moves its data aside.
     options: *options
-  start_api_servers:
-    short_description: Start the control plane
-    description: Restores the static pod manifests that C(stop_api_servers) has moved aside.
-    options: *options
   status:
     short_description: Get the status of the members
     description: Sets the variables C(etcd_cluster) and C(etcd_certificate_days).
-    options: *options
-  stop_api_servers:
-    short_description: Stop the control plane
-    description: Moves its static pod manifests aside, and waits until the API server has stopped.
     options: *options
   upgrade/members:
     short_description: Upgrade or downgrade etcd

@@ -21,7 +21,7 @@ from collections.abc import Iterator
 from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 KUBECONFIG = Path("/etc/kubernetes/kubelet.conf")
 CONFLIST = Path("/etc/cni/net.d/10-quorum-kube.conflist")
@@ -46,7 +46,7 @@ class Loss(NamedTuple):
     what: str
     repair: tuple[str, ...]
     stdin: str = ""
-    owner: Path | None = None  # `undo` runs once this file is gone.
+    owner: Optional[Path] = None  # `undo` runs once this file is gone.
     undo: tuple[str, ...] = ()
 
 
@@ -132,7 +132,7 @@ def host_port_losses() -> Iterator[Loss]:
 
 def host_port_rules() -> str:
     """Return the rules of both backends of portmap. Their comments have the IDs of the sandboxes."""
-    commands = [("nft", "list", "table", family, "cni_hostport") for family in ("ip", "ip6")]
+    commands: list[tuple[str, ...]] = [("nft", "list", "table", family, "cni_hostport") for family in ("ip", "ip6")]
     commands += [(name, "--wait", "-t", "nat", "-S", "CNI-HOSTPORT-DNAT") for name in ("iptables", "ip6tables")]
     return "".join(output(*command) for command in commands if shutil.which(command[0]))
 
@@ -196,8 +196,12 @@ def watch() -> None:
         time.sleep(INTERVAL_SECONDS)
 
 
-if __name__ == "__main__":
+def main() -> None:
     if sys.argv[1:] == ["--check"]:
         sys.stdout.writelines(f"{loss.what}\n" for loss in losses())
     else:
         watch()
+
+
+if __name__ == "__main__":
+    main()

@@ -81,7 +81,8 @@ def has_truth(value):
 
 
 def documented(module):
-    path = ROOT / f"plugins/modules/{module}.py"
+    public = ROOT / f"plugins/modules/{module}.py"
+    path = public if public.exists() else ROOT / f"plugins/modules/internal/{module}.py"
     match = path.exists() and re.search(r'^RETURN = r"""(.*?)"""', path.read_text("utf-8"), re.DOTALL | re.MULTILINE)
     fields = (match and yaml.load(match[1], yaml.CSafeLoader)) or {}
     return {

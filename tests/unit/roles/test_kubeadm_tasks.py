@@ -13,13 +13,6 @@ import yaml
 TASKS = Path(__file__).resolve().parents[3] / "roles/kubeadm/tasks"
 
 
-def test_the_reset_of_an_incomplete_join_gets_the_cri_socket():
-    tasks = yaml.safe_load((TASKS / "join_with_credentials.yml").read_text(encoding="utf-8"))[0]["block"]
-    joins = [task["quorum.kube.kubeadm"] for task in tasks if "quorum.kube.kubeadm" in task]
-
-    assert ["{{ kubeadm_cri_socket }}"] == [options.get("cri_socket") for options in joins]
-
-
 # Replaces both modules, to show in which order Ansible calls them. The kubelet of "same" is current; "bad" fails.
 RECORDER = """
 from ansible.plugins.action import ActionBase
@@ -36,7 +29,7 @@ class ActionModule(ActionBase):
 
 
 def test_running_kubelets_change_in_order_until_one_fails(tmp_path):
-    tasks = yaml.safe_load((TASKS / "run.yml").read_text(encoding="utf-8").replace("quorum.kube.", ""))[1:4]
+    tasks = yaml.safe_load((TASKS / "run.yml").read_text(encoding="utf-8").replace("quorum.kube.internal.", ""))[1:4]
     variables = {
         **dict.fromkeys(("__kubeadm_kubelet_config", "__kubeadm_config_drop_in", "__kubeadm_drop_in"), "file"),
         **dict.fromkeys(("__kubeadm_pod_network", "kubeadm_schedulable")),

@@ -41,7 +41,9 @@ def templar(role, **given):
 def inspect(role, entry_point="main", paths=(), **given):
     """Run the task of an entry point that reads the host, on a host that has these paths."""
     tasks = yaml.safe_load((ROLES / role / "tasks" / f"{entry_point}.yml").read_text())
-    (options,) = filter(None, (task.get(f"quorum.kube.{role}_host_info") for task in tasks[0].get("block", tasks)))
+    (options,) = filter(
+        None, (task.get(f"quorum.kube.internal.{role}_host_info") for task in tasks[0].get("block", tasks))
+    )
     with TemporaryDirectory() as root:
         host = FakeHost(Path(root))
         host.add_script("getent", "exit 2")

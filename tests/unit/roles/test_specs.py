@@ -49,7 +49,7 @@ def test_every_default_is_repeated_in_the_argument_specs(role):
 
 @pytest.mark.parametrize("role", ROLES)
 def test_every_entry_point_has_a_specification(role):
-    tasks = {path.stem for path in (COLLECTION / "roles" / role / "tasks").glob("*.yml")}
+    tasks = {path.partition("/tasks/")[2].removesuffix(".yml") for path in task_texts(role, ["tasks"])}
     specified = set(read(role, "meta", "argument_specs.yml")["argument_specs"])
 
     assert {"main", "uninstall"} <= specified <= tasks
@@ -86,7 +86,7 @@ def test_a_switch_that_is_a_text_is_a_switch(role):
 
 @pytest.mark.parametrize("role", ROLES)
 def test_the_readme_names_the_tags_that_there_are(role):
-    tasks = [read(role, "tasks", path.name) for path in (COLLECTION / "roles" / role / "tasks").glob("*.yml")]
+    tasks = list(map(yaml.safe_load, task_texts(role, ["tasks"]).values()))
     readme = COLLECTION.joinpath("roles", role, "README.md").read_text(encoding="utf-8")
 
     assert set(tags_in(tasks)) == set(re.findall(r"`(\w+)`", readme.partition("\nTags: ")[2]))
@@ -121,7 +121,7 @@ def strip_names(text):
     expressions = re.findall(r"\{\{.*?\}\}|\{%.*?%\}", text, flags=re.DOTALL)
     keywords = "when|that|until|failed_when|changed_when"
     conditions = re.findall(rf"^\s*(?:{keywords}):.*(?:\n\s+- .*)*", text, flags=re.MULTILINE)
-    return "\n".join(re.sub(r"quorum\.kube\.\w+", "", part) for part in expressions + conditions)
+    return "\n".join(re.sub(r"quorum\.kube\.[\w.]+", "", part) for part in expressions + conditions)
 
 
 @pytest.mark.parametrize("role", ROLES)

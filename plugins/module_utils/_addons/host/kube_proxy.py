@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import json
 
-from ..._kubeadm.host.control_plane import kubectl
+from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
 
 DAEMON_SET = ("--namespace=kube-system", "daemonset/kube-proxy")

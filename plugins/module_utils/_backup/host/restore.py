@@ -15,12 +15,14 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.urls import url
 from ..._endpoint_change.endpoint import with_server
+from ..._etcd.paths import RESTORE_DIR, RESTORE_SNAPSHOT
 from ..._etcd.urls import peer_url
 from ..._kubeadm.config import Config
-from ..._kubeadm.host.control_plane import edit_config_map, kubectl
+from ..._kubeadm.host.control_plane import edit_config_map
 from ..._kubeadm.host.kubeadm import Kubeadm
+from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
-from ..backup import COMPONENTS, RESTORE_DIR, RESTORE_SNAPSHOT, Backup, SavedFile
+from ..backup import COMPONENTS, Backup, SavedFile
 
 STAGED = f"{RESTORE_DIR}/staged.json"
 _SYSTEM = "--namespace=kube-system"

@@ -17,10 +17,10 @@ from contextlib import ExitStack
 
 from ..._base.x509 import client_certificate
 from ..._kubeadm.config import KUBEADM
-from ..._kubeadm.host.cluster_state import PKI
+from ..._kubeadm.paths import PKI
 from ..._linux.host import Host
 from ..._net.host.https import tls_context
-from ..._status.health import YEAR
+from ..certificate import YEAR
 from ..expiry import CONTROL_PLANE, KUBELET_CLIENT, KUBELET_SERVING
 from ..renewal import Settings
 

@@ -9,7 +9,7 @@ import json
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from ..._kubeadm.host.control_plane import kubectl
+from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
 from ..kubelet_csrs import CONFIG_MAP, SIGNER, Object, newest_pending, rejection
 

@@ -19,12 +19,14 @@ from typing import NamedTuple
 
 from ..._base.errors import InputError, Problem
 from ..._kubeadm.host import control_plane
-from ..._kubeadm.host.cluster_state import PKI, read_record
+from ..._kubeadm.host.cluster_state import read_record
+from ..._kubeadm.host.components import has_signed_kubelet
+from ..._kubeadm.host.kubectl import local_api_server
+from ..._kubeadm.paths import KUBELET_CONF, KUBERNETES_DIR, MANIFESTS, PKI
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._net.host.https import HttpClient, tls_context
-from ..._status.health import YEAR, Certificate
-from ..._status.host.health import MANIFESTS, certificates, has_signed_kubelet
+from ..certificate import YEAR, Certificate
 from ..expiry import (
     API_SERVER,
     CONTROL_PLANE,
@@ -37,10 +39,11 @@ from ..expiry import (
 )
 from ..renewal import Settings
 from . import files as certificate_files
+from .reader import certificates
 
 _KUBECONFIGS = {
-    "kube-controller-manager": "/etc/kubernetes/controller-manager.conf",
-    "kube-scheduler": "/etc/kubernetes/scheduler.conf",
+    "kube-controller-manager": f"{KUBERNETES_DIR}/controller-manager.conf",
+    "kube-scheduler": f"{KUBERNETES_DIR}/scheduler.conf",
 }
 _KUBELET_SETTINGS = (
     *("/var/lib/kubelet/config.yaml", "/var/lib/kubelet/kubeadm-flags.env"),
@@ -65,12 +68,12 @@ def inspect(host: Host, settings: Settings) -> Renewal:
     if not (read_record(host) or {}).get("done"):
         return Renewal()
     found = {entry.path: entry for entry in certificates(host, settings.validity_seconds)}
-    is_control_plane = control_plane.local_api_server(host) is not None
+    is_control_plane = local_api_server(host) is not None
     paths = [*(CONTROL_PLANE if is_control_plane else ()), KUBELET_CLIENT]
     paths += [KUBELET_SERVING] if _is_self_signed(host) else []
     managed = [found[path] for path in paths if path in found]
     due = [entry.path for entry in managed if settings.selects(entry) or certificate_files.lacks_key(host, entry.path)]
-    if KUBELET_CLIENT not in found and KUBELET_CLIENT in host.read("/etc/kubernetes/kubelet.conf"):
+    if KUBELET_CLIENT not in found and KUBELET_CLIENT in host.read(KUBELET_CONF):
         due.append(KUBELET_CLIENT)
     restart = list(_outdated_components(host)) if is_control_plane else []
     if KUBELET_SERVING not in due and _kubelet_is_outdated(host, settings):
@@ -144,7 +147,7 @@ def issue(host: Host, settings: Settings, renewal: Renewal, kubelet_pem: str = "
 def activate(host: Host, settings: Settings, renewal: Renewal) -> None:
     """Wait until each component is healthy and uses the files on disk. Raise InputError with the one that does not."""
     started = host.clock.time()
-    if api_server := control_plane.local_api_server(host):
+    if api_server := local_api_server(host):
         for name in ("kube-apiserver", *_KUBECONFIGS):
             control_plane.end_back_off(host, name, set())
             control_plane.wait_for_component(host, name, set())

@@ -11,13 +11,13 @@ from collections.abc import Callable
 
 from ..._base.errors import InputError
 from ..._kubeadm.host.cluster_state import host_lock
-from ..._kubeadm.host.control_plane import local_api_server
+from ..._kubeadm.host.kubectl import local_api_server
 from ..._linux.host import Host
 from ..._lock.host.cluster_lock import read_lease
-from ..._status.host.health import TIMER_SETTINGS
 from ..renewal import Settings
 from . import kubelet_csrs
 from . import renewal as certificate_renewal
+from .reader import TIMER_SETTINGS
 
 SERVICE = "quorum-kube-certificates"
 

@@ -13,7 +13,8 @@ from typing import Any
 from ..._base.errors import InputError, Problem
 from ..._base.urls import host_port
 from ..._kubeadm.host import control_plane
-from ..._kubeadm.host.control_plane import kubectl, wait_for
+from ..._kubeadm.host.control_plane import wait_for
+from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.files import FileChanges, read_exact
 from ..._linux.host import Host
 from ..endpoint import (

@@ -11,8 +11,10 @@ from typing import Any
 
 from ..._base.urls import url
 from ..._base.x509 import alternative_names
-from ..._kubeadm.host.cluster_state import PKI, ca_cert_hash, read_record
-from ..._kubeadm.host.control_plane import api_error, local_api_server
+from ..._kubeadm.host.cluster_state import ca_cert_hash, read_record
+from ..._kubeadm.host.control_plane import api_error
+from ..._kubeadm.host.kubectl import local_api_server
+from ..._kubeadm.paths import ADMIN_CONF, KUBELET_CONF, KUBERNETES_DIR, PKI
 from ..._linux.host import Host
 from ..._linux.info import installed_roles
 from ..._load_balancer.haproxy import frontend_binds
@@ -22,11 +24,11 @@ from ..endpoint import ChangeRecord, Endpoint, Usage, differences, managed_addre
 RECORD = "/var/lib/quorum.kube/endpoint.json"
 # Each kubeconfig, and the component that reads it only when it starts.
 KUBECONFIGS = {
-    "/etc/kubernetes/admin.conf": "",
-    "/etc/kubernetes/super-admin.conf": "",
-    "/etc/kubernetes/kubelet.conf": "kubelet",
-    "/etc/kubernetes/controller-manager.conf": "kube-controller-manager",
-    "/etc/kubernetes/scheduler.conf": "kube-scheduler",
+    ADMIN_CONF: "",
+    f"{KUBERNETES_DIR}/super-admin.conf": "",
+    KUBELET_CONF: "kubelet",
+    f"{KUBERNETES_DIR}/controller-manager.conf": "kube-controller-manager",
+    f"{KUBERNETES_DIR}/scheduler.conf": "kube-scheduler",
 }
 _HAIRPIN_ATTEMPTS = 3
 
@@ -39,7 +41,7 @@ def read_usage(host: Host) -> Usage:
     sans: list[str] = []
     with suppress(ValueError, IndexError):  # a missing or damaged certificate says nothing about the endpoint
         sans = alternative_names(host.read(f"{PKI}/apiserver.crt"))
-    if not local and host.exists("/etc/kubernetes/scheduler.conf"):
+    if not local and host.exists(f"{KUBERNETES_DIR}/scheduler.conf"):
         # Without the manifest, the local API server in a component's kubeconfig would look like an old endpoint.
         servers = {path: server for path, server in servers.items() if not KUBECONFIGS[path]}
     return Usage(
@@ -66,7 +68,7 @@ def is_managed(host: Host) -> bool:
 def endpoint_state(host: Host, endpoint: Endpoint) -> dict[str, Any]:
     """Return what preflight needs to plan an endpoint change. `ca_cert_hash` is empty unless the host is a node."""
     managed, roles, usage = is_managed(host), installed_roles(host), read_usage(host)
-    is_node = host.exists("/etc/kubernetes/kubelet.conf") and (managed or read_record(host) is None)
+    is_node = host.exists(KUBELET_CONF) and (managed or read_record(host) is None)
     ca = ca_cert_hash(host) if is_node else ""
     haproxy = host.read("/etc/haproxy/haproxy.cfg") if "haproxy" in roles else ""
     keepalived = host.read("/etc/keepalived/keepalived.conf") if "keepalived" in roles else ""

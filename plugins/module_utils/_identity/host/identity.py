@@ -10,8 +10,8 @@ import os
 import time
 from typing import Any
 
-from ..._kubeadm.host.cluster_state import PKI, RECORD, ca_cert_hash
-from ..._kubeadm.static_pods import manifest_path
+from ..._kubeadm.host.cluster_state import RECORD, ca_cert_hash
+from ..._kubeadm.paths import PKI, manifest_path
 from ..._linux.host import Host
 from ..._upgrade.host.rollback import BACKUP
 from ..identity import Identity

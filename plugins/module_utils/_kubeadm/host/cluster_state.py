@@ -24,11 +24,11 @@ from ..._linux.files import read_exact
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
 from ..next_step import ApiServer, HostState
+from ..paths import KUBERNETES_DIR, PKI
 
 LOCK = "/run/quorum.kube/kubeadm.lock"
 LOCK_SECONDS = 900
 RECORD = "/var/lib/quorum.kube/kubeadm.json"
-PKI = "/etc/kubernetes/pki"
 # What all control plane nodes share, relative to PKI. etcd/ exists only with a stacked etcd.
 SHARED_CERTS = (
     *(f"{ca}.{suffix}" for ca in ("ca", "front-proxy-ca", "etcd/ca") for suffix in ("crt", "key")),
@@ -78,7 +78,7 @@ def read_host_state(host: Host) -> HostState:
 
 def peek_host_state(host: Host) -> HostState:
     """Return the state on disk without waiting."""
-    paths = [f"/etc/kubernetes/{name}" for name in _KUBEADM_FILES]
+    paths = [f"{KUBERNETES_DIR}/{name}" for name in _KUBEADM_FILES]
     return HostState(list(filter(host.exists, paths)), ca_cert_hash(host), read_record(host))
 
 

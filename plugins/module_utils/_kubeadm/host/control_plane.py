@@ -7,14 +7,12 @@ from __future__ import annotations
 
 import json
 import os
-import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
-from typing import Any, Optional
+from typing import Any
 
 from ..._base.errors import InputError, Problem
-from ..._base.host.timeouts import duration, scaled_flags
-from ..._base.urls import url
+from ..._base.host.timeouts import duration
 from ..._base.x509 import alternative_names
 from ..._linux.host import Host
 from ..._linux.info import listening
@@ -22,21 +20,13 @@ from ..._net.endpoint import OK
 from ..._net.host.endpoint import ProbeRequest
 from ..._net.host.https import tls_context
 from ..config import KUBEADM
-from .cluster_state import PKI
-
-WAIT_SECONDS = 120
+from ..paths import MANIFESTS, PKI
+from .kubectl import WAIT_SECONDS, kubectl, local_api_server
 
 _BACK_OFF_SECONDS = 30
-_ADVERTISED = re.compile(r"kube-apiserver\.advertise-address\.endpoint: \W*([\da-f.:]+)\]?:(\d+)")
 # Kubernetes documentation, "Ports and Protocols".
 _PORTS = {"kube-controller-manager": 10257, "kube-scheduler": 10259}
 _ETCD_PORT = 2379
-
-
-def local_api_server(host: Host) -> Optional[tuple[str, int]]:
-    """Return the address and port of the host's API server, or None on a worker node."""
-    match = _ADVERTISED.search(host.read("/etc/kubernetes/manifests/kube-apiserver.yaml"))
-    return (match[1], int(match[2])) if match else None
 
 
 def api_error(host: Host, address: str, port: int, name: str, timeout: float = 3) -> str:
@@ -52,16 +42,6 @@ def wait_for(host: Host, place: str, expected: str, error: Callable[[], str]) ->
         raise InputError(
             [Problem(place, found, f"{expected} within {duration(WAIT_SECONDS)}; fix that and repeat the run")]
         )
-
-
-def kubectl(host: Host, *args: str, user: str = "admin", stdin: str = "", timeout: float = WAIT_SECONDS) -> str:
-    """Return the output of kubectl with /etc/kubernetes/`user`.conf. Raise OSError if it fails."""
-    flags = [f"--kubeconfig=/etc/kubernetes/{user}.conf", "--cache-dir=/run/quorum-kube-kubectl"]
-    if local := local_api_server(host):
-        flags.append(f"--server={url('https', *local)}")
-    return host.run(
-        [_binary(host, "kubectl"), *flags, *scaled_flags(args)], stdin=stdin, timeout=timeout, check=True
-    ).stdout
 
 
 def edit_config_map(host: Host, namespace: str, name: str, key: str, edit: Callable[[str], str]) -> None:
@@ -117,7 +97,7 @@ def reissue_api_certificate(host: Host, node_name: str, added: Sequence[str] = (
     config = f"{staging}/kubeadm.yaml"
     host.write(config, f"{json.dumps(node)}\n---\n{json.dumps(cluster)}", 0o600)
     phase = ["init", "phase", "certs", "apiserver", f"--config={host.path(config)}"]
-    host.run([_binary(host, "kubeadm"), *phase], timeout=WAIT_SECONDS, check=True)
+    host.run(["kubeadm", *phase], timeout=WAIT_SECONDS, check=True)
     # The certificate goes last, so that a run that ends in between is repeated.
     for name, mode in (("apiserver.key", 0o600), ("apiserver.crt", 0o644)):
         host.write(f"{PKI}/{name}", host.read(f"{staging}/{name}"), mode)
@@ -196,9 +176,4 @@ def component_address(host: Host, name: str) -> tuple[str, int]:
 def _required_api_server(host: Host) -> tuple[str, int]:
     if local := local_api_server(host):
         return local
-    raise InputError([Problem("/etc/kubernetes/manifests", "no API server from kubeadm", "a control plane node")])
-
-
-def _binary(host: Host, name: str) -> str:
-    """Find a binary even if sudo's PATH lacks /usr/local/bin."""
-    return host.which(name, prefer=["/usr/local/bin"]) or name
+    raise InputError([Problem(MANIFESTS, "no API server from kubeadm", "a control plane node")])

@@ -15,9 +15,9 @@ from ..._base.host.timeouts import scaled
 from ..._linux.host import Host
 from ..config import Config, external_etcd
 from ..diagnosis import STATIC_PODS, Evidence, KubeadmFailure, diagnose, preflight_errors, unrecoverable
+from ..paths import STACKED_ETCD_MANIFEST
 from .cluster_state import connection_error, etcd_contains_cluster, new_cni_files
 
-STACKED_ETCD_MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 # Starts the name of every chain of kube-proxy and the kubelet (kubernetes/kubernetes pkg/proxy/iptables, 1.37).
 _CHAIN_PREFIX = "KUBE-"
 

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from ..._kube.api.policy_role import POLICY_ROLE
-from ..._kubeadm.host.control_plane import kubectl
+from ..._kubeadm.host.kubectl import kubectl
 from ..._linux.host import Host
 
 _RBAC = "rbac.authorization.k8s.io"

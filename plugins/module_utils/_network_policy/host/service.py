@@ -21,6 +21,7 @@ from functools import partial
 from typing import Any, Optional
 from urllib.parse import urlsplit
 
+from ..._kubeadm.paths import CA_CERT, KUBELET_CONF
 from ..._linux.host import Host
 from ..._net.host.https import HttpClient, tls_context
 from ..network_policy import Key, parse_namespace, parse_pod, parse_policy, with_sandboxes
@@ -33,11 +34,9 @@ RULES = f"{RUNTIME_DIR}/rules.nft"
 """What the kernel has. network_watch.py loads it again after a flush."""
 BOOT_RULES = "/var/lib/quorum.kube/network-policy.nft"
 """The rules for a node whose pods are all unknown, because they get new addresses after a reboot."""
-KUBECONFIG = "/etc/kubernetes/kubelet.conf"
 ENFORCING = "enforcing"
 """The first word of the status while the rules are current."""
 
-_CA = "/etc/kubernetes/pki/ca.crt"
 _POLICIES = "/apis/networking.k8s.io/v1/networkpolicies"
 _SANDBOXES = "/var/lib/cni/results/quorum-kube-*"
 _SANDBOX_SECONDS = 0.05
@@ -47,16 +46,16 @@ _RETRY_SECONDS = 2
 
 def kubelet_client(host: Host) -> HttpClient:
     """Return a client with the current API endpoint and credentials of the kubelet."""
-    fields = dict(re.findall(r"""^ +([\w-]+): ["']?([^\s"']+)""", host.read(KUBECONFIG), re.MULTILINE))
+    fields = dict(re.findall(r"""^ +([\w-]+): ["']?([^\s"']+)""", host.read(KUBELET_CONF), re.MULTILINE))
     if "server" not in fields:
-        raise OSError(f"{KUBECONFIG} is missing or damaged")
+        raise OSError(f"{KUBELET_CONF} is missing or damaged")
     if "client-certificate" in fields:
-        context = tls_context(host.path(_CA), fields["client-certificate"], fields.get("client-key"))
+        context = tls_context(host.path(CA_CERT), fields["client-certificate"], fields.get("client-key"))
     else:
         with tempfile.NamedTemporaryFile(dir=host.path(RUNTIME_DIR), buffering=0) as file:
             for name in ("client-certificate-data", "client-key-data"):
                 file.write(base64.b64decode(fields.get(name, "")) + b"\n")
-            context = tls_context(host.path(_CA), file.name)
+            context = tls_context(host.path(CA_CERT), file.name)
     server = urlsplit(fields["server"])
     return HttpClient(server.hostname or "", server.port or 443, context)
 

@@ -12,11 +12,10 @@ from collections.abc import Collection, Mapping, Sequence
 from ..._etcd.host.client import EtcdClient
 from ..._etcd.members import decimal_id
 from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
+from ..._kubeadm.paths import API_MANIFEST
 from ..._linux.host import Host
 from ..membership import NodeState, member_states, node_state, predecessors
 from .node import BUDGETS, get
-
-API_MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
 
 Hosts = Sequence[Mapping[str, str]]
 """Hosts with `name` and `address`."""

@@ -10,10 +10,12 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from ..._base.errors import InputError, Problem
-from ..._base.host.timeouts import duration
-from ..._kubeadm.host.control_plane import WAIT_SECONDS, kubectl, wait_for
+from ..._base.host.timeouts import duration, scaled
+from ..._kubeadm.host.control_plane import wait_for
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl, try_kubectl
+from ..._kubeadm.paths import ADMIN_CONF
 from ..._linux.host import Host
-from ..._status.host.health import admission_error
+from ..admission import DRY_RUN_POD, admission_failure
 from ..availability import EVICTED_ANNOTATION, ReadyPods, ready_pods, recorded_pods, shortfalls
 from ..drain import (
     CORDON_ANNOTATION,
@@ -215,3 +217,12 @@ class Node(NamedTuple):
         annotations = {CORDON_ANNOTATION: "true" if cordoned else None}
         patch = {"metadata": {"annotations": annotations}, "spec": {"unschedulable": cordoned}}
         kubectl(self.host, "patch", "node", self.name, "--type=merge", f"--patch={json.dumps(patch)}")
+
+
+def admission_error(host: Host, namespace: str = "default") -> str:
+    """Create a pod as a dry run, and return why the server cannot decide about it, or ""."""
+    # The server gives up before kubectl does, and so can name a webhook that hangs.
+    query = f"dryRun=All&timeout={scaled(15):.0f}s"
+    create = ("create", "--request-timeout=0", f"--raw=/api/v1/namespaces/{namespace}/pods?{query}")
+    result = try_kubectl(host, ADMIN_CONF, *create, "--filename=-", stdin=json.dumps(DRY_RUN_POD))
+    return admission_failure(result.error)

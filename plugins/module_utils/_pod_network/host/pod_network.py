@@ -16,6 +16,7 @@ from contextlib import ExitStack, suppress
 
 from ..._base.host.timeouts import scaled
 from ..._kubeadm.host.cluster_state import new_cni_files
+from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..pod_network import BRIDGE_FILE, TUNNEL_FILE
 
@@ -35,7 +36,7 @@ def vxlan_port(host: Host) -> int:
 
 def current_network(host: Host) -> str:
     """Return the value of `kube_network` that describes the node, or "" if it has no pod network yet."""
-    if not host.exists("/etc/kubernetes/kubelet.conf"):
+    if not host.exists(KUBELET_CONF):
         return ""
     if host.exists(BRIDGE_FILE):
         return "vxlan" if vxlan_port(host) else "routed"

@@ -21,6 +21,7 @@ from ..._etcd.host import state as etcd_state
 from ..._etcd.host_problems import DesiredMember, host_problems
 from ..._kubeadm.host.cluster_state import listening_addresses, peek_host_state, ready_api_servers
 from ..._kubeadm.next_step import ENDPOINT, next_step
+from ..._kubeadm.paths import binary_directory
 from ..._kubeadm.versions import FIX, parse_version, skew_problems
 from ..._linux.host import Host
 from ..._load_balancer import haproxy
@@ -102,7 +103,7 @@ def _kubeadm(host: Host, values: Values) -> Values:
     if step.next_step == "fail":
         problems.append(Problem("kube_bootstrap", step.reason, "a clean host; if it is obsolete, run kubeadm reset"))
     if desired := parse_version(values["version"]):
-        bin_dir = "/usr/bin" if values["source"] == "packages" else "/usr/local/bin"
+        bin_dir = binary_directory(values["source"])
         installed, running = (
             read_version(host, f"{bin_dir}/kubelet", "--version"),
             servers[0].version if servers else "",

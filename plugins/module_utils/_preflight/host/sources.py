@@ -16,6 +16,7 @@ from ..._container_runtime.host.runtime import BUILD_VERSION, read_runtime_state
 from ..._downloads.host.artifacts import check_archive, check_image, host_archive
 from ..._downloads.mirrors import HEADER, HOSTS_DIR, Downloads
 from ..._etcd.install import package_names
+from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._packages.host.packages import PackageManager, uses_apt
 
@@ -77,7 +78,7 @@ def _must_pull(host: Host, image: str) -> bool:
     """Mirrors that the user has configured by hand are unknown, so they cannot be tested."""
     files = (host.read(f"{HOSTS_DIR}/{name}/hosts.toml") for name in (image.partition("/")[0], "_default"))
     is_unmanaged = any(text and not text.startswith(HEADER) for text in files)
-    return not (is_unmanaged or host.exists("/etc/kubernetes/kubelet.conf"))
+    return not (is_unmanaged or host.exists(KUBELET_CONF))
 
 
 def _problems(check: Callable[[], None]) -> list[Problem]:

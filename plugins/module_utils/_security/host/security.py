@@ -15,8 +15,9 @@ from ..._base.errors import InputError, Problem
 from ..._kube.validation.pod_security.default_level import DEFAULT_LEVEL_LABEL, EXEMPT_NAMESPACE
 from ..._kubeadm.config import Config
 from ..._kubeadm.host import control_plane
-from ..._kubeadm.host.control_plane import kubectl
-from ..._kubeadm.static_pods import API_SERVER, manifest_path
+from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.paths import manifest_path
+from ..._kubeadm.static_pods import API_SERVER
 from ..._linux.host import Host
 from .. import security
 from ..plan import ServerState
@@ -54,7 +55,7 @@ def stored_keys(host: Host) -> dict[int, str]:
 
 def read_state(host: Host, node_name: str) -> Optional[ServerState]:
     """Return the state of a control plane node, or None if the host has no API server."""
-    if not (local := control_plane.local_api_server(host)):
+    if not (local := local_api_server(host)):
         return None
     flags = security.pod_flags(control_plane.parse_yaml(host, host.read(_MANIFEST)))
     configured, nodes = None, []
@@ -163,7 +164,7 @@ def _write_files(host: Host, settings: Settings, keys: Keys) -> None:
 
 
 def _wait_for_other_servers(host: Host, api_servers: Sequence[Mapping[str, str]]) -> None:
-    local = control_plane.local_api_server(host) or ("", 0)
+    local = local_api_server(host) or ("", 0)
     others = {server["name"]: server["address"] for server in api_servers if server["address"] != local[0]}
 
     def errors() -> str:

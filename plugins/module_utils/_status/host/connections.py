@@ -21,13 +21,15 @@ from urllib.parse import urlsplit
 
 from ..._base.host.timeouts import scaled
 from ..._etcd.urls import PEER_PORT
+from ..._kubeadm.host.components import kubelet_setting, manifest_flags
+from ..._kubeadm.host.kubectl import try_kubectl
+from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.processes import find_processes
 from ..._load_balancer.haproxy import other_load_balancers
 from ..._net.host.dns import look_up
 from ..._net.host.https import HttpClient, status_code, tls_context
 from ..health import FailedConnection, Node
-from .health import KUBELET_CONF, kubectl, kubelet_setting, manifest_flags
 
 _ATTEMPTS = 3
 _TIMEOUT_SECONDS = 2
@@ -121,7 +123,7 @@ def kube_proxy_error(port: int = _KUBE_PROXY_PORT) -> str:
 def _dns_pods(host: Host) -> list[tuple[str, str]]:
     """Return the node and address of ready CoreDNS pods. In a large cluster, each node gets its own sample."""
     # A node may read Endpoints, but no EndpointSlices (plugin/pkg/auth/authorizer/rbac/bootstrappolicy, 1.37).
-    result = kubectl(host, KUBELET_CONF, "get", "--raw=/api/v1/namespaces/kube-system/endpoints/kube-dns")
+    result = try_kubectl(host, KUBELET_CONF, "get", "--raw=/api/v1/namespaces/kube-system/endpoints/kube-dns")
     subsets = [] if result.rc else json.loads(result.stdout).get("subsets", [])
     pods = [(entry.get("nodeName", ""), entry["ip"]) for subset in subsets for entry in subset.get("addresses", ())]
     return sorted(random.sample(pods, min(len(pods), _MAX_POD_PEERS)))

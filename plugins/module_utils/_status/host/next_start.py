@@ -14,19 +14,20 @@ from contextlib import suppress
 
 from ..._certificates.expiry import KUBELET_CLIENT
 from ..._etcd.paths import UNIT
+from ..._kubeadm.host.components import manifest_flags
+from ..._kubeadm.paths import ADMIN_CONF, ETCD_CLIENT_DIR, KUBELET_CONF, KUBELET_CONFIG, PKI
 from ..._linux.config_files import checksums
 from ..._linux.host import Host
 from ..._linux.processes import Process, read_process
 from ..._linux.services import Service
 from ..._net.host.https import tls_context
-from .health import ADMIN_CONF, KUBELET_CONF, KUBELET_CONFIG, UNITS, manifest_flags
+from .health import UNITS
 
 Services = Mapping[str, Process]
 
-_PKI = "/etc/kubernetes/pki"
 _SHARED = ("ca.crt", "etcd/ca.crt", "front-proxy-ca.crt", "quorum-kube/encryption.yaml", "sa.key", "sa.pub")
 _STATIC_PODS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
-_KEYS = ("/etc/etcd/pki/*.key", "/etc/kubernetes/etcd/*.key", f"{_PKI}/*.key", f"{_PKI}/etcd/*.key")
+_KEYS = ("/etc/etcd/pki/*.key", f"{ETCD_CLIENT_DIR}/*.key", f"{PKI}/*.key", f"{PKI}/etcd/*.key")
 _CONFIG_FILE = re.compile(r"/etc/(etcd|kubernetes)/[^,]+\.(conf|crt|key|pub|yaml)")
 _KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env"
 _KUBELET_SETTINGS = (KUBELET_CONF, KUBELET_CONFIG, "/etc/quorum.kube/kubelet.conf.d/*.conf", _KUBELET_FLAGS)
@@ -46,7 +47,7 @@ def missing_files(host: Host, services: Services, is_managed_node: bool) -> list
     if is_managed_node and Service(host, "kubelet").show().loaded:
         static = [value for name in _STATIC_PODS for value in manifest_flags(host, name).values()]
         values += [*static, ADMIN_CONF] if static else []
-        paths |= {KUBELET_CONF, KUBELET_CONFIG, _KUBELET_FLAGS, f"{_PKI}/ca.crt"}
+        paths |= {KUBELET_CONF, KUBELET_CONFIG, _KUBELET_FLAGS, f"{PKI}/ca.crt"}
         paths |= {KUBELET_CLIENT} & set(host.read(KUBELET_CONF).split())
     paths.update(filter(_CONFIG_FILE.fullmatch, values))
     if data := etcd.get("data-dir"):
@@ -108,7 +109,7 @@ def inaccessible_files(host: Host, services: Services) -> Iterator[str]:
 
 def shared_files(host: Host) -> tuple[tuple[str, ...], ...]:
     """Return the path and checksum of the files that must be equal on all nodes that have them."""
-    paths = [path for name in _SHARED if _size(host, path := f"{_PKI}/{name}")]
+    paths = [path for name in _SHARED if _size(host, path := f"{PKI}/{name}")]
     return tuple(zip(paths, checksums(host, paths)))
 
 

@@ -5,18 +5,15 @@
 
 from __future__ import annotations
 
-import ipaddress
 import re
 import sys
 from collections.abc import Iterator
 from datetime import datetime
 
+from ..._kubeadm.paths import KUBELET_CONF
 from ..._linux.host import Host
 from ..._linux.info import installed_roles
-from ..._net.host.https import HttpClient, tls_context
-from .health import KUBELET_CONF
 
-_CA = "/etc/kubernetes/pki/ca.crt"
 _KUBELET_DROP_IN = "/etc/quorum.kube/kubelet.conf.d/10-quorum-kube.conf"
 _NETWORK_WATCH = "/usr/local/lib/quorum.kube/network_watch.py"
 _RELOAD = re.compile(
@@ -24,7 +21,6 @@ _RELOAD = re.compile(
     r"(?:Running configuration|Corefile parse failed: (.*)|Corefile changed but reload failed: (.*))",
     re.MULTILINE,
 )
-_ATTEMPTS = 4  # A dead API server remains an endpoint for some seconds.
 
 
 def kernel_losses(host: Host) -> list[str]:
@@ -32,22 +28,6 @@ def kernel_losses(host: Host) -> list[str]:
     if not host.exists(_NETWORK_WATCH):
         return []
     return host.run([sys.executable, "-I", host.path(_NETWORK_WATCH), "--check"], timeout=30).stdout.splitlines()
-
-
-def service_error(host: Host, service_subnet: str) -> str:
-    """Return why a node cannot connect to the Service kubernetes, which has the subnet's first address, or ""."""
-    if not (service_subnet and host.exists(KUBELET_CONF)):
-        return ""
-    address, errors = str(ipaddress.ip_network(service_subnet, strict=False)[1]), list[OSError]()
-    while len(errors) < _ATTEMPTS:
-        try:
-            # Without the rules, the connection can leave the cluster, where a transparent proxy may accept it.
-            HttpClient(address, 443, tls_context(host.path(_CA))).request("/version", timeout=2)
-        except OSError as error:  # noqa: PERF203
-            errors.append(error)
-        else:
-            return ""
-    return f"{address}: {errors[-1].strerror or errors[-1]}"
 
 
 def corefile_error(host: Host) -> str:

@@ -15,7 +15,8 @@ from ..._container_runtime.host.runtime import KUBERNETES_BINARIES, kubernetes_v
 from ..._downloads.host.artifacts import PULL_SECONDS, missing_images, pull_image
 from ..._downloads.mirrors import Downloads
 from ..._kubeadm.config import KUBEADM, Config, deep_merge
-from ..._kubeadm.host.control_plane import local_api_server
+from ..._kubeadm.host.kubectl import local_api_server
+from ..._kubeadm.paths import binary_directory
 from ..._linux.host import Host, copy_flushed
 from ..._packages.host.packages import PackageManager
 
@@ -57,7 +58,7 @@ class Release(NamedTuple):
 
     @property
     def bin_dir(self) -> str:
-        return "/usr/bin" if self.from_packages else "/usr/local/bin"
+        return binary_directory("packages" if self.from_packages else "urls")
 
     @property
     def kubeadm(self) -> str:

@@ -22,25 +22,24 @@ from ..._etcd.host.client import EtcdClient
 from ..._etcd.host.restart import check_restart, transfer_leadership
 from ..._etcd.members import health_error
 from ..._etcd.urls import client_url
-from ..._kubeadm.host.cluster_state import PKI, connection_error
+from ..._kubeadm.host.cluster_state import connection_error
+from ..._kubeadm.host.components import components
 from ..._kubeadm.host.control_plane import (
-    WAIT_SECONDS,
     api_error,
     cluster_configuration,
     component_processes,
-    kubectl,
-    local_api_server,
     send_signal,
     terminate_component,
     wait_for,
 )
 from ..._kubeadm.host.kubeadm import static_pod_log
-from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_path, manifest_tag
+from ..._kubeadm.host.kubectl import WAIT_SECONDS, kubectl, local_api_server
+from ..._kubeadm.paths import PKI, manifest_path
+from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, image_tag, manifest_tag
 from ..._kubeadm.versions import parse_version
 from ..._linux.host import Host
 from ..._linux.services import Service
 from ..._nodes.drain import is_ready
-from ..._status.host.health import components
 from .release import STAGING, Release, config_flag, node_configuration
 from .rollback import is_saved, keep, roll_back, rollback_on_error
 

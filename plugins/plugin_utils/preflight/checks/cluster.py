@@ -9,10 +9,10 @@ import os
 from collections.abc import Iterator, Mapping
 from ipaddress import ip_address
 
+from ....module_utils._certificates.certificate import Certificate
 from ....module_utils._certificates.expiry import HORIZON_DAYS, expiring
 from ....module_utils._kube.api.versions import default_feature_gates
 from ....module_utils._kube.nodes.declarations import DeclarationParser
-from ....module_utils._status.health import Certificate
 from ...inventory.findings import ERROR, INVENTORY, WARNING, PreflightFinding, merge_duplicates
 from ...inventory.nodes import parse_declaration
 from ...inventory.topology import ClusterHost, Topology

@@ -9,11 +9,12 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from ....module_utils._backup.backup import RESTORE_DIR
 from ....module_utils._base.errors import Problem
 from ....module_utils._etcd.declared import ca_host_problems, version_problems
+from ....module_utils._etcd.paths import RESTORE_DIR
+from ....module_utils._kubeadm.paths import KUBERNETES_DIR
 from ....module_utils._kubeadm.stopped import STOPPED_FIX, STOPPED_MANIFESTS
-from ...ca import key_problems
+from ...certificates.ca import key_problems
 from ...inventory.findings import INVENTORY, PreflightFinding, invalid_value, merge_duplicates
 from ...inventory.topology import ClusterHost, Topology
 from ..context import Findings, PreflightContext
@@ -48,7 +49,7 @@ def stopped_control_plane(context: PreflightContext) -> Findings:
     for host, info in context.inspected_hosts():
         if info.get("control_plane_stopped"):
             found, expected = f"manifests in {STOPPED_MANIFESTS}", "a running control plane"
-            yield PreflightFinding("stopped", host.name, "/etc/kubernetes", found, expected, STOPPED_FIX)
+            yield PreflightFinding("stopped", host.name, KUBERNETES_DIR, found, expected, STOPPED_FIX)
 
 
 def incomplete_restore(context: PreflightContext) -> Findings:

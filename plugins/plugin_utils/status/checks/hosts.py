@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ....module_utils._base import clocks
+from ....module_utils._certificates.certificate import YEAR
 from ....module_utils._certificates.expiry import RENEW, describe, expiring, is_due
-from ....module_utils._status.health import YEAR
 from ...runs.identity import as_line, foreign_hosts, parse_identity, pending_rollbacks
 from ..context import EXCLUDED, StatusContext, group_by_error
 

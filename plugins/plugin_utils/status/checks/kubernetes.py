@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ....module_utils._kubeadm.paths import MANIFESTS
 from ...inventory.findings import abbreviate
 from ..context import StatusContext, group_by_error
 
@@ -20,7 +21,7 @@ def control_plane(context: StatusContext) -> Iterator[str]:
         errors = {component.name: component.error for component in host.health.components}
         missing = [name for name in COMPONENTS if name not in errors]
         if missing and host.name in context.kubeadm_nodes:
-            yield f"{host.name} has no manifest in /etc/kubernetes/manifests for {', '.join(missing)}"
+            yield f"{host.name} has no manifest in {MANIFESTS} for {', '.join(missing)}"
         yield from (f"{name} on {host.name} is unhealthy: {error}" for name, error in errors.items() if error)
     for name in context.cluster.leaderless:
         yield f"no {name} is the leader; see the logs of its pods"

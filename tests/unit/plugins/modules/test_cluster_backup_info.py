@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules.internal import cluster_backup_info
+from ansible_collections.quorum.kube.plugins.module_utils._backup.host.source import require_files
 
 FLAGS = {"encryption-provider-config": "/keys/a.yaml", "audit-log-path": "/keys/log", "cert-dir": "/keys/certs"}
 API_SERVER = {
@@ -17,7 +17,7 @@ API_SERVER = {
 
 def test_s3_09_a_missing_file_behind_a_flag_is_an_error(host):
     with pytest.raises(OSError, match=r"although --encryption-provider-config names it: '/srv/keys/a\.yaml'"):
-        cluster_backup_info.require_files(host, {"apiServer": API_SERVER})
+        require_files(host, {"apiServer": API_SERVER})
 
     host.write("/srv/keys/a.yaml", "keys")
-    cluster_backup_info.require_files(host, {"apiServer": API_SERVER})
+    require_files(host, {"apiServer": API_SERVER})

@@ -8,7 +8,8 @@ from __future__ import annotations
 import json
 
 import pytest
-from ansible_collections.quorum.kube.plugins.modules.internal import cluster_identity, upgrade_info
+from ansible_collections.quorum.kube.plugins.module_utils._upgrade.host.info import read_stray_manifests
+from ansible_collections.quorum.kube.plugins.modules.internal import cluster_identity
 
 RECORD = {"name": "prod", "ca_cert_hash": "sha256:ab"}
 NODE = "/var/lib/quorum.kube/kubeadm.json"
@@ -52,4 +53,4 @@ def test_g9_the_kubelet_reads_every_file_among_the_manifests_that_is_not_hidden(
     host.write("/etc/kubernetes/manifests/vip.yaml", "metadata:\n  name: etcd-proxy\n")
 
     expected = {"/etc/kubernetes/manifests/etcd.yaml.bak": "etcd", "/etc/kubernetes/manifests/vip.yaml": ""}
-    assert expected == upgrade_info.read_stray_manifests(host)
+    assert expected == read_stray_manifests(host)

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import CHUNK_BYTES, RESTORE_DIR, pack
+from ansible_collections.quorum.kube.plugins.module_utils._backup.backup import CHUNK_BYTES, pack
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.paths import RESTORE_DIR
 from ansible_collections.quorum.kube.plugins.modules.internal import cluster_backup_info, cluster_restore
 
 

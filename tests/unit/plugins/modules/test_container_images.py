@@ -11,6 +11,7 @@ import tarfile
 from typing import Any
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._container_runtime.host import images
 from ansible_collections.quorum.kube.plugins.modules.internal import container_images
 
 PAUSE = "registry.test/pause:1"
@@ -48,7 +49,7 @@ def layout(*names: str, digest: str = DIGEST) -> dict[str, Any]:
     ],
 )
 def test_an_archive_is_imported_unless_containerd_has_its_images(host, monkeypatch, current, imported, present):
-    monkeypatch.setattr(container_images, "FLUSH_SECONDS", None)
+    monkeypatch.setattr(images, "FLUSH_SECONDS", None)
     path = archive(host, "/pause.tar", index_json=layout(PAUSE))
     add_ctr(host, current)
     host.add_script("sync", "true")

@@ -9,11 +9,11 @@ import os
 import shutil
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._bootstrap.host.info import node_files
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.config import proxy_mode
 from ansible_collections.quorum.kube.plugins.module_utils._linux import info
 from ansible_collections.quorum.kube.plugins.modules.internal import (
     container_runtime_info,
-    kubeadm_info,
     release_binaries,
 )
 
@@ -133,7 +133,7 @@ def test_o27_each_kubelet_gets_the_resolver_of_its_host(host, system, files, ove
     boot(host, system, files)
     host.add_script("systemctl", '[ "$*" != "is-active systemd-resolved" ] || [ -e active ]')
 
-    assert expected == kubeadm_info.node_files(host, overrides)["kubelet_drop_in"].get("resolvConf")
+    assert expected == node_files(host, overrides)["kubelet_drop_in"].get("resolvConf")
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from ansible.module_utils.testing import patch_module_args
+from ansible_collections.quorum.kube.plugins.module_utils._etc_hosts.host.hosts_file import DROP_IN
 from ansible_collections.quorum.kube.plugins.modules.internal import hosts_file
 
 OPTIONS = {"entries": [{"name": "m1", "addresses": ["10.0.0.1"]}], "domain": "k8s.lan"}
@@ -113,7 +114,7 @@ def test_h7_cloud_init_is_overridden_and_restored(host: Any, config: str, overri
     before = host.files("/etc/cloud")
 
     host.run_module(hosts_file, **OPTIONS)
-    assert "manage_etc_hosts: false" in host.read(hosts_file.DROP_IN)
+    assert "manage_etc_hosts: false" in host.read(DROP_IN)
     assert overrides_drop_in == (BLOCK in host.read(template))
 
     host.run_module(hosts_file, state="absent")

@@ -10,6 +10,7 @@ from ansible_collections.quorum.kube.plugins.modules.internal import kubeadm_joi
 from ansible_collections.quorum.kube.tests.unit.plugins.fake_host import FakeHost
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
 
+KUBECTL = "kubectl --kubeconfig=/etc/kubernetes/admin.conf --cache-dir=/run/quorum-kube-kubectl"
 ADMIN = "--kubeconfig /etc/kubernetes/admin.conf"
 CREATED = f"kubeadm token create --ttl=30m --description quorum.kube: node-1 {ADMIN}"
 TOKEN = "abcdef.0123456789abcdef"
@@ -67,7 +68,7 @@ def test_s3_03_a_worker_cannot_shed_a_taint(host: FakeHost, taints: str, deleted
 
     run(host, name="node-1", delete_node=True)
 
-    assert deleted == any(call.startswith("kubectl delete node") for call in host.calls)
+    assert deleted == any(call.startswith(f"{KUBECTL} delete node") for call in host.calls)
 
 
 def test_a_control_plane_node_gets_the_shared_certs(host: FakeHost) -> None:
@@ -100,7 +101,7 @@ def test_the_ca_of_a_stacked_etcd_is_shared(host: FakeHost) -> None:
 
 def test_delete_node_runs_before_the_token_is_created(host: FakeHost) -> None:
     assert TOKEN == run(host, name="node-1", control_plane=True, delete_node=True)["token"]
-    assert [f"kubectl delete node node-1 --ignore-not-found --wait=false {ADMIN}", CREATED] == host.calls
+    assert [f"{KUBECTL} delete node node-1 --ignore-not-found --wait=false", CREATED] == host.calls
 
 
 def test_only_the_tokens_of_the_node_are_revoked(host: FakeHost) -> None:

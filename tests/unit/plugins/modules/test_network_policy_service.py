@@ -10,6 +10,7 @@ import sys
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host import service as policy_service
+from ansible_collections.quorum.kube.plugins.module_utils._network_policy.host.unit import PROGRAM
 from ansible_collections.quorum.kube.plugins.module_utils._network_policy.table import NO_TABLE
 from ansible_collections.quorum.kube.plugins.modules.internal import network_policy_service as module
 
@@ -26,10 +27,10 @@ def systemd(host):
 
 def test_a_second_run_changes_nothing_and_the_program_needs_only_python(host):
     assert host.run_module(module, check_mode=True, **NODE)["changed"]
-    assert not host.exists(module.PROGRAM)
+    assert not host.exists(PROGRAM)
     assert [True, False] == [host.run_module(module, **NODE)["changed"] for _run in range(2)]
-    code = "import sys; sys.path.append(sys.argv[1]); from quorum_kube._host.policy_service import main"
-    subprocess.run([sys.executable, "-IS", "-c", code, host.path(module.PROGRAM)], check=True)
+    code = "import sys; sys.path.append(sys.argv[1]); from quorum_kube._network_policy.host.service import main"
+    subprocess.run([sys.executable, "-IS", "-c", code, host.path(PROGRAM)], check=True)
 
 
 def test_each_run_fails_until_the_rules_are_current(host):

@@ -12,17 +12,19 @@ import sys
 import time
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import DAY, YEAR, Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import (
     API_SERVER,
     KUBELET_CLIENT,
     KUBELET_SERVING,
     KUBELET_SIGNED,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.reader import TIMER_SETTINGS
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.timer import renew
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.timer_unit import PROGRAM
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.renewal import Settings, timer_settings
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import PKI, RECORD
-from ansible_collections.quorum.kube.plugins.module_utils._status.health import DAY, YEAR, Certificate
-from ansible_collections.quorum.kube.plugins.module_utils._status.host.health import ADMIN_CONF, TIMER_SETTINGS
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.host.cluster_state import RECORD
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF, PKI
 from ansible_collections.quorum.kube.plugins.modules.internal import certificate_timer, cluster_lock, node_certificates
 from ansible_collections.quorum.kube.tests.unit.plugins.certificates import certificate
 from ansible_collections.quorum.kube.tests.unit.plugins.modules.cluster_pki import add_certificate
@@ -131,7 +133,7 @@ def test_o14_the_timer_needs_only_python_and_leaves_no_trace(node):
     before = node.files("/etc")
 
     assert [True, False] == [node.run_module(certificate_timer, **NODE)["changed"] for _run in range(2)]
-    code = "import sys; sys.path.append(sys.argv[1]); from quorum_kube._host.certificate_timer import main"
-    subprocess.run([sys.executable, "-IS", "-c", code, node.path(certificate_timer.PROGRAM)], check=True)
+    code = "import sys; sys.path.append(sys.argv[1]); from quorum_kube._certificates.host.timer import main"
+    subprocess.run([sys.executable, "-IS", "-c", code, node.path(PROGRAM)], check=True)
     assert node.run_module(certificate_timer, enabled=False, **NODE)["changed"]
     assert (before, {}) == (node.files("/etc"), node.files("/usr/local"))

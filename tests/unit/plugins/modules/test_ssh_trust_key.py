@@ -9,12 +9,12 @@ import pwd
 from typing import Any
 
 import pytest
-from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host.openssh import TrustOptions
-from ansible_collections.quorum.kube.plugins.modules.internal.ssh_trust_key import (
+from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host.key import (
     create_pair,
     remove_pairs,
     repair_pair,
 )
+from ansible_collections.quorum.kube.plugins.module_utils._ssh_trust.host.openssh import TrustOptions
 
 COMMENT = "quorum.kube/guide/m1"
 

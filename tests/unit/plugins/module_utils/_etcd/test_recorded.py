@@ -14,6 +14,7 @@ from ansible_collections.quorum.kube.plugins.module_utils._base.errors import In
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.cluster import EtcdCluster, MemberStatus
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.defrag import blocking_errors, list_databases
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.client import RejectedError, parse_response
+from ansible_collections.quorum.kube.plugins.module_utils._etcd.host.member import TRANSIENT
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
     by_peer_url,
     health_error,
@@ -23,7 +24,6 @@ from ansible_collections.quorum.kube.plugins.module_utils._etcd.members import (
 )
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.membership import MembershipView, plan_join
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.versions import NEWEST, parse_version
-from ansible_collections.quorum.kube.plugins.modules.internal.etcd_member import TRANSIENT
 
 DIRECTORY = Path(__file__).parent / "recorded"
 VERSIONS = sorted(path.stem for path in DIRECTORY.glob("*.json"))

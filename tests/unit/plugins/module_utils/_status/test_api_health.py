@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.quorum.kube.plugins.module_utils._addons import metrics_server
+from ansible_collections.quorum.kube.plugins.module_utils._nodes.admission import admission_failure
 from ansible_collections.quorum.kube.plugins.module_utils._status import api_requests
 from ansible_collections.quorum.kube.plugins.module_utils._status.api_health import cluster_health
 
@@ -48,7 +49,7 @@ def test_x5_lost_permissions_are_described():
 
 @pytest.mark.parametrize(("reason", "expected"), [(" (InternalError)", "webhook"), (" (Forbidden)", ""), ("", "")])
 def test_x6_a_failed_webhook_is_a_problem_but_a_rejection_is_not(reason, expected):
-    assert expected == api_requests.admission_failure(f"Error from server{reason}: webhook")
+    assert expected == admission_failure(f"Error from server{reason}: webhook")
 
 
 @pytest.mark.parametrize(("now", "expected"), [(10, ((), ())), (100, ((("n1", "stuck"),), ("v1.x (Gone)",)))])

@@ -6,9 +6,9 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError, Problem
 from ansible_collections.quorum.kube.plugins.module_utils._nodes.membership import Membership, MemberState, NodeState
-from ansible_collections.quorum.kube.plugins.module_utils._status.health import as_data
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.hostvars import REMOVED_GROUP, read_inventory
 from ansible_collections.quorum.kube.plugins.plugin_utils.inventory.topology import parse_topology
 from ansible_collections.quorum.kube.plugins.plugin_utils.nodes.maintenance import HostUpdates, plan_maintenance

@@ -200,7 +200,7 @@ def test_role_defaults_are_valid():
 
 
 def test_results_and_facts_are_not_reported_as_typos():
-    files = [*COLLECTION.glob("roles/*/tasks/*.yml"), *COLLECTION.glob("playbooks/**/*.yml")]
+    files = [*COLLECTION.glob("roles/*/tasks/**/*.yml"), *COLLECTION.glob("playbooks/**/*.yml")]
     text = "\n".join(path.read_text(encoding="utf-8") for path in files)
     words = set(re.findall(r"(?<![.\w])[a-z][a-z0-9_]+", text))
     results = {word: {} for word in words if word.startswith(role_prefixes()) and word not in role_options()}

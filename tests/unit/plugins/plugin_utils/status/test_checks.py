@@ -9,18 +9,18 @@ import json
 from datetime import datetime
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.certificate import Certificate
 from ansible_collections.quorum.kube.plugins.module_utils._certificates.expiry import DAY
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import Component
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
-    Certificate,
     ClusterHealth,
-    Component,
     FileSystem,
     HostHealth,
     Node,
     Pod,
     UnitHealth,
-    as_data,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks import endpoint, hosts, kubernetes, resilience
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.checks.outlook import END_OF_LIFE

@@ -6,13 +6,13 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._base.data import as_data
 from ansible_collections.quorum.kube.plugins.module_utils._status.health import (
     ClusterHealth,
     FailedConnection,
     HostHealth,
     Node,
     Pod,
-    as_data,
 )
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.cluster import problems, render, warnings
 from ansible_collections.quorum.kube.plugins.plugin_utils.status.context import StatusContext, host_status

@@ -11,11 +11,8 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.quorum.kube.plugins.module_utils._base.errors import InputError
-from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import (
-    COMPONENTS,
-    edited_flags,
-    manifest_path,
-)
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import manifest_path
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.static_pods import COMPONENTS, edited_flags
 from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.versions import NEWEST, OLDEST
 from ansible_collections.quorum.kube.plugins.module_utils._upgrade.state import NodeState
 from ansible_collections.quorum.kube.plugins.plugin_utils.topology_fact import topology

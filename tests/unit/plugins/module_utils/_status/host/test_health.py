@@ -9,6 +9,8 @@ import json
 import time
 
 import pytest
+from ansible_collections.quorum.kube.plugins.module_utils._certificates.host.reader import certificates
+from ansible_collections.quorum.kube.plugins.module_utils._kubeadm.paths import ADMIN_CONF
 from ansible_collections.quorum.kube.plugins.module_utils._linux import swap
 from ansible_collections.quorum.kube.plugins.module_utils._linux.services import keepalived_stands_by
 from ansible_collections.quorum.kube.plugins.module_utils._status.host import health
@@ -43,7 +45,7 @@ def test_f7_the_validity_of_a_certificate_is_read(host):
     host.write("/etc/kubernetes/admin.conf", "client-certificate-data: damaged")
     month = pytest.approx(30 * 86400, abs=600)
 
-    assert [("/etc/kubernetes/pki/ca.crt", month, month, 365 * 86400)] == list(health.certificates(host))
+    assert [("/etc/kubernetes/pki/ca.crt", month, month, 365 * 86400)] == list(certificates(host))
 
 
 @pytest.mark.parametrize(
@@ -58,7 +60,7 @@ def test_f10_the_journal_shows_whether_keepalived_claims_the_vip(host, line, exp
 
 
 def read_cluster(host, *items):
-    host.write(health.ADMIN_CONF, "")
+    host.write(ADMIN_CONF, "")
     host.write("/objects", json.dumps({"items": items}))
     host.add_script("kubectl", "cat objects", """echo '{"items": []}' >objects""")
     return health.cluster(host)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.quorum.kube.plugins.plugin_utils.renewal_plan import plan_renewal, problems
+from ansible_collections.quorum.kube.plugins.plugin_utils.certificates.plan import plan_renewal, problems
 
 TOPOLOGY = {"bootstrap": "kubeadm", "etcd_mode": "stacked", "control_plane": ["m1", "m2"], "preflight_ignore": []}
 TOPOLOGY["nodes"] = ["n1"]

@@ -8,12 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ..module_utils._base import clocks
-from ..module_utils._base.errors import Problem
-from ..module_utils._certificates.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring, is_due
-from ..module_utils._status.health import Certificate
-from .status.certificates import read_admin_certificate, timestamp
-from .table import table
+from ...module_utils._base import clocks
+from ...module_utils._base.errors import Problem
+from ...module_utils._certificates.certificate import Certificate
+from ...module_utils._certificates.expiry import KUBELET_CLIENT, KUBELET_SIGNED, RENEW, describe, expiring, is_due
+from ...module_utils._kubeadm.paths import KUBERNETES_DIR
+from ..status.certificates import read_admin_certificate, timestamp
+from ..table import table
 
 States = Mapping[str, Mapping[str, Any]]
 """The result of the module node_certificates by host, in inventory order."""
@@ -103,6 +104,6 @@ def _describe(step: Step, state: Mapping[str, Any], plan: Plan) -> str:
         return "replace the expired files"
     if Step(step.host, "issue") in plan.steps:
         return "wait until all components use the new files"
-    files = [path.rpartition("/pki/")[2].removeprefix("/etc/kubernetes/") for path in state["renewal"]["due"]]
+    files = [path.rpartition("/pki/")[2].removeprefix(f"{KUBERNETES_DIR}/") for path in state["renewal"]["due"]]
     parts = {"renew": files, "restart": state["renewal"]["restart"], "wait for the unhealthy": state["unhealthy"]}
     return "; ".join(f"{verb} {', '.join(names)}" for verb, names in parts.items() if names)

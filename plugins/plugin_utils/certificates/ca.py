@@ -12,8 +12,8 @@ from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
-from ..module_utils._base.errors import Problem
-from ..module_utils._etcd.certificates import CurrentCertificate, DesiredCertificate
+from ...module_utils._base.errors import Problem
+from ...module_utils._etcd.certificates import CurrentCertificate, DesiredCertificate
 
 try:
     from cryptography import x509

@@ -11,7 +11,7 @@ from datetime import timedelta
 import pytest
 from ansible.errors import AnsibleActionFail
 from ansible_collections.quorum.kube.plugins.module_utils._etcd.certificates import DesiredCertificate, renewal_reasons
-from ansible_collections.quorum.kube.plugins.plugin_utils.ca import CertificateAuthority, now, serial
+from ansible_collections.quorum.kube.plugins.plugin_utils.certificates.ca import CertificateAuthority, now, serial
 
 DESIRED = DesiredCertificate(
     "m1", "", frozenset({"m1", "m1.k8s.lan"}), frozenset({"10.77.0.1", "fd77::1"}), frozenset({"server", "client"})

@@ -1,0 +1,86 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module metrics_server: install or remove metrics-server."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+
+from ..._base.data import Params, Result
+from ..._kubeadm.host.components import has_signed_kubelet
+from ..._kubeadm.host.kubectl import kubectl
+from ..._linux.host import Host
+from ..._nodes.drain import is_ready
+from ..._nodes.host.node import get
+from ..metrics_server import NAME, Object, checksum, is_managed, objects
+
+APPLY = ("apply", "--server-side", "--field-manager=quorum.kube", "--force-conflicts", "--validate=false")
+PODS = f"/api/v1/namespaces/kube-system/pods?labelSelector=k8s-app%3D{NAME}"
+# ImagePullBackOff is not final: a mirror that is still filling its cache fails the first pull.
+FINAL_STATES = frozenset(("ready", "CrashLoopBackOff"))
+
+
+def send(host: Host, items: Sequence[Object], *args: str) -> str:
+    return kubectl(host, *args, "--filename=-", stdin=json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
+
+
+def label(item: Object) -> str:
+    return f"{item['kind']}/{item['metadata']['name']}"
+
+
+def container_states(host: Host) -> set[str]:
+    """Return "ready", "running", or why a container waits, for all pods."""
+    statuses = (status for pod in get(host, PODS)["items"] for status in pod["status"].get("containerStatuses", ()))
+    states = ((status["ready"], name, state) for status in statuses for name, state in status["state"].items())
+    return {"ready" if ready else state.get("reason", name) for ready, name, state in states}
+
+
+def install(host: Host, outdated: list[Object], timeout: int) -> list[Object]:
+    """Apply the objects, and return those that have changed."""
+    if not has_signed_kubelet(host):
+        host.warn(
+            "metrics-server is not installed, because the kubelets have no signed certificates; "
+            "set serverTLSBootstrap: true in kubeadm_kubelet_configuration, or kube_metrics_server: false"
+        )
+        return []
+    if host.check_mode:
+        return outdated
+    workload = [item for item in outdated if item["kind"] != "APIService"]
+    if workload:
+        send(host, workload, *APPLY)
+    if workload == outdated:
+        return outdated
+    timeout = timeout if any(map(is_ready, get(host, "/api/v1/nodes")["items"])) else 0
+    states = host.poll(lambda: container_states(host), lambda found: bool(found & FINAL_STATES), timeout, interval=2)
+    if "ready" not in states:
+        found = ", ".join(sorted(states)) or "no node is ready for it"
+        host.warn(
+            f"kubectl top does not work yet, because metrics-server is not ready ({found}); "
+            f"see kubectl --namespace=kube-system describe pods --selector=k8s-app={NAME}, and repeat the run"
+        )
+        return workload
+    send(host, outdated[-1:], *APPLY)
+    return outdated
+
+
+def work(host: Host, params: Params) -> Result:
+    desired = objects(params["cluster_configuration"])
+    existing = json.loads(send(host, desired, "get", "--ignore-not-found", "--output=json") or "{}").get("items", [])
+    changed: list[Object] = []
+    if not params["enabled"]:
+        changed = list(filter(is_managed, reversed(existing)))
+        if changed and not host.check_mode:
+            send(host, changed, "delete", "--ignore-not-found")
+    elif all(map(is_managed, existing)):
+        current = set(map(checksum, existing))
+        outdated = [item for item in desired if checksum(item) not in current]
+        changed = install(host, outdated, params["timeout"]) if outdated else []
+    elif not any(item["kind"] == "APIService" for item in existing):
+        foreign = ", ".join(label(item) for item in existing if not is_managed(item))
+        host.warn(
+            f"metrics-server is not installed, because another installation has left {foreign}; "
+            "delete these objects and repeat the run, or set kube_metrics_server: false"
+        )
+    return {"changed": bool(changed), "objects": list(map(label, changed))}

@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module kubeadm_objects: configure the add-ons and kubeadm-config for the loss of a node."""
+
+from __future__ import annotations
+
+import json
+from typing import Optional
+
+from ..._base.data import Params, Result
+from ..._base.host.timeouts import duration
+from ..._kubeadm.host.control_plane import cluster_configuration, patch_cluster_configuration
+from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.node_defaults import with_controller_manager_flags
+from ..._linux.host import Host
+from ..._network_policy.host.access import set_policy_access
+from ..._security.host.security import record_default_level
+from ..dns import POLICY_API, POLICY_NAME, Change, Dns, Object, admission_policy, find_dns
+from . import kube_proxy
+
+NAMESPACE = "--namespace=kube-system"
+DNS_OBJECTS = ("deployment/coredns", "daemonset/coredns", "service/kube-dns")
+
+
+def get(host: Host, *names: str) -> list[Object]:
+    """Return those of the objects KIND/NAME that exist."""
+    found = json.loads(kubectl(host, "get", NAMESPACE, "--ignore-not-found", "--output=json", *names) or "{}")
+    return list(found.get("items", [found])) if found else []
+
+
+def update_cluster_configuration(host: Host) -> bool:
+    """Add the missing flags of kube-controller-manager. Return whether there are any."""
+    current = cluster_configuration(host)
+    desired = with_controller_manager_flags(current)
+    if desired != current and not host.check_mode:
+        patch_cluster_configuration(host, {"controllerManager": desired["controllerManager"]})
+    return desired != current
+
+
+def policy_changes(host: Host) -> list[Change]:
+    """Return the missing objects of the admission policy. API servers have their kinds since 1.36."""
+    served = {entry["kind"] for entry in json.loads(kubectl(host, "get", f"--raw=/apis/{POLICY_API}"))["resources"]}
+    desired = {item["kind"]: item for item in admission_policy() if item["kind"] in served}
+    existing = get(host, *(f"{kind}/{POLICY_NAME}" for kind in desired)) if desired else []
+    return [Change(None, item) for kind, item in desired.items() if all(kind != other["kind"] for other in existing)]
+
+
+def scale_down(host: Host, timeout: int) -> bool:
+    """Scale the Deployment to 0 unless that would interrupt DNS. Return whether it is done."""
+
+    def is_safe(dns: Optional[Dns]) -> bool:
+        return dns is not None and not dns.needs_deployment
+
+    if not is_safe(host.poll(lambda: find_dns(get(host, *DNS_OBJECTS)), is_safe, timeout, interval=2)):
+        host.warn(
+            f"the DaemonSet coredns is not ready after {duration(timeout)}, so the Deployment keeps running; "
+            "see kubectl --namespace=kube-system describe pods --selector=k8s-app=kube-dns, and repeat the run"
+        )
+        return False
+    kubectl(host, "scale", NAMESPACE, "deployment/coredns", "--replicas=0")
+    return True
+
+
+def wait_for_kube_proxy(host: Host, timeout: int) -> None:
+    """Wait for the rollout. It can stop at a node that is down, which must not fail the run."""
+    try:
+        kubectl(host, "rollout", "status", *kube_proxy.DAEMON_SET, timeout=timeout)
+    except OSError:
+        host.warn(f"kube-proxy is not rolled out after {duration(timeout)}; it continues when all nodes are Ready")
+
+
+def work(host: Host, params: Params) -> Result:
+    changed = ["ConfigMap kubeadm-config"] if update_cluster_configuration(host) else []
+    if record_default_level(host):
+        changed.append("Namespace kube-system")
+    if params["policy_nodes"] is not None:
+        changed += set_policy_access(host, params["policy_nodes"])
+    if kube_proxy.set_timeouts(host):
+        changed.append("DaemonSet kube-proxy")
+        if not host.check_mode:
+            wait_for_kube_proxy(host, params["timeout"])
+    dns = find_dns([*get(host, *DNS_OBJECTS), *get(host, "nodes")])
+    changes = dns.changes() + policy_changes(host) if dns else []
+    for change in [] if host.check_mode else changes:
+        verb = "replace" if change.before else "create"
+        kubectl(host, verb, "--filename=-", "--validate=false", stdin=json.dumps(change.after))
+    changed += map(str, changes)
+    if dns and dns.deployment["spec"]["replicas"] and (host.check_mode or scale_down(host, params["timeout"])):
+        changed.append("Deployment coredns")
+    return {"changed": bool(changed), "objects": changed}

@@ -1,0 +1,88 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module cluster_restore: run one step of a restore on a host."""
+
+from __future__ import annotations
+
+import os
+import shutil
+
+from ..._base.data import Params, Result
+from ..._base.host.timeouts import duration
+from ..._etcd.paths import INITIAL_ENV, RESTORE_DIR, RESTORE_SNAPSHOT
+from ..._kubeadm.host.cluster_state import host_lock, read_host_state, ready_api_servers
+from ..._kubeadm.host.kubectl import kubectl
+from ..._linux.host import Host
+from ..backup import Backup, RestoreState, unpack
+from .restore import STAGED, read_staged, restore_member, stacked_data_dir
+
+READINESS = (
+    '{range .items[*]}{.metadata.namespace}/{.metadata.name}={.status.conditions[?(@.type=="Ready")].status} {end}'
+)
+
+
+def inspect(host: Host, params: Params) -> Result:
+    backup, node, staged = Backup(**params["backup"]), read_host_state(host), read_staged(host)
+    is_node = bool(node.kubeadm_files or node.record)
+    targets = [(address, address, params["api_port"]) for address in backup.api_servers.values()]
+    servers = ready_api_servers(targets) if targets else []
+    state = RestoreState(
+        is_node=is_node,
+        has_etcd=host.exists(INITIAL_ENV) or host.exists(f"{stacked_data_dir(backup.cluster_configuration)}/member"),
+        ca_cert_hash=node.ca_cert_hash if is_node else "",
+        staged=staged.backup.name if staged else "",
+        free_bytes=shutil.disk_usage(host.path("/var/lib")).free,
+        running=[server.name for server in servers if server.ca_cert_hash == backup.ca_cert_hash],
+    )
+    return {"state": state._asdict()}
+
+
+def upload(host: Host, params: Params) -> Result:
+    os.makedirs(host.path(RESTORE_DIR), mode=0o700, exist_ok=True)
+    host.remove(STAGED)  # It would describe another snapshot.
+    with open(host.path(RESTORE_SNAPSHOT), "ab") as file:
+        file.truncate(params["offset"])
+        file.write(unpack(params["content"]))
+        file.flush()
+        os.fsync(file.fileno())
+    return {"changed": True}
+
+
+def stage(host: Host, params: Params) -> Result:
+    os.makedirs(host.path(RESTORE_DIR), mode=0o700, exist_ok=True)
+    host.write(STAGED, unpack(params["content"]).decode(), 0o600)
+    return {"changed": True}
+
+
+def member(host: Host, params: Params) -> Result:
+    addresses, data_dir = {entry["name"]: entry["address"] for entry in params["members"]}, params["data_dir"]
+    with host_lock(host):  # The module of an interrupted run can still be at work.
+        if host.exists(f"{data_dir}/member"):
+            return {}
+        etcdutl = [f"{params['bin_dir']}/etcdutl"]
+        restore_member(host, etcdutl, params["member_name"], addresses, data_dir, params["wal_dir"])
+    return {"changed": True}
+
+
+def wait(host: Host, params: Params) -> Result:
+    def not_ready() -> list[str]:
+        active = "--field-selector=status.phase!=Succeeded,status.phase!=Failed"
+        pods = kubectl(host, "get", "pods", "--all-namespaces", active, f"--output=jsonpath={READINESS}").split()
+        return [name for name, ready in (pod.split("=") for pod in pods) if ready != "True"]
+
+    if names := host.poll(not_ready, lambda found: not found, params["timeout"], interval=2):
+        host.warn(
+            f"the cluster is restored, but these pods are not ready after {duration(params['timeout'])}: "
+            f"{', '.join(names[:10])} ({len(names)} in total); see kubectl get pods --all-namespaces"
+        )
+    return {}
+
+
+STEPS = {"inspect": inspect, "upload": upload, "stage": stage, "member": member, "wait": wait}
+
+
+def work(host: Host, params: Params) -> Result:
+    if host.check_mode and params["step"] != "inspect":
+        return {"changed": params["step"] != "wait"}
+    return STEPS[params["step"]](host, params)

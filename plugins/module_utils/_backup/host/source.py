@@ -1,0 +1,97 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module cluster_backup_info: read the keys and the configuration of a cluster, or a part of a snapshot."""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import stat
+from typing import Any, Optional
+
+from ..._base.data import Params, Result
+from ..._etcd.paths import BACKUP_SCRIPT
+from ..._etcd.urls import CLIENT_PORT
+from ..._kubeadm.config import ETCD_FILES, KUBEADM
+from ..._kubeadm.host.cluster_state import SHARED_CERTS, ca_cert_hash
+from ..._kubeadm.host.control_plane import cluster_configuration, parse_yaml
+from ..._kubeadm.host.kubectl import kubectl, local_api_server
+from ..._kubeadm.paths import API_MANIFEST, PKI
+from ..._linux.host import Host
+from ..._linux.info import listening
+from ..backup import CHUNK_BYTES, COMPONENTS, SavedFile, named_files, pack, required_files, with_manual_changes
+
+
+def internal_address(node: Params) -> str:
+    addresses = node.get("status", {}).get("addresses", [])
+    return next((entry["address"] for entry in addresses if entry["type"] == "InternalIP"), "")
+
+
+def generated_manifest(host: Host, cluster: Params, address: str) -> dict[str, Any]:
+    """Return the manifest of kube-apiserver as kubeadm would write it."""
+    directory = host.tmpdir()
+    node = {
+        "apiVersion": KUBEADM,
+        "kind": "InitConfiguration",
+        "localAPIEndpoint": {"advertiseAddress": address},
+        "nodeRegistration": {"name": "any", "criSocket": "unix:///any"},
+    }
+    host.write(f"{directory}/kubeadm.yaml", f"{json.dumps(node)}\n---\n{json.dumps(cluster)}", 0o600)
+    argv = [host.which("kubeadm", prefer=["/usr/local/bin"]) or "kubeadm", "init", "phase", "control-plane"]
+    argv += ["apiserver", "--dry-run", f"--config={host.path(directory)}/kubeadm.yaml"]
+    host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(directory)}, timeout=60, check=True)
+    return parse_yaml(host, host.read(f"{directory}/kube-apiserver.yaml"))
+
+
+def saved_file(host: Host, path: str) -> SavedFile:
+    with open(host.path(path), "rb") as file:
+        return SavedFile(path, stat.S_IMODE(os.fstat(file.fileno()).st_mode), base64.b64encode(file.read()).decode())
+
+
+def require_files(host: Host, cluster: Params) -> None:
+    """Fail if a file behind a flag is gone. A component that has started earlier keeps running without it."""
+    for component in COMPONENTS:
+        for flag, path in required_files(cluster.get(component) or {}).items():
+            if not host.read(path):
+                raise OSError(None, f"missing or empty, although --{flag} names it", path)
+
+
+def read_control_plane(host: Host, address: str) -> Result:
+    def read(path: str) -> Optional[str]:
+        return host.read(path) if os.path.isfile(host.path(path)) else None
+
+    nodes = kubectl(host, "get", "nodes", "--output=jsonpath={.items[*].metadata.name}", timeout=30).split()
+    servers = kubectl(host, "get", "nodes", "--selector=node-role.kubernetes.io/control-plane", "--output=json")
+    kubelet = kubectl(host, "get", "configmap/kubelet-config", "--namespace=kube-system", "-o=jsonpath={.data.kubelet}")
+    stored = cluster_configuration(host)
+    manifest = parse_yaml(host, host.read(API_MANIFEST))
+    cluster = with_manual_changes(stored, manifest, generated_manifest(host, stored, address))
+    require_files(host, cluster)
+    keys = [f"{PKI}/{name}" for name in SHARED_CERTS if "local" in cluster["etcd"] or not name.startswith("etcd/")]
+    return {
+        "files": [list(saved_file(host, path)) for path in sorted({*keys, *named_files(cluster, read)})],
+        "etcd_ca_cert": host.read(ETCD_FILES["caFile"]),
+        "cluster": {
+            "ca_cert_hash": ca_cert_hash(host),
+            "cluster_configuration": cluster,
+            "kubelet_configuration": parse_yaml(host, kubelet),
+            "nodes": nodes,
+            "api_servers": {node["metadata"]["name"]: internal_address(node) for node in json.loads(servers)["items"]},
+        },
+    }
+
+
+def work(host: Host, params: Params) -> Result:
+    if params["snapshot"]:
+        with open(host.path(params["snapshot"]), "rb") as file:
+            file.seek(params["offset"])
+            return {"chunk": pack(file.read(CHUNK_BYTES))}
+    is_member = host.exists(BACKUP_SCRIPT) and any(socket["port"] == CLIENT_PORT for socket in listening(host))
+    member = {"snapshot_command": ["/usr/bin/python3", BACKUP_SCRIPT, "save"]} if is_member else {}
+    server = local_api_server(host)
+    try:
+        return {**member, **(read_control_plane(host, server[0]) if server else {"msg": f"{API_MANIFEST} is missing"})}
+    except OSError as error:
+        return {**member, "msg": f"{error.filename}: {error.strerror}"}

@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module kubeadm_info: get the cluster state of a host and its next step."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+from ..._base.data import Params, Result
+from ..._base.errors import InputError, Problem
+from ..._base.x509 import alternative_names
+from ..._container_runtime.host.runtime import kubernetes_versions
+from ..._kubeadm.host.cluster_state import read_host_state, ready_api_servers
+from ..._kubeadm.next_step import ENDPOINT, ApiServer, NextStep, next_step
+from ..._kubeadm.node_defaults import controller_manager_manifest, etcd_quota, kubelet_drop_in
+from ..._kubeadm.paths import API_MANIFEST, MANIFESTS, PKI
+from ..._kubeadm.versions import FIX, parse_version, skew_problems
+from ..._linux import swap
+from ..._linux.distribution import kubelet_resolver
+from ..._linux.host import Host
+from ..._linux.host_facts import memory_bytes
+from ..._nodes.membership import etcd_servers
+
+CONTROLLER_MANAGER = f"{MANIFESTS}/kube-controller-manager.yaml"
+ETCD_UNIT = "/etc/systemd/system/etcd.service"
+# CIS Kubernetes Benchmark 1.12: 1.1.9, 4.1.1 and 4.1.9.
+PRIVATE_FILES = (
+    "/etc/cni/net.d/10-quorum-kube.conflist",
+    "/etc/systemd/system/kubelet.service",
+    "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf",
+    "/usr/lib/systemd/system/kubelet.service",
+    "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf",
+    "/var/lib/kubelet/config.yaml",
+)
+
+
+def work(host: Host, params: Params) -> Result:
+    hostname, control_plane = params["hostname"], [node["name"] for node in params["control_plane"]]
+    if not control_plane:
+        raise InputError([Problem("control_plane", "empty", "at least one host")])
+    targets = [(node["name"], node["address"], params["api_port"]) for node in params["control_plane"]]
+    targets.append((ENDPOINT, params["endpoint"], params["endpoint_port"]))
+
+    def inspect() -> tuple[NextStep, list[ApiServer]]:
+        state, servers = read_host_state(host), ready_api_servers(targets)
+        return next_step(hostname, control_plane, state, servers), servers
+
+    def is_final(result: tuple[NextStep, list[ApiServer]]) -> bool:
+        step, servers = result
+        return bool(servers) if step.next_step == "none" else step.next_step != "wait"
+
+    step, servers = host.poll(inspect, is_final, params["wait"], interval=1)
+    binaries = kubernetes_versions(host, params["bin_dir"])
+    desired = parse_version(params["version"] or "")
+    running = servers[0].version if servers else ""
+    problems = skew_problems(desired, binaries["kubelet"], running, hostname in control_plane) if desired else []
+    certificate = host.read(f"{PKI}/apiserver.crt")
+    return {
+        **step._asdict(),
+        "api_servers": [server._asdict() for server in servers],
+        "binaries": binaries,
+        "cert_sans": alternative_names(certificate) if certificate else [],
+        "used_etcd_servers": etcd_servers(host.read(API_MANIFEST)),
+        **node_files(host, params["kubelet_configuration"]),
+        "python": host.which("/usr/bin/python3") or sys.executable,
+        "kernel": os.uname().release,
+        "debian": host.exists("/etc/debian_version"),
+        "swap_changes": swap.possible_changes(host),
+        "nftables": host.which("/usr/sbin/nft") is not None,
+        "problems": [f"{problem}; {FIX}" for problem in problems],
+    }
+
+
+def node_files(host: Host, overrides: Params) -> Result:
+    """Return the configuration that the role adds to that of kubeadm."""
+    memory, quota = memory_bytes(host.read("/proc/meminfo")), etcd_quota(host.read(ETCD_UNIT))
+    current = host.read(CONTROLLER_MANAGER)
+    desired = controller_manager_manifest(current)
+    resolver = {name: overrides.get(name, value) for name, value in kubelet_resolver(host).items()}
+    return {
+        "kubelet_drop_in": {**kubelet_drop_in(memory, quota, overrides), **resolver},
+        "manifests": [] if desired == current else [{"path": CONTROLLER_MANAGER, "content": desired, "mode": "0600"}],
+        "readable_files": [
+            path
+            for path in PRIVATE_FILES
+            if os.path.isfile(host.path(path)) and os.stat(host.path(path)).st_mode & 0o077
+        ],
+    }

@@ -1,0 +1,56 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module container_runtime_info: get the versions of containerd, the OCI runtime and the CNI plugins."""
+
+from __future__ import annotations
+
+import os
+import re
+
+from ..._base.data import Params, Result
+from ..._base.errors import InputError
+from ..._kubeadm.paths import KUBELET_CONF
+from ..._linux.distribution import runtime_packages
+from ..._linux.host import Host
+from ..._linux.services import Service
+from ..._packages.host.packages import package_of
+from ..runtime import runtime_problems
+from .runtime import BUILD_VERSION, find_oci_runtime, read_runtime_state, read_version
+
+BINARIES = ("containerd", "containerd-shim-runc-v2", "ctr")
+
+
+def binary_version(host: Host, name: str, params: Params) -> str:
+    """Return 2.1.9 for 2.1.9+unknown (SemVer 2.0.0, item 10), unless the option `version` also has a suffix."""
+    version = read_version(host, f"{params['bin_dir']}/{name}", "-v")
+    return version if "+" in (params["version"] or "") else version.partition("+")[0]
+
+
+def plugin_version(host: Host, name: str, params: Params) -> str:
+    version = read_version(host, f"{params['cni_bin_dir']}/{name}", pattern=BUILD_VERSION)
+    if version == "unknown" and params["cni_record"]:
+        return host.read(params["cni_record"]).strip() or version
+    return version
+
+
+def work(host: Host, params: Params) -> Result:
+    state = read_runtime_state(host, params["oci_runtime"], params["source"])
+    if params["version"] is not None and (
+        problems := list(runtime_problems(state, params["version"], params["source"]))
+    ):
+        raise InputError(problems)
+    sandbox = re.search(r'^ *sandbox = "([^"]+)"', host.read("/etc/containerd/config.toml"), re.MULTILINE)
+    return {
+        "binaries": {name: binary_version(host, name, params) for name in BINARIES},
+        "plugins": {name: plugin_version(host, name, params) for name in params["cni_plugins"]},
+        "oci_name": state.oci_runtime,
+        "oci_runtime": find_oci_runtime(host, state.oci_runtime),
+        "oci_runtime_version": state.oci_version,
+        "paths": [path for path in params["paths"] if os.path.lexists(host.path(path))],
+        "package": package_of(host, "/usr/bin/containerd") if params["source"] == "packages" else "",
+        "system_packages": runtime_packages(host),
+        "sandbox_image": sandbox[1] if sandbox and host.exists(KUBELET_CONF) else "",
+        # A kubelet that keeps crashing counts, because a broken containerd causes that.
+        "is_node": host.exists(KUBELET_CONF) and Service(host, "kubelet").show().active != "inactive",
+    }

@@ -1,0 +1,62 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the settings and the health of the kubelet and the static pods. This needs no API."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from ..._linux.host import Host
+from ..._net.host.https import HttpClient, tls_context
+from ..paths import KUBELET_CONFIG, MANIFESTS
+from ..static_pods import Component
+from ..stopped import STOPPED_MANIFESTS
+
+_COMPONENTS = (
+    ("kube-apiserver", 6443, "/readyz"),
+    ("kube-controller-manager", 10257, "/healthz"),
+    ("kube-scheduler", 10259, "/healthz"),
+)
+
+
+def components(host: Host) -> Iterator[Component]:
+    """Probe each control plane component that has a manifest. This works while the API is down."""
+    for name, default_port, path in _COMPONENTS:
+        if host.exists(f"{MANIFESTS}/{name}.yaml"):
+            flags = manifest_flags(host, name)
+            address = flags.get("advertise-address") or flags.get("bind-address", "localhost")
+            yield Component(name, _probe_error(address, flags.get("secure-port", str(default_port)), path))
+
+
+def manifest_flags(host: Host, component: str) -> dict[str, str]:
+    """Return the flags of a static pod, without their dashes; none if it has no manifest."""
+    return dict(re.findall(r"^ *- --([\w-]+)=(\S+)$", host.read(f"{MANIFESTS}/{component}.yaml"), re.MULTILINE))
+
+
+def kubelet_setting(host: Host, key: str) -> str:
+    """Return a top-level value of the kubelet's configuration, or the first entry of a list; "" if it is unset."""
+    text = "\n".join(map(host.read, (KUBELET_CONFIG, *host.glob("/etc/quorum.kube/kubelet.conf.d/*.conf"))))
+    values: list[str] = re.findall(rf"""^{key}:\s+(?:- )?["']?([\w.:-]+)""", text, re.MULTILINE)
+    return values[-1] if values else ""
+
+
+def has_signed_kubelet(host: Host) -> bool:
+    """Return whether the kubelet requests its serving certificate from the cluster."""
+    return kubelet_setting(host, "serverTLSBootstrap") == "true"
+
+
+def _probe_error(address: str, port: str, path: str) -> str:
+    try:
+        status, body = HttpClient(address, int(port), tls_context()).request(path, timeout=5)
+    except (OSError, ValueError) as error:
+        return f"port {port}: {getattr(error, 'strerror', None) or error}"
+    failed = ", ".join(re.findall(r"^\[-\](\S+)", body.decode(errors="replace"), re.MULTILINE))
+    # A server that rejects anonymous requests reveals only that it runs.
+    return "" if status in (200, 401, 403) else f"{path} returns {status}" + (f" for {failed}" if failed else "")
+
+
+def control_plane_stopped(host: Host) -> bool:
+    """Return whether a playbook has moved static pod manifests aside and not restored them."""
+    return bool(host.glob(f"{STOPPED_MANIFESTS}/*.yaml"))

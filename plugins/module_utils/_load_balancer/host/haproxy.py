@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module haproxy_host_info: get the steps that install or uninstall haproxy on a host."""
+
+from __future__ import annotations
+
+import os
+import sys
+
+from ..._base.data import Params, Result
+from ..._base.errors import InputError
+from ..._linux.config_files import checksums
+from ..._linux.distribution import disabled_selinux_boolean
+from ..._linux.host import Host
+from ..._linux.info import listening
+from ..._linux.installation import Installation
+from ..._net.endpoint import parse_backends
+from ..._packages.host.packages import removable_packages
+from ..haproxy import Settings
+
+ANY_PORT = ("haproxy_connect_any", "haproxy_connect_all_tcp_ports")  # in the policies of Red Hat and of Debian
+CHROOT = "/var/lib/haproxy"
+SYSCTL_NAME = "90-quorum-kube-haproxy"
+
+
+def work(host: Host, params: Params) -> Result:
+    haproxy = Installation(host.exists, "haproxy", params["binary"], params["config"])
+    directory = os.path.dirname(haproxy.config)
+    ca_copy, state_script = f"{directory}/quorum-kube-ca.crt", f"{directory}/quorum-kube-save-state.py"
+    if params["settings"] is None:
+        packages = removable_packages(host, haproxy.package_record)
+        files = [*([CHROOT] if packages else []), f"/etc/sysctl.d/{SYSCTL_NAME}.conf", ca_copy, state_script]
+        return haproxy.uninstall_plan(packages, files)
+    settings = Settings(**{**params["settings"], "backends": parse_backends(params["settings"]["backends"])})
+    ca_file = settings.backend_ca_file if host.exists(settings.backend_ca_file) else ca_copy
+    copies = ca_file == ca_copy and bool(params["ca_cert"])
+    # Check mode writes no copy, and haproxy rejects a configuration whose CA file is missing.
+    ca_readable = host.exists(ca_file) or (copies and not host.check_mode)
+    new_ports = not host.exists(haproxy.drop_in) or settings.adds_ports(host.read(haproxy.config))
+    if problems := list(settings.problems(ca_readable or copies, listening(host) if new_ports else [])):
+        raise InputError(problems)
+    families = ["ipv4", "ipv6"] if host.exists("/proc/sys/net/ipv6/ip_nonlocal_bind") else ["ipv4"]
+    return {
+        **haproxy.install_plan(host.check_mode),
+        "checksums": checksums(host, [haproxy.config, haproxy.drop_in, state_script]),
+        "verified": ca_readable and settings.backend_verify != "none",
+        "ca_file": ca_file,
+        "ca_copy": [{"path": ca_copy, "content": params["ca_cert"]}] if copies else [],
+        "state_script": state_script,
+        "python": host.which("/usr/bin/python3") or sys.executable,
+        "selinux_boolean": disabled_selinux_boolean(host, ANY_PORT) if settings.selinux_denies() else "",
+        "sysctls": {f"net.{family}.ip_nonlocal_bind": 1 for family in families},
+        "sysctl_name": SYSCTL_NAME,
+    }

@@ -1,0 +1,44 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module keepalived_host_info: get the steps that install or uninstall keepalived on a host."""
+
+from __future__ import annotations
+
+from ..._base.data import Params, Result
+from ..._linux.config_files import checksums
+from ..._linux.host import Host
+from ..._linux.info import interfaces
+from ..._linux.installation import Installation
+from ..._net.interfaces import interface_for, routed_peers
+from ..._packages.host.packages import removable_packages
+from ..keepalived import configured_instances, vrrp_instance
+
+USER_COMMENT = "Runs keepalived's checks for quorum.kube"  # identifies a user that the role created
+NO_SUCH_USER = 2  # exit code of getent(1)
+
+
+def work(host: Host, params: Params) -> Result:
+    settings, script = params["settings"], f"{params['script_dir']}/check_balancer"
+    keepalived = Installation(host.exists, "keepalived", params["binary"], params["config"], marker=script)
+    user = host.run(["getent", "passwd", params["script_user"]])
+    if user.rc not in (0, NO_SUCH_USER):
+        return {"failed": True, "msg": f"cannot look up the user {params['script_user']}: {user.error}"}
+    if settings is None:
+        packages = removable_packages(host, keepalived.package_record)
+        plan = keepalived.uninstall_plan(packages, [f"{params['script_dir']}/allow_vrrp"])
+        return {**plan, "remove_user": USER_COMMENT in user.stdout.split(":")}
+    vrrp = vrrp_instance(**settings)
+    if routed := routed_peers(vrrp["source"], vrrp["peers"], interfaces()):
+        host.warn(f"pods can forge the VRRP packets of peers outside this host's subnet: {', '.join(routed)}")
+    return {
+        **keepalived.install_plan(host.check_mode),
+        **vrrp,
+        "routed_peers": routed,
+        "had_config": keepalived.has_backup or keepalived.needs_backup,
+        "interface": params["interface"] or interface_for(settings["vip"], interfaces()),
+        "instances": [instance._asdict() for instance in configured_instances(host.read(keepalived.config))],
+        "checksums": checksums(host, [script, keepalived.config, keepalived.drop_in]),
+        "create_user": user.rc == NO_SUCH_USER and not host.exists(script),
+        "user_comment": USER_COMMENT,
+    }

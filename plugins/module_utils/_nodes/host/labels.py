@@ -1,0 +1,96 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module node_labels: manage the labels, annotations and taints of nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ..._base.data import Params, Result
+from ..._base.errors import InputError, Problem
+from ..._kube.api.versions import default_feature_gates
+from ..._kube.nodes.declarations import DeclarationParser, DesiredNode
+from ..._kube_api.access import ClusterAccess
+from ..._kube_api.kube_api import connect
+from ..._kube_api.node_labels import NodeLabelsOptions, NodeReconciler, NodeResult
+from ..._linux.host import Host
+
+NODES_PER_WARNING = 3
+
+
+def work(host: Host, params: Params) -> Result:
+    options = parse_options(params)
+    results: list[NodeResult] = []
+    unjoined: dict[str, Problem] = {}
+    if params["nodes"] != []:
+        with connect(ClusterAccess.from_params(params)) as client:
+            results, unjoined = NodeReconciler(host, client, options).run()
+    for warning in format_warnings(results, unjoined):
+        host.warn(warning)
+    output: dict[str, Any] = {
+        "changed": any(result.changed for result in results),
+        "nodes": [{"name": result.name, "changed": result.changed, **node_fields(result)} for result in results],
+        "conflicts": [{"node": result.name, **item._asdict()} for result in results for item in result.plan.conflicts],
+        "unjoined": list(unjoined),
+    }
+    if params["name"] is not None and results:
+        output.update(node_fields(results[0]))
+    if host.diff_mode:
+        diffs = [node_diff(result) for result in results if result.changed]
+        output["diff"] = diffs if params["name"] is None else next(iter(diffs), {"before": "", "after": ""})
+    if problems := [result.problem for result in results if result.problem]:
+        output.update(failed=True, msg="\n".join(map(str, problems)), problems=[item._asdict() for item in problems])
+    return output
+
+
+def parse_options(params: Params) -> NodeLabelsOptions:
+    """Return the typed options, or raise InputError with all problems."""
+    parser = DeclarationParser(default_feature_gates())
+    record_key, problems = parser.record_key(params["owner"]), parser.problems
+    if params["workers"] < 1:
+        problems.append(Problem("workers", str(params["workers"]), "1 or more"))
+    nodes = {}
+    if params["name"] is not None:
+        nodes[params["name"]] = DesiredNode(params["name"], parser.parse(params), params["address"] or "")
+    elif params["nodes"] is None and params["state"] == "present":
+        problems.append(Problem("name", "neither name nor nodes is set", "one of them, or state: absent"))
+    for index, entry in enumerate(params["nodes"] or ()):
+        name = entry["name"]
+        if name in nodes:
+            problems.append(Problem(f"nodes[{index}].name", name, "each node once"))
+        nodes[name] = DesiredNode(name, parser.parse(entry, f"nodes[{index}] ({name})."), entry["address"] or "")
+    if problems:
+        raise InputError(problems)
+    return NodeLabelsOptions(
+        nodes=list(nodes.values()),
+        record_key=record_key,
+        absent=params["state"] == "absent",
+        conflicts=params["conflicts"],
+        skip_unjoined=params["unjoined"] == "skip",
+        wait_seconds=params["wait"],
+        workers=params["workers"],
+    )
+
+
+def node_fields(result: NodeResult) -> dict[str, Any]:
+    metadata, taints = result.node["metadata"], (result.node.get("spec") or {}).get("taints") or []
+    return {"labels": metadata.get("labels") or {}, "annotations": metadata.get("annotations") or {}, "taints": taints}
+
+
+def node_diff(result: NodeResult) -> dict[str, str]:
+    before, after = ("".join(f"{line}\n" for line in lines) for lines in (result.plan.before, result.plan.after))
+    return {"before_header": result.name, "after_header": result.name, "before": before, "after": after}
+
+
+def format_warnings(results: Sequence[NodeResult], unjoined: Mapping[str, Problem]) -> Iterator[str]:
+    """Yield one warning for each conflicting key, however many nodes have it, and one for each unjoined node."""
+    nodes_by_key: dict[str, list[str]] = {}
+    for result in results:
+        for conflict in result.plan.conflicts:
+            nodes_by_key.setdefault(f"{conflict.kind} {conflict.key}", []).append(result.name)
+    for key, names in nodes_by_key.items():
+        more = f" and {len(names) - NODES_PER_WARNING} more nodes" if len(names) > NODES_PER_WARNING else ""
+        yield f"the {key} of {', '.join(names[:NODES_PER_WARNING])}{more} is unmanaged and stays unchanged"
+    yield from (f"{problem.place}: {problem.found}" for problem in unjoined.values())

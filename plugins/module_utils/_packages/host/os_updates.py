@@ -1,0 +1,62 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module os_updates: list or install the package updates of the operating system."""
+
+from __future__ import annotations
+
+import os
+import re
+
+from ..._base.data import Params, Result
+from ..._downloads.mirrors import Downloads
+from ..._linux.host import Host
+from .packages import KEEP_FILES, PackageManager
+
+DNF_UPDATES = ("repoquery", "--refresh", "--upgrades", "--queryformat=%{name} ")
+
+
+def work(host: Host, params: Params) -> Result:
+    state, packages = params["state"], []
+    install = state == "installed" and not host.check_mode
+    if state != "ignored":
+        manager = PackageManager(host, Downloads.from_option(params["downloads"]))
+        packages = (apt if manager.is_apt else dnf)(manager, params["held"], install)
+    changed = state == "installed" and bool(packages)
+    return {"changed": changed, "packages": sorted(set(packages)), "reboot_required": reboot_required(host)}
+
+
+def apt(manager: PackageManager, held: list[str], install: bool) -> list[str]:
+    commands = [["upgrade", "--with-new-pkgs"]]
+    commands += [["install", "--only-upgrade", "--allow-change-held-packages", name] for name in held]
+    if install:
+        # Completes an interrupted installation. If that fails, apt reports why.
+        manager.unlocked(["dpkg", KEEP_FILES, "--configure", "--pending"])
+    elif not manager.host.check_mode:
+        manager.output("update", "--error-on=any")
+    plan = "".join(manager.output(*command, "--simulate") for command in commands)
+    try:
+        for command in commands if install else []:
+            manager.output(*command)
+    finally:
+        if install and held:  # apt lifts the hold of a package that it updates
+            manager.host.run(["apt-mark", "hold", *held], check=True)
+    return re.findall(r"^(?:Inst|Conf) (\S+)", plan, re.MULTILINE)
+
+
+def dnf(manager: PackageManager, held: list[str], install: bool) -> list[str]:
+    selections = [["--exclude=etcd,kubeadm,kubectl,kubelet"], *(["--disableexcludes=main", name] for name in held)]
+    names = []
+    for selection in selections:
+        due = manager.output(*DNF_UPDATES, *selection).split()
+        if due and install:
+            manager.output("upgrade", *selection)
+        names += due
+    return names
+
+
+def reboot_required(host: Host) -> bool:
+    """Debian writes /run/reboot-required for a new kernel only if unattended-upgrades is installed."""
+    booted = int(re.findall(r"^btime (\d+)", host.read("/proc/stat"), re.MULTILINE)[0])
+    new_kernel = any(os.lstat(host.path(path)).st_ctime > booted for path in host.glob("/boot/vmlinu[xz]-*"))
+    return new_kernel or host.exists("/run/reboot-required") or host.run(["needs-restarting", "-r"]).rc == 1

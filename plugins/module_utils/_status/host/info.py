@@ -1,0 +1,61 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module health_info: get the health of a host."""
+
+from __future__ import annotations
+
+from ..._base.data import Params, Result, as_data
+from ..._certificates.host.reader import certificates
+from ..._endpoint_change.host.usage import read_change_record
+from ..._identity.host.identity import read_identity
+from ..._kubeadm.host.components import components, control_plane_stopped, kubelet_setting
+from ..._linux import swap
+from ..._linux.host import Host
+from ..._linux.services import keepalived_stands_by, keepalived_state
+from ..._net.host.endpoint import is_local
+from ..._pod_network.host.services import service_error
+from ..health import HostHealth
+from . import connections, health, next_start, resilience
+
+
+def work(host: Host, params: Params) -> Result:
+    rejects_swap = kubelet_setting(host, "failSwapOn") != "false"
+    started = host.clock.time()
+    managed, services = bool(params["service_subnet"]), next_start.running_services(host)
+    cluster = health.cluster(host, managed)
+    peers = params["etcd_members"] if any(map(is_local, params["etcd_members"])) else []
+    probes = list(connections.standby_probes(host, [address for address in peers if not is_local(address)]))
+    probes += connections.api_server_probes(host, cluster.nodes) if managed and cluster else ()
+    state = HostHealth(
+        holds_vip=is_local(params["address"]),
+        keepalived_stands_by=keepalived_stands_by(host),
+        keepalived_fault=keepalived_state(host) == "FAULT",
+        endpoint_changing=not read_change_record(host).done,
+        units=tuple(health.units(host)),
+        components=tuple(components(host)),
+        control_plane_stopped=control_plane_stopped(host),
+        missing_files=tuple(next_start.missing_files(host, services, managed)),
+        missing_binaries=tuple(next_start.missing_binaries(host, services, managed)),
+        damaged_keys=tuple(next_start.damaged_keys(host)),
+        inaccessible_files=tuple(next_start.inaccessible_files(host, services)),
+        shared_files=next_start.shared_files(host),
+        unloaded_files=tuple(next_start.unloaded_files(host, services)),
+        etcd_unit_differs=next_start.etcd_unit_differs(host),
+        etcd_quota_percent=next_start.etcd_quota_percent(host, services),
+        failed_connections=connections.failed_connections(host, probes),
+        failed_pod_connections=connections.failed_connections(host, connections.pod_probes(host) if managed else ()),
+        kube_proxy_error=connections.kube_proxy_error(),
+        corefile_error=resilience.corefile_error(host),
+        file_systems=tuple(health.file_systems(host, params["directories"])),
+        memory_used_percent=health.memory_used_percent(host),
+        swap=rejects_swap and swap.is_on(host),
+        swap_at_boot=tuple(swap.at_boot(host) if rejects_swap else ()),
+        certificates=tuple(certificates(host)),
+        kernel_losses=tuple(resilience.kernel_losses(host)),
+        service_error=service_error(host, params["service_subnet"]),
+        missing_protections=tuple(resilience.missing_protections(host, managed)),
+        identity=read_identity(host),
+        cluster=cluster,
+    )
+    return {"health": as_data(state), "clock": {"started": started, "ended": host.clock.time()}}

@@ -1,0 +1,100 @@
+# Copyright: (c) 2026, The quorum.kube authors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The module upgrade_info: get the versions and the configuration of a node, and the objects of its cluster."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+from typing import Any
+
+from ..._base.data import Params, Result
+from ..._container_runtime.host.runtime import kubernetes_versions, read_version
+from ..._kubeadm.host.components import components
+from ..._kubeadm.host.control_plane import cluster_configuration
+from ..._kubeadm.host.kubectl import kubectl
+from ..._kubeadm.paths import manifest_path
+from ..._kubeadm.static_pods import API_SERVER, COMPONENTS, defined_component, edited_flags, manifest_tag
+from ..._linux.host import Host
+from ..._nodes.drain import has_managed_cordon, is_ready
+from ..._nodes.host.node import admission_error
+from ..state import NodeState
+from .release import config_flag, node_configuration
+
+FILES = (
+    *map(manifest_path, (*COMPONENTS, "etcd")),
+    "/etc/default/kubelet",
+    "/etc/quorum.kube/kubelet.conf.d/*.conf",
+    "/etc/sysconfig/kubelet",
+    "/etc/systemd/system/kubelet.service.d/*.conf",
+    "/var/lib/kubelet/kubeadm-flags.env",
+)
+RESOURCES = (
+    "nodes,namespaces,pods,services,limitranges,resourcequotas,persistentvolumes,persistentvolumeclaims,"
+    "daemonsets.apps,deployments.apps,statefulsets.apps,cronjobs.batch,jobs.batch,poddisruptionbudgets.policy,"
+    "horizontalpodautoscalers.autoscaling,ingresses.networking.k8s.io,networkpolicies.networking.k8s.io,"
+    "storageclasses.storage.k8s.io,mutatingwebhookconfigurations,validatingwebhookconfigurations"
+)
+CONFIG_MAPS = ("kubeadm-config", "kubelet-config", "kube-proxy")
+SETTLE_SECONDS = 60
+
+
+def read_objects(host: Host) -> list[Any]:
+    """Return the objects. The node of an interrupted run gets some time to become Ready."""
+
+    def get(*args: str) -> list[Any]:
+        return list(json.loads(kubectl(host, "get", *args, "--output=json"))["items"])
+
+    host.poll(lambda: all(map(is_ready, filter(has_managed_cordon, get("nodes")))), bool, SETTLE_SECONDS, interval=2)
+    config_maps = get("configmaps", *CONFIG_MAPS, "--namespace=kube-system", "--ignore-not-found")
+    return [*get(RESOURCES, "--all-namespaces"), *config_maps]
+
+
+def generate_manifests(host: Host, params: Params, version: str) -> dict[str, str]:
+    """Return the manifests that the installed kubeadm generates from the cluster's configuration."""
+    if manifest_tag(host.read(manifest_path(API_SERVER))) != f"v{version}":
+        return {}  # An interrupted upgrade has just generated them.
+    cluster = {**cluster_configuration(host), "kubernetesVersion": f"v{version}"}
+    flag = config_flag(host, [node_configuration(host, params["node_name"]), cluster])
+    argv = [f"{params['bin_dir']}/kubeadm", "init", "phase", "control-plane", "all", "--dry-run", flag]
+    host.run(argv, env={"KUBEADM_INIT_DRYRUN_DIR": host.path(host.tmpdir())}, check=True)
+    return {name: host.read(f"{host.tmpdir()}/{name}.yaml") for name in COMPONENTS}
+
+
+def read_stray_manifests(host: Host) -> dict[str, str]:
+    """Return the other files that the kubelet reads: all whose name does not start with a dot, whatever the suffix."""
+    paths = (path for path in host.glob(manifest_path("*").removesuffix(".yaml")) if path not in FILES)
+    return {path: defined_component(text) for path in paths if (text := host.read(path))}
+
+
+def read_deprecated_apis(host: Host) -> list[dict[str, str]]:
+    """Return the deprecated APIs that clients have used since this API server started."""
+    metrics = kubectl(host, "get", "--raw=/metrics")
+    series = re.findall(r"^apiserver_requested_deprecated_apis\{(.*)\}", metrics, re.MULTILINE)
+    return [dict(re.findall(r'(\w+)="([^"]*)"', labels)) for labels in series]
+
+
+def work(host: Host, params: Params) -> Result:
+    binaries, errors = kubernetes_versions(host, params["bin_dir"]), dict(components(host))
+    has_api = errors.get(API_SERVER) == ""
+    disks = filter(host.exists, ("/var/lib", "/var/lib/containerd"))
+    disk = min((shutil.disk_usage(host.path(path)) for path in disks), key=lambda usage: usage.free)
+    generated = generate_manifests(host, params, binaries["kubeadm"]) if has_api else {}
+    node = NodeState(
+        binaries=binaries,
+        files={path: host.read(path) for pattern in FILES for path in host.glob(pattern)},
+        edited_flags={name: edited_flags(host.read(manifest_path(name)), text) for name, text in generated.items()},
+        errors=errors,
+        deprecated_apis=read_deprecated_apis(host) if has_api else [],
+        containerd=read_version(host, f"{params['bin_dir']}/containerd", "--version"),
+        has_cgroup_v2=host.exists("/sys/fs/cgroup/cgroup.controllers"),
+        free_bytes=disk.free,
+        disk_bytes=disk.total,
+        admission_error=admission_error(host) if has_api and params["objects"] else "",
+        generated_manifests=generated,
+        stray_manifests=read_stray_manifests(host),
+    )
+    # As text, because Ansible would inspect each of millions of values.
+    return {"node": node._asdict(), "objects": json.dumps(read_objects(host) if has_api and params["objects"] else [])}

@@ -1,4 +1,0 @@
----
-- name: Start the static pods of the control plane
-  quorum.kube.internal.control_plane_pods:
-    state: started
